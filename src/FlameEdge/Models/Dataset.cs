@@ -8,7 +8,7 @@ public sealed class Dataset
 {
     private float[]? _targets;
 
-    /// <summary>Makes a dataset over buffers it then owns.</summary>
+    /// <summary>Creates a dataset that takes ownership of the buffers.</summary>
     /// <exception cref="ArgumentException">Lengths do not fit, or a label is outside [0, classCount).</exception>
     public Dataset(string name, IReadOnlyList<int> sampleShape, int classCount, ReadOnlyMemory<float> features, ReadOnlyMemory<int> labels)
     {

@@ -3,7 +3,9 @@ using System.Numerics;
 namespace FlameEdge.Models;
 
 /// <summary>Random numbers from a seed, the same on every platform and in every version: xoshiro256**.</summary>
-/// <remarks>Partitions and generated datasets are part of a job's definition; the generator of the runtime may change under them.</remarks>
+/// <remarks>
+/// Partitions and generated datasets are part of a job's definition, so they must not depend on the runtime's generator, which may change.
+/// </remarks>
 /// <seealso href="https://prng.di.unimi.it/">Blackman and Vigna: xoshiro / xoroshiro generators</seealso>
 public sealed class PortableRandom
 {

@@ -24,7 +24,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     /// <summary>The period of the last alarm that people can judge. It remains after the alarm has ended.</summary>
     public AlarmPeriod? Period { get; private set; }
 
-    /// <summary>True for an alarm about what the device does, which people can judge.</summary>
+    /// <summary>True for an alarm for a class or for unusual behaviour. People can judge such alarms.</summary>
     public bool IsForBehaviour => Present?.Kind is "class" or "unusual";
 
     /// <summary>True if people have judged what led to the alarm.</summary>
@@ -55,7 +55,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     /// <summary>Clears the alarm for a pause.</summary>
     public void Hold() => Present = null;
 
-    /// <summary>Lengthens the period if the window that has just come shows the cause.</summary>
+    /// <summary>Extends the period if the newest window shows the cause.</summary>
     public void NoteWindow(DateTimeOffset utc)
     {
         if (Period is not null && ShowsCause)
@@ -64,7 +64,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         }
     }
 
-    /// <summary>Takes an answer. One that names another class corrects an alarm for a class.</summary>
+    /// <summary>Applies an answer. An answer that names another class corrects an alarm for a class.</summary>
     /// <returns>True if it is about the present alarm.</returns>
     public bool Judge(GivenAnswer answer)
     {

@@ -24,7 +24,7 @@ internal sealed class DeviceTurns(
     private TimeSpan? _askedAt;
     private bool _isExcused;
 
-    // The last stretch of time that has counted as silence.
+    // The last period that counted as silence.
     private (TimeSpan From, TimeSpan To) _counted;
 
     /// <inheritdoc cref="MonitorTerms.IsReplayed"/>
@@ -83,7 +83,7 @@ internal sealed class DeviceTurns(
         bool IsUnproven(WatchedDevice device) => device.UntilSilent(now) is var left && left < TimeSpan.Zero && now + left > heardAt;
     }
 
-    /// <summary>Takes a turn. The last one stores all devices.</summary>
+    /// <summary>Evaluates all devices. The last turn before a stop stores all of them.</summary>
     public LiveOutput Take(TimeSpan now, DateTimeOffset utc, bool isLast)
     {
         if (!_isExcused)

@@ -2,7 +2,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>The fields of a device that had values and now come without. A field that is only absent from messages has no gap.</summary>
+/// <summary>Tracks fields that once had values and now arrive without one. A field that is absent from a message has no gap.</summary>
 /// <remarks>Sets of fields are bits, as in <see cref="FieldSigns"/>.</remarks>
 /// <param name="names">The dataset's fields.</param>
 internal sealed class FieldGaps(IReadOnlyList<string> names)

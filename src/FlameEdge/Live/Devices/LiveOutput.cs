@@ -34,7 +34,7 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
     /// <summary>For a device's alarm or its end, the device's state at that moment. The state's own message may come later.</summary>
     public LiveState? State { get; init; }
 
-    /// <summary>Reasons and then classes are left out from the end until the message fits.</summary>
+    /// <summary>Serializes a question. If it is too long, the reasons and then the last classes are left out.</summary>
     public static byte[] Of(LiveQuestion question)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(question, LiveJson.Default.LiveQuestion);
@@ -72,7 +72,7 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         };
     }
 
-    /// <summary>Values and then measured values are left out from the end until the message fits.</summary>
+    /// <summary>Serializes a state. Values, and then measured values, are left out from the end until the message fits.</summary>
     public static byte[] Of(LiveState state)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(state, LiveJson.Default.LiveState);
@@ -86,7 +86,7 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
             : Of(state with { Numbers = numbers.Take(numbers.Count - 1).ToDictionary(StringComparer.Ordinal) });
     }
 
-    /// <summary>Reasons and then classes are left out from the end until the message fits.</summary>
+    /// <summary>Serializes an alarm. Reasons, and then classes, are left out from the end until the message fits.</summary>
     public static byte[] Of(LiveAlarm alarm)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm);

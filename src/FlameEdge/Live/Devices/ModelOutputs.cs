@@ -4,7 +4,7 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What a model gives: classes, or measured values.</summary>
+/// <summary>The outputs of a model: classes or measured values.</summary>
 /// <param name="Classes">The classes that it knows.</param>
 internal sealed record ModelOutputs(IReadOnlyList<string> Classes)
 {

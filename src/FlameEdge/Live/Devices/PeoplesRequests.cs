@@ -6,12 +6,9 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Applies people's answers and commands to the devices of a monitor. Thread-safe.</summary>
 /// <param name="gate">Guards the model and the devices.</param>
-/// <param name="terms">What is watched.</param>
-/// <param name="model">The model.</param>
-/// <param name="devices">The devices.</param>
 /// <param name="posts">Their messages.</param>
 /// <param name="questions">Asks people.</param>
-/// <param name="clock">Now, on the clock of the devices and as a date.</param>
+/// <param name="clock">Returns the time on the devices' clock and the date.</param>
 /// <param name="hurry">Asks for the monitor's next turn.</param>
 internal sealed class PeoplesRequests(
     Lock gate,

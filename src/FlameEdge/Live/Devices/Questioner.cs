@@ -36,12 +36,9 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
         }
     }
 
-    /// <summary>Looks at the window that a device has just sent.</summary>
-    /// <param name="device">The device.</param>
-    /// <param name="window">Its values.</param>
-    /// <param name="named">What the model makes of it.</param>
-    /// <param name="classes">What can be answered.</param>
-    /// <param name="utc">Now.</param>
+    /// <summary>Considers a device's newest window for a question.</summary>
+    /// <param name="named">The model's prediction.</param>
+    /// <param name="classes">The classes that an answer may name.</param>
     public void Offer(WatchedDevice device, float[] window, NamedClass? named, IReadOnlyList<string> classes, DateTimeOffset utc)
     {
         if (terms.QuestionsPerDay == 0 || classes.Count < 2 || named is not { } guess || device.IsPaused)
@@ -100,7 +97,7 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
         return changed;
     }
 
-    // A clock that was set back must not silence this for long.
+    // Uses absolute differences, so that a clock that was set back does not block questions for long.
     private bool IsTime(DateTimeOffset utc) =>
         _memory is { } known
         && (known.AskedAt.Length == 0 || (utc - known.AskedAt[^1]).Duration() >= (known.Unanswered >= IgnoredAfter ? s_week : s_apart))

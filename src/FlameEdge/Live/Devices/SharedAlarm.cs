@@ -15,10 +15,10 @@ internal sealed class SharedAlarm(string dataset)
     /// <summary>The alarm of all; null for none.</summary>
     public LiveAlarm? Present { get; private set; }
 
-    /// <summary>Whether a device's own alarm is hidden behind it.</summary>
+    /// <summary>True if the shared alarm replaces the device's own alarm.</summary>
     public bool Covers(WatchedDevice device) => Present is { } all && device.Alarm?.Kind == all.Kind;
 
-    /// <summary>Looks at all devices again.</summary>
+    /// <summary>Raises or ends the shared alarm from the devices' own alarms.</summary>
     public void Update(IReadOnlyCollection<WatchedDevice> devices)
     {
         if (Present is { } present && IsMost(devices.Count(device => device.Alarm?.Kind == present.Kind), devices.Count))
@@ -49,7 +49,7 @@ internal sealed class SharedAlarm(string dataset)
         }
     }
 
-    /// <summary>What all devices together show.</summary>
+    /// <summary>The state message for all devices together.</summary>
     public LiveState State(DateTimeOffset since) =>
         new()
         {

@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Devices;
 /// </summary>
 internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = null)
 {
-    private const int MostDays = 8; // Seven whole ones and the present.
+    private const int MostDays = 8; // Seven whole days and the present one.
 
     // An outage becomes a usual pause when there were three of about that length. Four weeks hold three weekends.
     private const int OutagesOfHabit = 3;
@@ -47,7 +47,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
         }
         else if (pause.IsInterrupted)
         {
-            // A message may have been lost in it. So it can keep the limit up, but not lengthen it.
+            // A message may have been lost in this pause, so the pause can maintain the limit but not raise it.
             seconds = Math.Min(seconds, longest);
         }
 
@@ -66,7 +66,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
         _longest[^1] = Math.Max(_longest[^1], seconds);
     }
 
-    // The longest of the outages that are like this one, if they recur; else 0.
+    // If outages of this length recur, returns the longest of them; otherwise 0.
     private double HabitOf(double seconds, int today)
     {
         _outages.RemoveAll(outage => today - outage.Day > OutageDays);

@@ -85,7 +85,7 @@ internal sealed class SilenceWatch
             _ => AlarmWords.Silent(Lasted(now)),
         };
 
-    /// <summary>A message has come.</summary>
+    /// <summary>Records a message.</summary>
     public void Hear(FieldSigns signs, TimeSpan now)
     {
         _isOffline = false;
@@ -156,7 +156,7 @@ internal sealed class SilenceWatch
         _held.Update(IsSilent || BlindFields != 0, now);
     }
 
-    /// <summary>True if a kill would lose too much of a silence that is no alarm yet, or bring back one that is over.</summary>
+    /// <summary>True if a kill would lose too much of a silence before its alarm, or would restore a silence that has ended.</summary>
     /// <remarks>A device that sends as usual causes no writes of its own, apart from one after each regular write.</remarks>
     public bool IsSaveDue(TimeSpan now)
     {
@@ -190,7 +190,7 @@ internal sealed class SilenceWatch
         return (sight, _rule.Save());
     }
 
-    // The fields that have had values are those with a usual range.
+    // In the state of a released agent, the fields that have had values are those with a usual range.
     private static SightMemory OfReleased(DeviceMemory memory, MonitorTerms terms)
     {
         var hasAlarm = memory.Alarm?.Kind == "silent";
@@ -206,6 +206,6 @@ internal sealed class SilenceWatch
 
     private Stored StoredOf(TimeSpan now) => new(now, Lasted(now), _fields.Longest(~BlindFields, now));
 
-    // When it was stored, with which silence, and with which gap of a field.
+    // The time of the last save, with the stored silence and the stored gap of a field.
     private readonly record struct Stored(TimeSpan At, TimeSpan Quiet, TimeSpan Gap);
 }

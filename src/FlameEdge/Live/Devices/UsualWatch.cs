@@ -117,7 +117,7 @@ internal sealed class UsualWatch
         _detector.Take(features, peers, age, utc, isLearned: !isKnownFault && !_isConfirmed);
     }
 
-    /// <summary>The last window no longer shows how the device is.</summary>
+    /// <summary>Discards the last window, because it is out of date.</summary>
     /// <param name="isPause">True ends the alarm. After a silence it goes on if the next window shows its cause.</param>
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>.</param>
     public void Drop(bool isPause, TimeSpan now)

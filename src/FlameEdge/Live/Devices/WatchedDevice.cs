@@ -171,7 +171,7 @@ internal sealed class WatchedDevice
     /// <inheritdoc cref="SilenceWatch.HearOffline"/>
     public void HearOffline() => _silence.HearOffline();
 
-    /// <summary>A window without the last values of fields that no longer have any; null if the device sends no values at all.</summary>
+    /// <summary>Removes the outdated values of missing fields from a window. Returns null if the device is silent.</summary>
     public float[]? Visible(float[] window) => IsSilent ? null : _terms.Without(window, _silence.BlindFields);
 
     /// <summary>Classifies the last window if it came before the model was open.</summary>
@@ -241,7 +241,7 @@ internal sealed class WatchedDevice
         return last;
     }
 
-    /// <summary>Lets the window that waits for the history count as unusual, or as usual, if it is of this time.</summary>
+    /// <summary>Marks the window that waits for the history as unusual or usual, if it lies in this period.</summary>
     public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual) => _minute.Mark(from, to, isUnusual);
 
     /// <summary>The window to store for the last minute; null if none is due. At a stop, the open minute is due too.</summary>
@@ -315,7 +315,7 @@ internal sealed class WatchedDevice
         }
     }
 
-    /// <summary>The agent could not listen from one time until now. That time does not count as silence; the time before it does.</summary>
+    /// <summary>Excludes a period in which the agent could not listen from silence. The time before it still counts.</summary>
     public void Excuse(TimeSpan from, TimeSpan now)
     {
         _silence.Excuse(from, now);
@@ -325,7 +325,7 @@ internal sealed class WatchedDevice
     /// <summary>Subtracts a period that has already counted as silence.</summary>
     public void ExcuseSilence(TimeSpan from, TimeSpan to) => _silence.Excuse(from, to);
 
-    /// <summary>Holds alarms and learning until then.</summary>
+    /// <summary>Suspends alarms and learning until the given time.</summary>
     public void Pause(TimeSpan until) => _pausedUntil = until;
 
     /// <summary>Ends a pause.</summary>

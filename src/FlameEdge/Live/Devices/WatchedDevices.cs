@@ -32,7 +32,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     /// <summary>The level that a new device of this name gets: the usual one, or a longer one if another device has that.</summary>
     public string FreeLevel(string name) => DeviceName.LevelsOf(name).First(level => !_byLevel.ContainsKey(level));
 
-    /// <summary>The devices that a message on a topic means: all of them under <c>all</c>.</summary>
+    /// <summary>The devices that a topic level refers to. <c>all</c> refers to every device.</summary>
     public List<WatchedDevice> MeantBy(string level) =>
         level == LiveTopic.All && terms.HasDevices ? [.. _byName.Values]
         : At(level) is { } device ? [device]
@@ -96,7 +96,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         TakeDown(device.Level);
     }
 
-    /// <summary>Lets a device's windows of a time count as unusual, or as usual, as far as they are in memory.</summary>
+    /// <summary>Marks a device's windows in memory as unusual or usual for a period.</summary>
     public void Mark(WatchedDevice device, DateTimeOffset from, DateTimeOffset to, bool isUnusual)
     {
         device.Mark(from, to, isUnusual);
@@ -106,7 +106,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     /// <summary>A device has changed.</summary>
     public void Note(WatchedDevice device) => _unsaved.Add(device.Name);
 
-    /// <summary>What is to be kept of changed devices, or of all; null for forgotten ones.</summary>
+    /// <summary>Returns the state to store for changed devices, or for all. The state of a forgotten device is null.</summary>
     public IReadOnlyList<(string Level, DeviceMemory? Memory)> TakeMemories(bool isAll, bool isLast, TimeSpan now, DateTimeOffset utc)
     {
         (string, DeviceMemory?)[] memories =

@@ -11,7 +11,7 @@ internal interface IWindowHistory
     /// <summary>The rows of a device from one time to another, the oldest first.</summary>
     Task<IReadOnlyList<HistoryRow>> ReadAsync(string level, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken);
 
-    /// <summary>Lets a device's rows of a time count as unusual, or as usual. True if that has changed some.</summary>
+    /// <summary>Marks a device's rows in a period as unusual or usual. Returns true if any row has changed.</summary>
     Task<bool> MarkAsync(string level, DateTimeOffset from, DateTimeOffset to, bool isUnusual, CancellationToken cancellationToken);
 
     /// <summary>Forgets a device.</summary>

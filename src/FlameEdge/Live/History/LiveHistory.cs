@@ -15,7 +15,7 @@ namespace FlameEdge.Live.History;
 /// <param name="values">The names of a window's values: rows of other values are left out.</param>
 internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyList<string> values) : IWindowHistory
 {
-    /// <summary>How far it reaches.</summary>
+    /// <summary>How far back the history reaches.</summary>
     public static readonly TimeSpan Remembered = TimeSpan.FromDays(Days);
 
     private const string Collection = "live_history";
@@ -48,7 +48,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
             var number = NumberOf(row.Time);
             if (!_open.TryGetValue(level, out var part) || part.Number != number)
             {
-                // All that has become too old since the last part. After a start that may be any.
+                // Counts the parts that have expired since the last part. After a start, any part may have expired.
                 var passed = Math.Max(0, number - part.Number);
                 _open[level] = part = (number, [.. await ReadAsync(level, number, cancellationToken)]);
                 _outdated[level] = _outdated.GetValueOrDefault(level) + passed;

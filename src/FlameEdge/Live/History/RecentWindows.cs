@@ -2,7 +2,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>Every window of a dataset's last six hours, in memory. The oldest go earlier where 8 MB are full. Thread-safe.</summary>
+/// <summary>Keeps every window of a dataset's last six hours in memory, within 8 MB. The oldest are removed first. Thread-safe.</summary>
 /// <param name="valueCount">Values of a window.</param>
 internal sealed class RecentWindows(int valueCount)
 {
@@ -47,7 +47,7 @@ internal sealed class RecentWindows(int valueCount)
         return [.. rows.OrderBy(static row => row.Time)];
     }
 
-    /// <summary>Lets a device's windows of a time count as unusual, or as usual.</summary>
+    /// <summary>Marks a device's windows in a period as unusual or usual.</summary>
     public void Mark(string level, DateTimeOffset from, DateTimeOffset to, bool isUnusual)
     {
         lock (_gate)

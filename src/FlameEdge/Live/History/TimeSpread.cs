@@ -3,7 +3,7 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.History;
 
 /// <summary>
-/// Thins windows so that each minute weighs alike: memory has every window of the last hours, the history one of each minute.
+/// Thins windows so that each minute has equal weight. Memory holds every window of the last hours, but the history only one per minute.
 /// </summary>
 internal static class TimeSpread
 {

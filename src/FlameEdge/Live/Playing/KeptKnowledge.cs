@@ -8,7 +8,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Playing;
 
-/// <summary>Gives an agent what a replay has learned of a device, so that the device has alarms on its first day.</summary>
+/// <summary>Copies what a replay has learned about a device into an agent's state, so that alarms work from the first day.</summary>
 /// <param name="replay">A replay that has ended.</param>
 /// <param name="agent">The state of an agent that does not run.</param>
 internal sealed class KeptKnowledge(Replay replay, IStateStore agent)

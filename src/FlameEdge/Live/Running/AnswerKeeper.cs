@@ -80,7 +80,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
         var keptBefore = await KeepBeforeAsync(answer, shown[^1].Time - shown[0].Time, cancellationToken);
         var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
 
-        // Only what was unusual becomes a mode of its own: one mode for a whole day would hold everything.
+        // Only windows that were unusual become a new mode. A mode made from a whole day would accept everything.
         var meant = answer.Windows.Select(static row => row.Time).ToHashSet();
         var judged = answer.IsUsual == true ? [.. shown.Where(row => row.IsUnusual || meant.Contains(row.Time))] : shown;
         var compared = await ComparedAsync(answer, judged, cancellationToken);
@@ -89,7 +89,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
         return null;
     }
 
-    // The person has not looked at each of these windows, so alarms and other answers count for more.
+    // The person has not checked each of these windows, so alarms and other answers take precedence.
     private async Task<int?> KeepBeforeAsync(GivenAnswer answer, TimeSpan length, CancellationToken cancellationToken)
     {
         if (answer.Before is not { } name)

@@ -206,7 +206,7 @@ public sealed class LiveMonitors : IAsyncDisposable
         var pause = DatasetMonitor.Turn;
         while (true)
         {
-            // Without monitors nothing turns.
+            // Without monitors, the loop needs no timer.
             await Deadline.TryAsync(
                 _monitors.Length == 0 ? Timeout.InfiniteTimeSpan : pause,
                 _host.Time,

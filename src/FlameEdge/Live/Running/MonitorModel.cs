@@ -135,7 +135,7 @@ internal sealed class MonitorModel
         await AddClassesAsync(opened.Classes, cancellationToken);
     }
 
-    // Settings with one class leave the faults open, so those that other agents have taught the model are faults here too.
+    // Settings with only the healthy class name no faults. So the classes that the model learned at other agents become faults here too.
     private async Task AddClassesAsync(IReadOnlyList<string> known, CancellationToken cancellationToken)
     {
         if (_monitor.Terms is not { Classes: [var healthy] named, Added: { } added } || known is not [var first, ..] || first != healthy)

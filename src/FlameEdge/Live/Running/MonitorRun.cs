@@ -12,7 +12,7 @@ namespace FlameEdge.Live.Running;
 /// <summary>Runs a monitor: stores the result of each turn, then publishes it. Turns never overlap.</summary>
 internal sealed class MonitorRun
 {
-    // Each is a file of its own, and the next alarms must not wait for hundreds.
+    // Each copy is a separate file, and the next alarms must not wait for hundreds of writes.
     private const int MostCopiesOfTurn = 16;
 
     // A new device learns every 5 minutes, and a turn comes each second.

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>A board that knows which retained messages the monitors have posted, and which others may be left at the broker.</summary>
+/// <summary>A board that tracks the retained messages of the present monitors, and stale ones that may remain at the broker.</summary>
 /// <remarks>Only one caller at a time may post retained messages or use its other members.</remarks>
 /// <param name="board">The agent's board.</param>
 internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard

@@ -82,7 +82,7 @@ public sealed class DeclaredModel
     /// <seealso href="https://arxiv.org/abs/1502.01852">He et al. 2015, equation 10</seealso>
     public void Initialize(ulong seed, Span<float> parameters) => Draw(seed, Layout, parameters);
 
-    /// <summary>The values of all tensors that engines start from: frozen ones hold these for ever.</summary>
+    /// <summary>The initial values of all tensors. Frozen tensors keep these values.</summary>
     public ParameterSet Start()
     {
         var start = new ParameterSet(Tensors);

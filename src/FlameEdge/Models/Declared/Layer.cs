@@ -1,7 +1,7 @@
 namespace FlameEdge.Models.Declared;
 
-/// <summary>One layer of a declared model: what every engine builds in its own way, with the same tensors under the same names.</summary>
-/// <param name="Shape">Dimensions of one sample behind the layer.</param>
+/// <summary>One layer of a declared model. Every engine builds it with the same tensors and names.</summary>
+/// <param name="Shape">The dimensions of one sample at the layer's output.</param>
 public abstract record Layer(IReadOnlyList<int> Shape);
 
 /// <summary>y = x Wᵀ + b, with <c>{Name}.weight</c> [outputs, inputs] and <c>{Name}.bias</c> [outputs].</summary>
