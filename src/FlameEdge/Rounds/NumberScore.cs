@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Rounds;
 
-/// <summary>How near a model comes to a measured value. All figures are in the value's own unit.</summary>
+/// <summary>The errors of a model's predictions of a measured value, in the value's own unit.</summary>
 /// <param name="Label">The column or field that holds the value.</param>
 /// <param name="Unit">Its unit. Missing if the job names none.</param>
 /// <param name="Rows">Number of rows scored.</param>
@@ -12,15 +12,15 @@ namespace FlameEdge.Rounds;
 /// <param name="R2">Share of the value's variance that the model explains, at most 1. Missing if all values are equal.</param>
 public sealed record NumberScore(string Label, string? Unit, long Rows, double Mae, double Rmse, double? R2)
 {
-    // Messages lack what is null, and their readers refuse those that lack a parameter.
+    // Messages omit null members, and their readers reject a message that lacks a constructor parameter.
     [JsonConstructor]
     internal NumberScore(string label, long rows, double mae, double rmse)
         : this(label, null, rows, mae, rmse, null) { }
 
-    /// <summary>Errors of an answer that is always the mean of the learned rows.</summary>
+    /// <summary>Errors of a baseline that always predicts the mean of the learned rows.</summary>
     public NumberError? Mean { get; init; }
 
-    /// <summary>Errors of an answer that is the newest known value. Missing if the value is known only afterwards.</summary>
+    /// <summary>Errors of a baseline that predicts the newest known value. Missing if the value is known only afterwards.</summary>
     public NumberError? Last { get; init; }
 
     /// <summary>Measured values against predicted ones, in steps of a quarter of a deviation. Only the newest round has it.</summary>
@@ -62,7 +62,7 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     }
 }
 
-/// <summary>Errors of a simple answer, in the value's own unit.</summary>
+/// <summary>Errors of a baseline prediction, in the value's own unit.</summary>
 /// <param name="Mae">Mean absolute error.</param>
 /// <param name="Rmse">Root mean square error.</param>
 public sealed record NumberError(double Mae, double Rmse);

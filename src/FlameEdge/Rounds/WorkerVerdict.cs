@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Rounds;
 
-/// <summary>What became of a worker in a round.</summary>
+/// <summary>What happened to a worker's update in a round.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<Verdict>))]
 public enum Verdict
 {
@@ -18,7 +18,7 @@ public enum Verdict
     [JsonStringEnumMemberName("left")]
     Left,
 
-    /// <summary>It was not there in this round.</summary>
+    /// <summary>The worker was not present in this round.</summary>
     [JsonStringEnumMemberName("absent")]
     Absent,
 
@@ -39,13 +39,13 @@ public enum Verdict
     Surplus,
 }
 
-/// <summary>What became of a worker in a round.</summary>
+/// <summary>The verdict on one worker's update in a round.</summary>
 public sealed record WorkerVerdict
 {
     /// <summary>Name of the worker.</summary>
     public required string Worker { get; init; }
 
-    /// <summary>What became of it.</summary>
+    /// <summary>What happened to the worker's update.</summary>
     public required Verdict Verdict { get; init; }
 
     /// <summary>Why its update was not counted.</summary>

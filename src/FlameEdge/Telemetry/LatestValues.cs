@@ -44,7 +44,7 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
     }
 
     /// <summary>Makes fields missing until their next value.</summary>
-    /// <param name="fields">Bit n stands for field n.</param>
+    /// <param name="fields">Bit n represents field n.</param>
     public void Forget(ulong fields)
     {
         for (var field = 0; field < _latest.Length && fields != 0; field++, fields >>= 1)

@@ -6,7 +6,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Bytes in the state that change often. The larger they are, the less often they are written: flash wears out.</summary>
+/// <summary>A stored document that changes often. Larger documents are written less often, to spare flash memory.</summary>
 internal sealed class PacedDocument(IStateStore state, string key, TimeProvider time)
 {
     /// <summary>Where such documents are.</summary>

@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>The latest measured values of one device in time.</summary>
+/// <summary>A time series of the latest measured values of one device.</summary>
 /// <param name="reach">Seconds for which they are remembered.</param>
 /// <param name="hold">Seconds for which a value counts at most, until the next one. Null if it counts only near its own time.</param>
 internal sealed class ValueLine(double reach, double? hold = null)

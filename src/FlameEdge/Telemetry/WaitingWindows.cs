@@ -18,7 +18,7 @@ internal sealed class WaitingWindows
     // What lists and objects take beside the numbers.
     private const int Overhead = 96;
 
-    // Windows from which the share of those without a partner means something.
+    // The minimum number of windows for judging the share that finds no matching value.
     private const int EnoughToAdvise = 20;
     private readonly NumberTerms _terms;
     private readonly LearnedColumns _columns;
@@ -168,7 +168,7 @@ internal sealed class WaitingWindows
             : $"a window has no label, for no other one came {Durations.Text(ahead)} later, give or take {line.Tolerance:0.###} s: "
                 + "messages were missing then, or 'ahead' is shorter than a window";
 
-    // An older value that is missing would be the mean in each row after a gap.
+    // Rows with a missing older value are dropped. Otherwise the mean would replace it in every row after a gap.
     private float[]? InputsOf(Device device, double seconds, double[] values, float[] features)
     {
         if (_terms.Ahead is not null && !IsWhole(values))
@@ -210,7 +210,7 @@ internal sealed class WaitingWindows
 
     private void Wait(Device device, Waiting window)
     {
-        // The oldest stay: each of them gets its label, and younger ones take its place.
+        // The newest window is dropped. The oldest stay, so that they get their labels and then make room.
         if (device.Waiting.Count == MostOfDevice || _bytes + _rowBytes > MostBytes)
         {
             _drop(
