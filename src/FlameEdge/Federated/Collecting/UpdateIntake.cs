@@ -214,7 +214,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             return Refuse(
                 round,
                 worker,
-                $"an update of a group comes with a report that accounts for its {head.Samples} samples",
+                $"a group's update needs a report that accounts for its {head.Samples} samples",
                 isHostile: true
             );
         }

@@ -254,7 +254,7 @@ public sealed class Coordinator(RoleContext context) : IRole
             Farewell.Short,
             context.Time,
             _seats.LeaveAsync,
-            cause => context.Observer.Say(Self, $"could not tell the others that it leaves: {cause}"),
+            cause => context.Observer.Say(Self, $"could not notify the other workers that it leaves: {cause}"),
             cancellationToken
         );
 }

@@ -120,7 +120,7 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
             : throw new TopologyException(
                 $"role '{_context.Worker.Role}' coordinates and needs one channel each to the top aggregator, "
                     + "the aggregators in the middle and the trainers; "
-                    + $"it has {found.Length} of the {(seat == Seat.Top ? "first" : seat == Seat.Middle ? "second" : "third")} kind"
+                    + $"it has {found.Length} to the {(seat == Seat.Top ? "top aggregator" : seat == Seat.Middle ? "middle aggregators" : "trainers")}"
             );
 
         Seat SeatOf(RoleName role) =>

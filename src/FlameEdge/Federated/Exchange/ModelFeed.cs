@@ -131,7 +131,7 @@ internal sealed class ModelFeed : IAsyncDisposable
                 throw new JobFailedException(
                     alone is null
                         ? $"{_channel.Endpoint.Self} received nothing from its {_channel.Endpoint.OtherRole} "
-                            + $"for {silence.TotalSeconds:0} s, although that is online"
+                            + $"for {silence.TotalSeconds:0} s, although that worker is online"
                         : $"{_channel.Endpoint.Self} found no {_channel.Endpoint.OtherRole} for {patience.TotalSeconds:0} s. "
                             + "Start it, or raise rounds.patience."
                 )

@@ -82,7 +82,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
                     || (score.Numbers.Count <= MostLabels && score.Numbers.All(sums => sums?.AreOf(score.Rows) == true))
                 )
                 ? score
-                : throw new PayloadException("its counts are none of a score");
+                : throw new PayloadException("the score is too large, or its counts are invalid");
         }
         catch (JsonException error)
         {

@@ -82,7 +82,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
         var (taken, of) = GroupSnapshot.Read(snapshot, _training.Layout);
         if (taken.Standing != standing)
         {
-            throw new PayloadException($"the received state is not its sender's after {standing.Round} steps");
+            throw new PayloadException($"the received state does not match its sender's state after {standing.Round} steps");
         }
 
         await StandAsync(taken, of, cancellationToken);
@@ -150,7 +150,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
         )
         {
             throw new PayloadException(
-                $"{outcome.Attempt.Coordinator} makes another part of round {_holding.Round} of the sum than {_context.Worker.Id}"
+                $"{outcome.Attempt.Coordinator} and {_context.Worker.Id} computed different updates in round {_holding.Round}"
             );
         }
 

@@ -50,7 +50,7 @@ internal static class GroupSnapshot
             : values.ContentHash() == holding.Terms.Base;
         return isWhole && float.IsFinite(ParameterMath.LargestMagnitude(values.Values))
             ? (holding, values)
-            : throw new PayloadException($"the received state is not its group's of round {holding.Round}");
+            : throw new PayloadException($"the received state is not a valid state of its group in round {holding.Round}");
     }
 
     private static int ReadLength(ReadOnlySequence<byte> snapshot)
@@ -68,6 +68,6 @@ internal static class GroupSnapshot
             }
         }
 
-        throw new PayloadException("the received data is no state of a group");
+        throw new PayloadException("the received data is not the state of a group");
     }
 }

@@ -71,7 +71,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
             Farewell.Short,
             _context.Time,
             _channel.LeaveAsync,
-            cause => _context.Observer.Say(_context.Worker.Id, $"could not tell the aggregator that it leaves: {cause}"),
+            cause => _context.Observer.Say(_context.Worker.Id, $"could not notify the aggregator that it leaves: {cause}"),
             cancellationToken
         );
     }

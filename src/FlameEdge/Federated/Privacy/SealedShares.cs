@@ -43,7 +43,7 @@ internal static class SealedShares
     {
         if (content.Length is < LengthBytes + TagBytes or > LargestSealed)
         {
-            throw new PayloadException($"{content.Length} bytes are no sealed shares");
+            throw new PayloadException($"{content.Length} bytes is not a valid length for sealed shares");
         }
 
         var plain = new byte[content.Length - TagBytes];
@@ -54,7 +54,7 @@ internal static class SealedShares
         }
         catch (CryptographicException error)
         {
-            throw new PayloadException("shares were sealed by another, or changed on the way", error);
+            throw new PayloadException("shares were sealed with another key, or changed on the way", error);
         }
 
         var length = BinaryPrimitives.ReadInt32LittleEndian(plain);

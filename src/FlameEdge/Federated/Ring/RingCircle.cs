@@ -157,7 +157,7 @@ internal sealed class RingCircle : IAsyncDisposable
         {
             throw new JobFailedException(
                 $"{_link.Self} received nothing from {_link.Coordinator}, which coordinates its ring, "
-                    + $"for {LongestSilence.TotalSeconds:0} s, although that is online"
+                    + $"for {LongestSilence.TotalSeconds:0} s, although that worker is online"
             )
             {
                 IsTimeout = true,

@@ -174,7 +174,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
         {
             // The optimizer's step cannot be undone, so the member must restart from its checkpoint.
             throw new ModelMismatchException(
-                $"{_context.Worker.Id} makes another model of round {outcome.Round}'s mean than {outcome.Attempt.Coordinator}: "
+                $"{_context.Worker.Id} and {outcome.Attempt.Coordinator} computed different models in round {outcome.Round}: "
                     + "run the same version on the same kind of processor in the whole ring"
             );
         }
@@ -219,7 +219,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
             }
         }
 
-        throw new PayloadException("the received data is no state of a ring");
+        throw new PayloadException("the received data is not the state of a ring");
     }
 
     private (ParameterSet Next, ParameterSet Kept, string Hash) Next(RingOutcome outcome)

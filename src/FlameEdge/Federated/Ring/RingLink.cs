@@ -88,7 +88,7 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
 
                 await channel.LeaveAsync(token);
             },
-            cause => context.Observer.Say(Self, $"some members of the ring may not have heard that the job is over: {cause}"),
+            cause => context.Observer.Say(Self, $"some members of the ring may have missed the end of the job: {cause}"),
             cancellationToken
         );
 

@@ -184,7 +184,7 @@ internal sealed class SecureAttempt
         if (head.Samples <= 0 || head.Base != _terms.Base || message.Body.Length != (long)_numbers.Length * sizeof(ulong))
         {
             throw new PayloadException(
-                $"{message.Body.Length} bytes with the weight {head.Samples} are no masked update of {_numbers.Length} values"
+                $"{message.Body.Length} bytes with the weight {head.Samples} are not a masked update of {_numbers.Length} values"
             );
         }
 

@@ -62,5 +62,5 @@ internal sealed record SecureMessage
     public static SecureMessage Of(Message message) =>
         message.Body.Length <= LargestBytes
             ? FederatedJson.Read(message.Body.ToArray(), SecureJson.Default.SecureMessage)
-            : throw new PayloadException($"{message.Body.Length} bytes are no step of secure aggregation");
+            : throw new PayloadException($"{message.Body.Length} bytes are too many for a step of secure aggregation");
 }

@@ -24,7 +24,7 @@ internal sealed class SecureSession : IDisposable
     {
         if (begin.Places is not { } places || !places.TryGetValue(self.Value, out _index) || _index == 0 || begin.Run is null)
         {
-            throw new PayloadException($"a secure sum that does not name {self}");
+            throw new PayloadException($"the secure sum does not name {self} as a member");
         }
 
         if (begin.Threshold < spec.ThresholdOf(places.Count))
@@ -90,7 +90,7 @@ internal sealed class SecureSession : IDisposable
                     Revealed = _client.Reveal(counted, dropped),
                 };
             default:
-                throw new PayloadException($"step '{message.Step}' has no place here");
+                throw new PayloadException($"step '{message.Step}' is not expected now");
         }
     }
 
