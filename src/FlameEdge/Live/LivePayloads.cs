@@ -227,7 +227,7 @@ public sealed record LiveTrial(string Model, DateTimeOffset Until);
 
 /// <summary>The accuracy of a model that learns from live data.</summary>
 /// <param name="Right">Share of the labelled windows that it classified correctly when they arrived, from 0 to 1.</param>
-/// <param name="Alone">The same without help from neighbours.</param>
+/// <param name="Alone">The same share without help from neighbours.</param>
 /// <param name="Of">Number of these windows.</param>
 /// <param name="From">Neighbours whose models it has.</param>
 /// <param name="BytesToday">Size of what it has received from neighbours today.</param>

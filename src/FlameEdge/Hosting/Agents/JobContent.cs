@@ -87,7 +87,7 @@ internal sealed class JobContent : IAsyncDisposable
             || (document.Start is { } start && !TaskChecks.IsHash(start))
         )
         {
-            throw new TopologyException($"content {hash[..12]} is no document of job '{job.Job}', generation {job.Generation}");
+            throw new TopologyException($"content {hash[..12]} is not a document of job '{job.Job}', generation {job.Generation}");
         }
 
         var files = new Dictionary<string, string>(StringComparer.Ordinal);

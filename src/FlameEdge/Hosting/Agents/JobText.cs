@@ -18,7 +18,7 @@ internal static class JobText
     /// <param name="dataFolder">Where relative paths start.</param>
     /// <param name="kinds">Kinds of the agent's own program.</param>
     /// <param name="slice">The slice that the document's workers come from, if any.</param>
-    /// <exception cref="TopologyException">The text is no job, or its workers do not fit it; the message has the first problem.</exception>
+    /// <exception cref="TopologyException">The job is invalid, or its workers do not fit it. The message has the first problem.</exception>
     public static JobPlan Read(JobDocument document, string dataFolder, KindCatalog kinds, JobSlice? slice = null)
     {
         var found = new SpecProblems();
@@ -27,7 +27,7 @@ internal static class JobText
         if (job is null || !found.IsEmpty)
         {
             throw new TopologyException(
-                (found.All is [var first, ..] ? first.ToString() : "the job's text is no job")
+                (found.All is [var first, ..] ? first.ToString() : "the job's text is not a valid job")
                     + (found.Count > 1 ? $" (and {found.Count - 1} more)" : string.Empty)
             );
         }

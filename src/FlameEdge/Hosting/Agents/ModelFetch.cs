@@ -79,6 +79,6 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
         return await content.FetchAsync(hash, cancellationToken);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A model for live data waits: {Cause}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A model for live data cannot be fetched yet: {Cause}")]
     private partial void LogWaits(string cause);
 }
