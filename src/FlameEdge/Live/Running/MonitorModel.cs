@@ -97,7 +97,7 @@ internal sealed class MonitorModel
         }
         catch (StateException exception)
         {
-            _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot keep its model: {exception.Message}");
+            _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot store its model: {exception.Message}");
         }
 
         var alarms = _told.Classes?.Intersect(terms.AlarmClasses).ToList();
