@@ -57,7 +57,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
         if (size is < 1 or > LargestTable || size * size != counts.Length || counts.ContainsAnyExceptInRange(0, LargestCount))
         {
             throw new ArgumentException(
-                $"{counts.Length} counts are no square of 1 to {LargestTable} classes, or one is below 0 or above {LargestCount}",
+                $"{counts.Length} counts do not form a square matrix of 1 to {LargestTable} classes, or one is below 0 or above {LargestCount}",
                 nameof(counts)
             );
         }

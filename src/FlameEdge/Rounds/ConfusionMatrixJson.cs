@@ -70,7 +70,7 @@ public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
             || rows.EnumerateArray().Any(row => row.GetArrayLength() != size)
         )
         {
-            throw new JsonException($"a matrix of {size} classes has not as many rows and columns.");
+            throw new JsonException($"a matrix of {size} classes must have {size} rows and {size} columns.");
         }
 
         return ConfusionMatrix.Of(

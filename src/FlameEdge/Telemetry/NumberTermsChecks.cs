@@ -71,7 +71,7 @@ internal static class NumberTermsChecks
             terms.Ahead is not null
                 || terms.Lags.Count > 0
                 || settings.Fields.Exists(field => terms.Labels.All(one => one.Column != field)),
-            "the label's own value is no feature of the same window, for it tells the answer; name another field, or give 'ahead' or 'lags'"
+            "the label cannot be the only field, because its own value is the answer; name another field, or give 'ahead' or 'lags'"
         );
         foreach (var problem in Times(settings, terms))
         {
@@ -94,7 +94,7 @@ internal static class NumberTermsChecks
             ("lags", settings.Lags.Count == 0),
         ];
         return keys.Select(static key =>
-            (key.Key, key.IsSound, "it is of measured values: give the field under 'label' and remove 'classes', or remove this key")
+            (key.Key, key.IsSound, "this key is only for measured values: give the field under 'label' and remove 'classes', or remove this key")
         );
     }
 

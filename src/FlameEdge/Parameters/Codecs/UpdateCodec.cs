@@ -135,7 +135,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         var (indices, tiles) = Open(input, layout);
         if (indices is not null || isDelta)
         {
-            throw new InvalidOperationException($"a payload in {Name} is no whole model");
+            throw new InvalidOperationException($"a payload in {Name} does not contain a whole model");
         }
 
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -158,7 +158,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         var header = PayloadHeader.Read(input);
         if (topShare is not null || isDelta)
         {
-            throw new InvalidOperationException($"a payload in {Name} is no whole model");
+            throw new InvalidOperationException($"a payload in {Name} does not contain a whole model");
         }
 
         if (header.Count > (ulong)Array.MaxLength)

@@ -196,7 +196,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         {
             throw new DatasetException(
                 $"dataset '{dataset.Id}' has no labels, so no job can learn from it; "
-                    + "give it 'classes' and a 'label' in the section telemetry of the agent's configuration, or answer what its devices show"
+                    + "give it 'classes' and a 'label' in the section telemetry of the agent's configuration, or label windows with answers"
             );
         }
 
@@ -249,11 +249,11 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         throw new DatasetException(
             dataset.PredictsNumbers
                 ? $"dataset '{dataset.Id}' has classes as labels, and the job has 'predict: number': remove that, "
-                    + "or have the section telemetry of the agent's configuration name a measured 'label' without 'classes'"
+                    + "or give the dataset a measured 'label' without 'classes' in the section telemetry of the agent's configuration"
                 : $"dataset '{dataset.Id}' has measured values as labels "
  + $"({string.Join(", ", NumberTerms.Of(source.Settings)!.Labels.Select(static label => label.Column))})"
  + (dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")
- + " have the section telemetry of the agent's configuration name 'classes'"
+ + " give the dataset 'classes' in the section telemetry of the agent's configuration"
         ); // They are measured.
     }
 

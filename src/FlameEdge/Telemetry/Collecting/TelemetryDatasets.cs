@@ -62,7 +62,8 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         IsCollected(dataset)
             ? collector!.FollowAsync(dataset.Id, learner, withPast, cancellationToken)
             : throw new DatasetException(
-                $"dataset '{dataset.Id}' is not telemetry of this agent, and only that is live; name it in the section telemetry of the agent's configuration"
+                $"dataset '{dataset.Id}' is not telemetry of this agent, and a live job needs telemetry; "
+ + "name it in the section telemetry of the agent's configuration"
             );
 
     /// <inheritdoc/>
