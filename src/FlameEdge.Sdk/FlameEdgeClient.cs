@@ -258,7 +258,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         {
             not null when Mqtt.BrokerList.TryParse(broker, out var list) && list.Addresses.Count > 1 => list,
             _ when Uri.TryCreate(broker, UriKind.Absolute, out var address) => new([address]),
-            _ => throw new ArgumentException($"'{broker}' is no address of a broker. Write it like mqtt://localhost:1883", nameof(broker)),
+            _ => throw new ArgumentException($"'{broker}' is not a broker address. Write it like mqtt://localhost:1883", nameof(broker)),
         };
 
     private static JobId IdOf(string job)
@@ -266,7 +266,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         ArgumentException.ThrowIfNullOrEmpty(job);
         return SafeName.IsSafe(job)
             ? new(job)
-            : throw new ArgumentException($"'{job}' cannot be the name of a job. JobStatus.Job has it", nameof(job));
+            : throw new ArgumentException($"'{job}' cannot be the name of a job. Use the name in JobStatus.Job", nameof(job));
     }
 
     private LiveFeed FeedOf(OperatorSession session) =>

@@ -26,7 +26,7 @@ public sealed class FlameEdgeResult : IDisposable
     /// <summary>All rounds with their scores, and the outcome of each worker.</summary>
     /// <exception cref="InvalidOperationException">The top aggregator ran elsewhere, or the job has none.</exception>
     public JobResult Record =>
-        _record ?? throw new InvalidOperationException("The results of a job are where its top aggregator runs, and it did not run here");
+        _record ?? throw new InvalidOperationException("This process has no results, because the job's top aggregator did not run here");
 
     /// <summary>Share of held-out rows that the last model classifies correctly, from 0 to 1; null without held-out rows, and for models of measured values.</summary>
     public double? Accuracy => _record is { Rounds: [.., var last] } ? last.Accuracy : null;

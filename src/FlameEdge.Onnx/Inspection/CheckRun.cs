@@ -50,7 +50,7 @@ internal sealed class CheckRun : IDisposable
         catch (OnnxRuntimeException exception)
         {
             throw new ModelMismatchException(
-                $"{_name}: it cannot be run on drawn values: {exception.Message.ReplaceLineEndings(" ")} Give the sizes of its inputs with --input",
+                $"{_name}: it cannot be run on random inputs: {exception.Message.ReplaceLineEndings(" ")} Give the sizes of its inputs with --input",
                 exception
             );
         }

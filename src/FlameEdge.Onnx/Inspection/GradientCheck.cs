@@ -148,7 +148,7 @@ public sealed class GradientCheck : IDisposable
         if (slopes.FirstOrDefault(slope => !double.IsFinite(slope.Computed)).Name is { } broken)
         {
             throw new ModelMismatchException(
-                $"{_name}: the gradient of '{broken}' is not finite on drawn values; the model is made for others"
+                $"{_name}: the gradient of '{broken}' is not finite on random inputs; the check cannot test this model"
             );
         }
 

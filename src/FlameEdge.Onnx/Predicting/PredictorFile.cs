@@ -69,7 +69,7 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
             )
         {
             throw new ModelMismatchException(
-                $"{name} is no predictor of a FlameEdge job, or it is damaged ({error.Message.TrimEnd('.')}). Give the predictor.onnx that a run leaves.",
+                $"{name} is not a FlameEdge predictor, or it is damaged ({error.Message.TrimEnd('.')}). Give the predictor.onnx that a run leaves.",
                 error
             );
         }

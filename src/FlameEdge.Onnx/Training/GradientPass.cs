@@ -103,7 +103,7 @@ internal sealed class GradientPass : IGradientPass
         if (rows == 0 || rows * _featureCount != samples.Length || logits.Length != rows * _classCount)
         {
             throw new ArgumentException(
-                $"{samples.Length} values are not rows of {_featureCount}, or {logits.Length} logits not {_classCount} for each of them",
+                $"each row needs {_featureCount} values and {_classCount} logits, but there are {samples.Length} values and {logits.Length} logits",
                 nameof(samples)
             );
         }

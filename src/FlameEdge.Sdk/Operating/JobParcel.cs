@@ -43,7 +43,7 @@ internal sealed record JobParcel(
         return reading.Plan is not { } plan ? throw new TopologyException(string.Join('\n', reading.Found.All))
             : plan.Job.Model?.Path is { } file
                 ? throw new TopologyException(
-                    $"{name} needs the model file '{Path.GetFileName(file)}', which its text cannot bring along. "
+                    $"{name} needs the model file '{Path.GetFileName(file)}', which cannot be sent with a text. "
                         + "Use 'flame-edge job submit' with the job's folder"
                 )
             : Of(reading, Path.DirectorySeparatorChar.ToString(), isWithData: false);

@@ -76,7 +76,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         if ((description?.SampleShape ?? model.Input, description?.Count ?? model.Classes) is not ({ } shape, { } classes))
         {
             throw new TopologyException(
-                "the job does not say the model's shape, and its data is on the devices: "
+                "the job does not specify the model's shape, and its data is on the devices: "
                     + $"give model.input{(model.Classes is null ? " and model.classes" : "")}, "
                     + "or use `flame-edge model export` with the job's file and data"
             );

@@ -336,7 +336,7 @@ internal static class ConfigKeys
         var name = path["labels.".Length..];
         if (name.Length > LongestLabel || node is not SpecScalar { IsNull: false, Text.Length: <= LongestLabel } value)
         {
-            return Wrong(node, $"a text of at most {LongestLabel} characters, as its name");
+            return Wrong(node, $"a text of at most {LongestLabel} characters (the same limit applies to its name)");
         }
 
         to.Labels[name] = value.Text;
