@@ -102,7 +102,7 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
                     Array.Fill(own, float.NaN);
                     _gaps++;
                     _lacksOlder |= _firstGap is null;
-                    _firstGap ??= $"{file.Place(first + at)}: the file does not say '{Excerpt.Of(lacking)}'";
+                    _firstGap ??= $"{file.Place(first + at)}: the file has no value for '{Excerpt.Of(lacking)}'";
                 }
                 else if (Array.Exists(own, float.IsNaN))
                 {

@@ -35,7 +35,7 @@ internal static class ChosenWorkers
         if (plan.Job.Datasets.Values.FirstOrDefault(static dataset => dataset.OnBoard is not null) is { } dataset)
         {
             throw new TopologyException(
-                $"dataset '{dataset.Id}' stands for what agents have on board ({dataset.OnBoard}), and run has no agents: "
+                $"dataset '{dataset.Id}' refers to data that agents have on board ({dataset.OnBoard}), and run has no agents: "
                     + "submit the job to a controller with `flame-edge job submit`, or name the data's files"
             );
         }

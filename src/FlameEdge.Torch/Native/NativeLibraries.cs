@@ -38,7 +38,7 @@ internal static partial class NativeLibraries
             var path = folders.Select(folder => Path.Combine(folder, file)).FirstOrDefault(File.Exists);
             if (path is null)
             {
-                return $"{file} is not on board; the program must reference the package {package} for linux-x64";
+                return $"{file} is missing; the program must reference the package {package} for linux-x64";
             }
 
             if (!IsWhole(path))
@@ -83,7 +83,7 @@ internal static partial class NativeLibraries
 
         if (MissingFile().Match(complaint) is { Success: true } missing)
         {
-            return $"{path} needs {missing.Groups["file"].Value}, which is not on board; publish again with the package libtorch-cpu-linux-x64";
+            return $"{path} needs {missing.Groups["file"].Value}, which is missing; publish again with the package libtorch-cpu-linux-x64";
         }
 
         return $"{path} cannot be loaded: {complaint.ReplaceLineEndings(" ")}";

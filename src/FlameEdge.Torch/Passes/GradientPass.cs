@@ -33,7 +33,7 @@ internal sealed class GradientPass : IGradientPass
         if (rows * _network.FeatureCount != samples.Length || logits.Length != rows * _network.ClassCount)
         {
             throw new ArgumentException(
-                $"{samples.Length} values are no rows of {_network.FeatureCount} features, or {logits.Length} are not their logits",
+                $"each row needs {_network.FeatureCount} values and {_network.ClassCount} logits, but got {samples.Length} and {logits.Length} in all",
                 nameof(samples)
             );
         }
@@ -124,5 +124,5 @@ internal sealed class GradientPass : IGradientPass
 
     private static Span<float> ValuesOf(Tensor tensor) => MemoryMarshal.Cast<byte, float>(tensor.bytes);
 
-    private static InvalidOperationException NoForward() => new("call Forward first, anew after every step");
+    private static InvalidOperationException NoForward() => new("call Forward first, and again after every step");
 }

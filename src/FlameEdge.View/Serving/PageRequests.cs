@@ -76,7 +76,7 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
             await Refusal.SendAsync(
                 context,
                 StatusCodes.Status502BadGateway,
-                $"The broker did not take it within {s_patience.TotalSeconds:0} s."
+                $"The request did not finish within {s_patience.TotalSeconds:0} s."
             );
         }
     }

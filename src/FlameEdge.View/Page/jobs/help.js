@@ -11,7 +11,7 @@ const words = {
   OtherInput: "it was made for other sensors",
   OtherBackbone: "it needs another base model",
   BrokenChain: "it changes a part that this site does not have",
-  NotFinite: "it contains values that are no numbers",
+  NotFinite: "it contains values that are not numbers",
   TooLarge: "its values are far too large",
   FiresOnOthers: "it takes other classes for its own",
   DoesNotSeparate: "it does not recognise its class here",

@@ -37,7 +37,7 @@ export class Submission {
 
     const [file] = files;
     const fault = files.length > 1 ? "Submit one file at a time."
-      : !/\.(ya?ml|json)$/i.test(file.name) ? `${file.name} is no job file. Choose a .yaml or .json file.`
+      : !/\.(ya?ml|json)$/i.test(file.name) ? `${file.name} is not a job file. Choose a .yaml or .json file.`
         : file.size > longestFile ? `${file.name} is larger than 4 MB, which no controller takes.`
           : null;
     if (fault !== null) {
