@@ -29,7 +29,7 @@ public sealed class BatchOrder
     /// <summary>Batches of one epoch.</summary>
     public int BatchesPerEpoch => Size == 0 ? 0 : (_order.Length + Size - 1) / Size;
 
-    /// <summary>Begins again; the order depends on <paramref name="seed"/> alone.</summary>
+    /// <summary>Restarts the order, which depends only on <paramref name="seed"/>.</summary>
     public void Start(ulong seed)
     {
         _generator = new PortableRandom(seed);

@@ -5,8 +5,8 @@ using FlameEdge.Rounds;
 namespace FlameEdge.Models;
 
 /// <summary>
-/// Writes the counts of <see cref="NumberBins"/> as pairs of place and count, leaving out zeros: a device's few rows fill a small part of
-/// the table, and each round sends it.
+/// Writes the counts of <see cref="NumberBins"/> as pairs of index and count, without zeros. A worker's few rows fill little of the table,
+/// which is sent every round.
 /// </summary>
 internal sealed class BinCountsJson : JsonConverter<ConfusionMatrix>
 {

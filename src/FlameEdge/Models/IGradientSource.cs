@@ -49,8 +49,8 @@ public interface IGradientPass : IDisposable
     ReadOnlySpan<float> ParameterGradients { get; }
 
     /// <summary>
-    /// Makes one step of the trainer's optimizer with such an outside gradient, on the rows of the last forward pass. Optimizer state goes
-    /// on until the trainer loads or trains.
+    /// Makes one optimizer step with the given gradient, on the rows of the last forward pass. The optimizer's state is kept until the
+    /// trainer loads or trains.
     /// </summary>
     void Step(ReadOnlySpan<float> logitGradients);
 }

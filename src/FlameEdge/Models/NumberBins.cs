@@ -19,7 +19,7 @@ internal static class NumberBins
     /// <summary>The step of a value in deviations from the mean; limits are inclusive, as those of bands.</summary>
     public static int Of(double scaled) => (int)Math.Clamp(Math.Ceiling((scaled + Deviations) * PerDeviation), 0, Count - 1);
 
-    /// <summary>What people call the steps, such as <c>12.5 to 15</c>.</summary>
+    /// <summary>The names of the bins, such as <c>12.5 to 15</c>.</summary>
     public static IReadOnlyList<string> NamesOf(NumberLabel label) =>
         ClassMerge.NamesOf([
             .. Enumerable

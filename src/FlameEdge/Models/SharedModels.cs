@@ -3,7 +3,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Models;
 
-/// <summary>Lets the trainers of one process use a few opened models in turn, because each needs far more memory than its values.</summary>
+/// <summary>
+/// Shares a few opened models among the trainers of one process, because an opened model needs far more memory than its values.
+/// </summary>
 /// <remarks>Thread-safe. It has as many models of a kind as have been in use at the same time.</remarks>
 internal sealed class SharedModels : IDisposable
 {

@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What the words of an answer mean for a dataset. The members are those of <see cref="GivenAnswer"/>.</summary>
+/// <summary>The meaning of an answer's words for a dataset. The members are those of <see cref="GivenAnswer"/>.</summary>
 internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClass, string? Before)
 {
     /// <summary>Interprets an answer. Returns its meaning, or the reason why it is rejected.</summary>

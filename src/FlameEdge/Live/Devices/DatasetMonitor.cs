@@ -110,7 +110,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <summary>Compares the devices' history with the values that a model expects.</summary>
     public ComparedHistory Compared { get; }
 
-    /// <summary>Lets devices learn what is usual.</summary>
+    /// <summary>Teaches the devices their usual behaviour.</summary>
     public UsualLessons Lessons { get; }
 
     /// <summary>Lines for the log.</summary>

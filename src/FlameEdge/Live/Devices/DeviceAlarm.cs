@@ -46,7 +46,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         BeginPeriod(memory.AlarmFrom);
     }
 
-    /// <summary>Lets the period begin at the first window of the cause; null changes nothing.</summary>
+    /// <summary>Moves the start of the period to the first window of the cause. Null changes nothing.</summary>
     public void BeginPeriod(DateTimeOffset? from) => Period = Period is null ? null : Period with { From = from ?? Period.From };
 
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>

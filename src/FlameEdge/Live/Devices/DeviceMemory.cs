@@ -91,7 +91,7 @@ internal sealed record DeviceMemory
     /// <summary>The end of the pause that people have set; null if there is none.</summary>
     public DateTimeOffset? Paused { get; init; }
 
-    /// <summary>What was left of that pause, in seconds.</summary>
+    /// <summary>The remaining time of the pause, in seconds.</summary>
     public double? PausedSeconds { get; init; }
 
     /// <summary>The remaining pause after a start, even if the agent starts with an old date; null if none remains.</summary>

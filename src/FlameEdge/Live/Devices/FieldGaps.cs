@@ -78,7 +78,7 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
         }
     }
 
-    /// <summary>Lets all gaps start again from zero.</summary>
+    /// <summary>Resets all gaps to zero.</summary>
     public void Restart(TimeSpan now)
     {
         Blind = 0;

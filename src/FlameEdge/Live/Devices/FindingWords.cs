@@ -3,7 +3,7 @@ using FlameEdge.Live.Detecting.Daily;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What a daily check has found, in words.</summary>
+/// <summary>Formats the finding of a daily check.</summary>
 internal static class FindingWords
 {
     private const int FewestDigits = 3;

@@ -46,7 +46,7 @@ internal sealed record MonitorTerms
     /// <summary>How long unusual behaviour lasts before it becomes usual by itself.</summary>
     public TimeSpan AcceptAfter { get; init; } = TimeSpan.MaxValue;
 
-    /// <summary>What counts as unusual behaviour.</summary>
+    /// <summary>The settings for detecting unusual behaviour.</summary>
     public DetectorSettings Detector { get; init; } = new();
 
     /// <summary>The file of the model that names classes; null for none.</summary>
@@ -150,7 +150,7 @@ internal sealed record MonitorTerms
             ? features
             : [.. features, .. Labels.Select(label => label < measured.Length ? (float)measured[label] : float.NaN)];
 
-    /// <summary>The same window in which all values of some fields are missing.</summary>
+    /// <summary>A copy of a window with all values of the given fields set to missing.</summary>
     /// <param name="window">Its values.</param>
     /// <param name="fields">The fields, as bits.</param>
     public float[] Without(float[] window, ulong fields)

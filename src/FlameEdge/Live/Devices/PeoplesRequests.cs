@@ -54,7 +54,7 @@ internal sealed class PeoplesRequests(
         }
     }
 
-    /// <summary>Learns from an answer that is kept.</summary>
+    /// <summary>Applies a stored answer to its device.</summary>
     /// <param name="answer">The answer.</param>
     /// <param name="windows">What the device showed at that time.</param>
     /// <param name="isFitDue">Whether what is usual must be learned again.</param>

@@ -4,7 +4,8 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.Devices;
 
 /// <summary>
-/// Asks people about the windows that a model is least sure of, soon after they happened: few a day, and no two alike. Not thread-safe.
+/// Asks people about the windows that a model is least sure of. It asks soon after the window, a few times a day, and never about similar
+/// windows. Not thread-safe.
 /// </summary>
 /// <param name="terms">How many questions a day may have.</param>
 /// <param name="devices">The devices.</param>

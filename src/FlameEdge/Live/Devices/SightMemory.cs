@@ -23,7 +23,7 @@ internal sealed record SightMemory
     /// <summary>How long fields have come without a value; null for none.</summary>
     public Dictionary<string, double>? MissingSeconds { get; init; }
 
-    /// <summary>Those of them that have passed the limit; null for none.</summary>
+    /// <summary>The missing fields that have passed the limit; null for none.</summary>
     public string[]? Blind { get; init; }
 
     /// <summary>The state of the alarm; null while there is none.</summary>

@@ -56,7 +56,7 @@ internal sealed class SilenceWatch
     /// <summary>True while missing values are a reason for an alarm.</summary>
     public bool IsOn => _held.IsOn;
 
-    /// <summary>What is missing at present; null for nothing.</summary>
+    /// <summary>The data that are missing at present; null if nothing is missing.</summary>
     public Blindness? Cause =>
         (IsSilent, _isOffline, _quiet.IsConfirmed) switch
         {

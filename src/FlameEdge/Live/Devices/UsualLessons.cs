@@ -18,7 +18,7 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
         }
     }
 
-    /// <summary>Lets a device learn what is usual from its windows without an alarm, the oldest first.</summary>
+    /// <summary>Fits a device's usual behaviour to its windows without an alarm, given oldest first.</summary>
     public void Learn(string level, IReadOnlyList<HistoryRow> rows)
     {
         lock (gate)

@@ -88,7 +88,7 @@ internal sealed class UsualWatch
 
     private string[] Names => [.. _terms.Values, .. _differences];
 
-    /// <summary>Judges these values too from now on, which follow those of a window.</summary>
+    /// <summary>Also checks these values, which are appended to those of a window.</summary>
     /// <param name="names">What they are called.</param>
     /// <param name="age">How long the device has been watched. If a value is new, <c>range</c> learns its limit again from then on.</param>
     public void Compare(IReadOnlyList<string> names, TimeSpan age)
@@ -214,7 +214,7 @@ internal sealed class UsualWatch
         }
     }
 
-    /// <summary>What is usual for each value, in the mode that the last window was in.</summary>
+    /// <summary>The usual range of each value, in the mode of the last window.</summary>
     /// <remarks>None on the first day, before <see cref="UsualBehaviour.FewestForRange"/> windows are learned.</remarks>
     public IReadOnlyList<UsualRange> Ranges() =>
         _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(_window);
@@ -222,7 +222,7 @@ internal sealed class UsualWatch
     /// <summary>The values that the checks which are on find unusual. Without any, those furthest from their usual range.</summary>
     public IReadOnlyList<LiveReason> Reasons() => new AlarmReasons(Names, Ranges(), _detector.Daily).Of(_alarms.On, Begun);
 
-    /// <summary>What is usual for each value, and what would raise an alarm of <c>range</c> now.</summary>
+    /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
     public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(Names, Ranges(), null).Limits();
 
     /// <summary>The state to restore after a restart.</summary>

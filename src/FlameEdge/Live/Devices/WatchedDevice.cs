@@ -134,7 +134,7 @@ internal sealed class WatchedDevice
     /// <summary>The name in messages. A topic's level may be longer than a retained message.</summary>
     public string Shown => Name.Length == 0 ? _terms.Dataset : Name[..Math.Min(Name.Length, LongestShown)];
 
-    /// <summary>What is usual for each value, in the mode that it was last in.</summary>
+    /// <summary>The usual range of each value, in the device's last mode.</summary>
     public IReadOnlyList<UsualRange> Usual => _usual.Ranges();
 
     /// <summary>The values of the last window that are furthest from what is usual.</summary>

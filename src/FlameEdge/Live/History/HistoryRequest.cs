@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>A client asks for a device's rows.</summary>
+/// <summary>A client's request for a device's rows.</summary>
 /// <param name="Level">The device as a topic level.</param>
 /// <param name="Length">How far back.</param>
 /// <param name="Mark">The client's own mark, for its answer.</param>

@@ -84,7 +84,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         return found;
     }
 
-    /// <summary>Lets a device's rows of a time count as unusual, or no longer; true if that has changed some.</summary>
+    /// <summary>Marks a device's rows in a period as unusual or usual. Returns true if any row has changed.</summary>
     public async Task<bool> MarkAsync(
         string level,
         DateTimeOffset from,

@@ -30,7 +30,7 @@ internal sealed class MinuteChoice(string device)
         }
     }
 
-    /// <summary>Lets the window that is not stored yet count as unusual, or as usual, if it is of this time.</summary>
+    /// <summary>Marks the window that is not stored yet as unusual or usual, if it lies in this period.</summary>
     public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual)
     {
         if (_chosen is { } row && row.Time >= from && row.Time <= to)

@@ -57,7 +57,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
         }
     }
 
-    /// <summary>What a device showed from one time to another, the oldest first; the first one may have begun earlier.</summary>
+    /// <summary>A device's states in a period, the oldest first. The first state may have begun earlier.</summary>
     public async Task<IReadOnlyList<LiveEarlierState>> ReadAsync(
         string level,
         DateTimeOffset from,

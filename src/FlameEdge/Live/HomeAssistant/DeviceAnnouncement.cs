@@ -21,7 +21,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
     /// <summary>Takes the place of the agent's name in the ids of devices and entities; null for that name.</summary>
     public string? Id { get; init; }
 
-    /// <summary>What was announced before.</summary>
+    /// <summary>The entities that were announced before.</summary>
     public AnnouncedEntities Entities { get; init; } = new([]);
 
     /// <summary>Takes a line if something does not fit the message.</summary>

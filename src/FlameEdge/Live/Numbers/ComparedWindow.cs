@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Numbers;
 
-/// <summary>What was measured in a window, beside what a model gives: one value for each of its labels, NaN if one is missing.</summary>
+/// <summary>The measured and predicted values of a window: one for each label, NaN if missing.</summary>
 /// <param name="Measured">The means over the window.</param>
 /// <param name="Expected">What the model gives for this window.</param>
 /// <param name="Forecast">What it gives for later; null for a model that does not look ahead.</param>

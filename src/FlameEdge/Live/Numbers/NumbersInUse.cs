@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Numbers;
 /// <param name="Model">The model; null for one that names classes.</param>
 internal sealed record NumbersInUse(INumberModel? Model)
 {
-    /// <summary>What the differences between measured and expected are called, beside the values of a window.</summary>
+    /// <summary>The names of the differences between measured and expected values, which follow a window's values.</summary>
     public IReadOnlyList<string> Differences { get; } = [.. (Model?.Labels ?? []).Select(static label => $"{label.Column} minus expected")];
 
     /// <summary>Windows of one device with their differences behind their values.</summary>
@@ -14,7 +14,7 @@ internal sealed record NumbersInUse(INumberModel? Model)
     public IReadOnlyList<HistoryRow> Compare(IReadOnlyList<HistoryRow> rows) =>
         Model is null ? rows : With(rows, new WindowComparison(Model).Take(rows, TimeSpan.Zero, DateTimeOffset.UnixEpoch));
 
-    /// <summary>The same where the comparison is known.</summary>
+    /// <summary>Appends the differences of a finished comparison to the windows.</summary>
     public static IReadOnlyList<HistoryRow> With(IReadOnlyList<HistoryRow> rows, IReadOnlyList<ComparedWindow> compared) =>
         [.. rows.Zip(compared, static (row, found) => row with { Values = [.. row.Values, .. found.Differences] })];
 }

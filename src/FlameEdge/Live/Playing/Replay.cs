@@ -44,7 +44,7 @@ internal sealed class Replay
         _run = new(_monitor, host, History);
     }
 
-    /// <summary>What is watched.</summary>
+    /// <summary>The monitor's rules.</summary>
     public MonitorTerms Terms { get; }
 
     /// <summary>The windows of the last days.</summary>

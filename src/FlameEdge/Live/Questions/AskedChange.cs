@@ -26,7 +26,7 @@ internal sealed record AskedChange(
     /// <summary>True if people have called it a fault, or unusual.</summary>
     public bool IsFault { get; init; }
 
-    /// <summary>What answers call it.</summary>
+    /// <summary>The id by which answers refer to the change.</summary>
     [JsonIgnore]
     public string Id => string.Create(CultureInfo.InvariantCulture, $"c{From.ToUnixTimeSeconds()}");
 

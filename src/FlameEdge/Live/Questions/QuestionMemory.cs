@@ -26,7 +26,7 @@ internal sealed class QuestionStore(IStateStore state, string dataset)
 {
     private const string Collection = "live_questions";
 
-    /// <summary>What an earlier run kept.</summary>
+    /// <summary>Loads the state of an earlier run.</summary>
     public async Task<QuestionMemory> LoadAsync(CancellationToken cancellationToken)
     {
         try

@@ -12,7 +12,7 @@ public sealed record LiveFigures(
     IReadOnlyDictionary<string, long> Windows
 )
 {
-    /// <summary>What cannot be seen, in words, by dataset. A dataset whose devices are all seen is left out.</summary>
+    /// <summary>A description of the devices that cannot be seen, by dataset. Datasets without such devices are left out.</summary>
     internal IReadOnlyDictionary<string, string> Blind { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>The sum over monitors; null without any.</summary>

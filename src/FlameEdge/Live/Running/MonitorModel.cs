@@ -62,7 +62,7 @@ internal sealed class MonitorModel
             WindowFit.Checked(host.Open(content, name, terms.Values, terms.Classes), name, terms.Sampling);
     }
 
-    /// <summary>Where the model in use is named.</summary>
+    /// <summary>The topic that describes the model in use.</summary>
     public LiveTopic Topic => new(_host.Agent, _monitor.Terms.Dataset, string.Empty, LiveKind.Model);
 
     /// <summary>

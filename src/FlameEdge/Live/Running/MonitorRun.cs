@@ -58,7 +58,7 @@ internal sealed class MonitorRun
 
     public DatasetMonitor Monitor => _monitor;
 
-    /// <summary>Where the model in use is named.</summary>
+    /// <summary>The topic that describes the model in use.</summary>
     public LiveTopic ModelTopic => _model.Topic;
 
     /// <summary>Stores and publishes what is due, and lets a device learn.</summary>

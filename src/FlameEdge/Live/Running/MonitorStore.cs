@@ -9,10 +9,10 @@ namespace FlameEdge.Live.Running;
 /// <remarks>Each device also has a copy in a file beside the database, which replaces a lost state.</remarks>
 internal sealed class MonitorStore(IStateStore state)
 {
-    /// <summary>Where the state keeps the copies.</summary>
+    /// <summary>The collection that holds the copies.</summary>
     public const string Copies = "live_devices";
 
-    /// <summary>Where the state keeps what the daily checks have learned. It has no copy, and released agents ignore it.</summary>
+    /// <summary>The collection that holds the state of the daily checks. It has no copy, and released agents ignore it.</summary>
     public const string Checks = "live_checks";
 
     private const string Collection = "live";

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>What an agent has posted of a dataset, as it is stored.</summary>
+/// <summary>The stored list of the devices and entities that an agent has published for a dataset.</summary>
 /// <param name="Devices">The devices as topics' levels.</param>
 /// <param name="Discovery">The prefix of their announcements; null if there are none.</param>
 /// <param name="Entities">The platform of each entity that was ever announced, by its key.</param>

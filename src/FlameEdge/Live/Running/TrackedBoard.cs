@@ -11,7 +11,7 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
     private readonly HashSet<LiveTopic> _posted = [];
     private readonly HashSet<LiveTopic> _left = [];
 
-    /// <summary>Where the devices of each dataset are announced, or were last.</summary>
+    /// <summary>The present or last discovery prefix of each dataset.</summary>
     public Dictionary<string, string> DiscoveryPrefixes { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The retained messages of the present monitors.</summary>
@@ -42,7 +42,7 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
         HasNews = true;
     }
 
-    /// <summary>What is left over. Announcements come first: their templates fail on an empty state.</summary>
+    /// <summary>The topics of stale messages. Announcements come first, because their templates fail on an empty state.</summary>
     public IReadOnlyList<LiveTopic> Leftovers() => [.. _left.OrderBy(static topic => topic.Kind != LiveKind.Discovery)];
 
     /// <summary>A message that was left over is no longer at the broker.</summary>

@@ -24,7 +24,7 @@ public sealed class MonitorSettings
     /// </summary>
     public string? SilentAfter { get; set; }
 
-    /// <summary>What raises an alarm, and when.</summary>
+    /// <summary>The causes and timing of alarms.</summary>
     public AlarmSettings Alarm { get; set; } = new();
 
     /// <summary>True if the dataset's devices are similar machines in one place. Each is then also compared with the others.</summary>
@@ -48,7 +48,7 @@ public sealed class MonitorSettings
     internal string Key { get; set; } = string.Empty;
 }
 
-/// <summary>What raises an alarm, and when.</summary>
+/// <summary>The causes and timing of alarms.</summary>
 public sealed class AlarmSettings
 {
     /// <summary>Classes that raise an alarm. By default all classes of the dataset but the first.</summary>

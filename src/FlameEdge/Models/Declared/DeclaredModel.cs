@@ -76,8 +76,8 @@ public sealed class DeclaredModel
     }
 
     /// <summary>
-    /// Writes the first values of what is learned: zeros for a softmax regression, where the loss is convex; else weights normal with
-    /// variance 2 / fan-in, biases zero.
+    /// Initializes the learned parameters. A softmax regression starts at zero, because its loss is convex. Other models get normal weights
+    /// with variance 2 / fan-in, and zero biases.
     /// </summary>
     /// <seealso href="https://arxiv.org/abs/1502.01852">He et al. 2015, equation 10</seealso>
     public void Initialize(ulong seed, Span<float> parameters) => Draw(seed, Layout, parameters);

@@ -24,7 +24,7 @@ internal static class WorkerMemory
     public static long LeastOf(JobSpec job, RoleSpec role) =>
         job.Model is { } model ? BytesOf(s_sizes.GetValue(model, SizeOf), role, job.TrainingOf(role.Name)) : 0;
 
-    /// <summary>The same, or what the role asks for where that is more.</summary>
+    /// <summary>The larger of the estimated minimum and the memory that the role asks for.</summary>
     public static long NeedOf(JobSpec job, RoleSpec role) => Math.Max(role.Needs.MemoryBytes ?? 0, LeastOf(job, role));
 
     /// <summary>Refuses a model that a role's worker cannot hold, before anything is allocated.</summary>

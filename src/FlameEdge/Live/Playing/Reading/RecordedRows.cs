@@ -56,7 +56,7 @@ internal sealed class RecordedRows : IDisposable
     /// <summary>The names of a row's values.</summary>
     public IReadOnlyList<string> Fields { get; }
 
-    /// <summary>The same with the columns that have no value at all, as <see cref="RecordedDevice.Values"/> counts them.</summary>
+    /// <summary>All fields, including those without any value, in the order of <see cref="RecordedDevice.Values"/>.</summary>
     public IReadOnlyList<string> AllFields { get; }
 
     /// <summary>The devices, by <see cref="RecordedRow.Device"/>.</summary>
@@ -80,7 +80,7 @@ internal sealed class RecordedRows : IDisposable
     /// <summary>The usual time from one row of a device to its next.</summary>
     public TimeSpan Pace => Devices.Select(static device => device.Pace).Order().ElementAt(Devices.Count / 2);
 
-    /// <summary>What was left out of the files, or assumed.</summary>
+    /// <summary>Notes on omissions and assumptions in reading the files.</summary>
     public List<string> Notes { get; } = [];
 
     /// <summary>Reads and sorts the files.</summary>

@@ -82,10 +82,10 @@ internal sealed class RecordingFile
     /// <summary>The columns that are read as numbers, by the names that were asked for.</summary>
     public IReadOnlyList<string> Fields { get; }
 
-    /// <summary>Those of them that hold yes and no.</summary>
+    /// <summary>The fields that hold yes and no.</summary>
     public IReadOnlyList<string> YesNo { get; }
 
-    /// <summary>What was skipped or assumed.</summary>
+    /// <summary>Notes on omissions and assumptions in reading the file.</summary>
     public List<string> Notes { get; }
 
     /// <summary>The name of a file without its endings, which is that of its device.</summary>

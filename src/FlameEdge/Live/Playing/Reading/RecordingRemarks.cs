@@ -3,7 +3,7 @@ using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Live.Playing.Reading;
 
-/// <summary>What people should know about a recording before they trust its alarms.</summary>
+/// <summary>Builds the notes that people should read before they trust a recording's alarms.</summary>
 internal static class RecordingRemarks
 {
     private const int MostNames = 5;

@@ -29,7 +29,7 @@ internal sealed class DeviceScore
         _coming = new(_faults.Concat(excused).OrderBy(static tally => tally.Fault.From));
     }
 
-    /// <summary>Of all windows that count.</summary>
+    /// <summary>The average precision over all scored windows.</summary>
     public AveragePrecision Precision { get; } = new();
 
     /// <summary>Posts outside the faults.</summary>
@@ -41,7 +41,7 @@ internal sealed class DeviceScore
     /// <summary>Windows outside the faults.</summary>
     public long SoundWindows { get; private set; }
 
-    /// <summary>Those of them in an alarm.</summary>
+    /// <summary>The number of windows that are outside the faults and in an alarm.</summary>
     public long SoundWindowsInAlarm { get; private set; }
 
     /// <summary>Takes the device's next window.</summary>

@@ -25,7 +25,7 @@ internal sealed class ReplayScore(IReadOnlyList<DeviceScore> devices)
     /// <summary>Posts outside the faults.</summary>
     public long FalseAlarms => devices.Sum(static device => device.FalseAlarms);
 
-    /// <summary>The same for a week of one device without a fault; null without such time.</summary>
+    /// <summary>False alarms per device and week without a fault; null if there is no such time.</summary>
     public double? FalseAlarmsPerWeek =>
         devices.Sum(static device => device.SoundTime.TotalDays) is > 0 and var days ? FalseAlarms * DaysOfWeek / days : null;
 
@@ -38,6 +38,6 @@ internal sealed class ReplayScore(IReadOnlyList<DeviceScore> devices)
     /// <summary>The mean average precision of the devices with faults; null without one.</summary>
     public double? Precision => devices.Average(static device => device.Precision.Value());
 
-    /// <summary>The same for random scores.</summary>
+    /// <summary>The mean average precision that random scores would reach.</summary>
     public double? PrecisionByChance => devices.Average(static device => device.Precision.ByChance);
 }

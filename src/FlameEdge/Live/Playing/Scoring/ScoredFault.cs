@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Playing.Scoring;
 
-/// <summary>What became of a known fault.</summary>
+/// <summary>The result of a replay for one known fault.</summary>
 /// <param name="Fault">The fault.</param>
 /// <param name="Windows">The windows in it that count. Without one, no alarm can find it.</param>
 /// <param name="FoundAt">The first post of an alarm in it; null if it was missed.</param>
