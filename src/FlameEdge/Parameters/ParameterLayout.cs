@@ -5,7 +5,7 @@ using System.Text;
 
 namespace FlameEdge.Parameters;
 
-/// <summary>What a tensor is for.</summary>
+/// <summary>The purpose of a tensor.</summary>
 public enum ParameterKind
 {
     /// <summary>Changed by gradients.</summary>

@@ -92,11 +92,11 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
                 nameof(classes)
             );
 
-    /// <summary>The same counts under the classes' names; the numbers stay for classes beyond the list.</summary>
+    /// <summary>A copy with the given class names. Classes beyond the list are named by their number.</summary>
     public ConfusionMatrix Named(IReadOnlyList<string>? names) =>
         names is null ? this : new([.. Classes.Select((one, index) => one with { Name = NameOf(names, index) })], _counts);
 
-    /// <summary>The same without the counts of pairs.</summary>
+    /// <summary>A copy with only the sums of each class.</summary>
     public ConfusionMatrix WithoutCounts() => new(Classes, []);
 
     /// <summary>The sum of both; names are those of this one.</summary>

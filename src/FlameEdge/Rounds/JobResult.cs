@@ -36,7 +36,7 @@ public sealed record JobResult
     public required string Model { get; init; }
 
     /// <summary>
-    /// What the run learned from: <c>description</c> has its classes and features, <c>datasets</c> the rows of each dataset.
+    /// The data that the run learned from: <c>description</c> has its classes and features, <c>datasets</c> the rows of each dataset.
     /// </summary>
     public JsonElement? Data { get; init; }
 

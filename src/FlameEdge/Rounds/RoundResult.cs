@@ -88,6 +88,6 @@ public sealed record RoundResult
                 Numbers = Numbers is null ? null : [.. Numbers.Select(static number => number with { Matrix = null })],
             };
 
-    /// <summary>What became of each worker.</summary>
+    /// <summary>The verdict on each worker.</summary>
     public required IReadOnlyList<WorkerVerdict> Verdicts { get; init; }
 }

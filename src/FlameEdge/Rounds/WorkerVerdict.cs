@@ -14,7 +14,7 @@ public enum Verdict
     [JsonStringEnumMemberName("late")]
     Late,
 
-    /// <summary>It left, or its device was lost, before its update was complete.</summary>
+    /// <summary>The worker left, or its agent was lost, before its update was complete.</summary>
     [JsonStringEnumMemberName("left")]
     Left,
 
@@ -30,7 +30,7 @@ public enum Verdict
     [JsonStringEnumMemberName("unheard")]
     Unheard,
 
-    /// <summary>It was not chosen for this round.</summary>
+    /// <summary>The worker was not chosen for this round.</summary>
     [JsonStringEnumMemberName("not-selected")]
     NotSelected,
 

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Tasklets;
 
-/// <summary>What a program can use: its place in the job, its channels, its data, an engine, stored state and the time.</summary>
+/// <summary>The context of a role's program: its place in the job, its channels, its data, an engine, stored state and a clock.</summary>
 public sealed record RoleContext
 {
     /// <summary>The job and all its workers, as they were when this worker started.</summary>
@@ -48,7 +48,7 @@ public sealed record RoleContext
     /// <summary>The models that the trainers of a simulation share; null in a run that stores its updates.</summary>
     internal SharedModels? Simulation { get; init; }
 
-    /// <summary>Where an aggregator stores its round's updates. A robust rule reads them from there, also in a simulation.</summary>
+    /// <summary>The store for an aggregator's updates of a round. A robust rule reads them from there, also in a simulation.</summary>
     internal IStateStore UpdateState => Simulation is not null && Job.Robust is null ? NoState.Instance : State;
 
     /// <summary>True if this process runs all workers of the job, and so has the data of all.</summary>
@@ -60,7 +60,7 @@ public sealed record RoleContext
     /// <summary>Reads what the datasets of the job hold, as far as this process knows.</summary>
     internal Func<IReadOnlyList<SourceReport>> Reports { get; init; } = static () => [];
 
-    /// <summary>What the run learns from, with what is known of each dataset by now.</summary>
+    /// <summary>The run's description, with a summary of each dataset reported so far.</summary>
     internal DescribedData? Data =>
         Description is { } description
             ? new(
@@ -117,7 +117,7 @@ public sealed record RoleContext
             );
     }
 
-    /// <summary>The same, or null if no channel carries the tag for this role.</summary>
+    /// <summary>The channel on which this role has the function tag; null if there is none.</summary>
     internal IChannel? FindChannel(string tag) => Job.Graph.Channels.Any(channel => channel.Has(Worker.Role, tag)) ? ChannelOf(tag) : null;
 
     /// <summary>How updates are written on <paramref name="channel"/>.</summary>

@@ -1,6 +1,6 @@
 namespace FlameEdge.Tasklets;
 
-/// <summary>What comes after a step.</summary>
+/// <summary>Decides which step runs next.</summary>
 public enum Flow
 {
     /// <summary>The next step of the chain.</summary>

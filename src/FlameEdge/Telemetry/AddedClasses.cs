@@ -10,7 +10,7 @@ namespace FlameEdge.Telemetry;
 /// <summary>The classes that people and neighbours have added to a dataset. They follow those of its settings. Thread-safe.</summary>
 internal sealed class AddedClasses
 {
-    /// <summary>Where the state keeps them, by dataset. Each document is also a file beside the database.</summary>
+    /// <summary>The collection of added classes, by dataset. Each document is also a file beside the database.</summary>
     public const string Collection = "live_classes";
 
     private const int Most = 8;

@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>What a drop means for its dataset.</summary>
+/// <summary>The effect of a drop on its dataset.</summary>
 internal enum DropKind
 {
     /// <summary>A message with readings is lost, also for a monitor.</summary>

@@ -22,7 +22,9 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
     /// <summary>The class of an equally long time before it; null for none.</summary>
     public string? Before { get; init; }
 
-    /// <summary>Where the time before it ends, if its cause began earlier than <see cref="From"/>; otherwise null.</summary>
+    /// <summary>
+    /// The start of the cause, if that is earlier than <see cref="From"/>; otherwise null. The period of <see cref="Before"/> ends there.
+    /// </summary>
     public DateTimeOffset? CauseFrom { get; init; }
 
     /// <summary>True if it replaces only earlier answers of its own class.</summary>

@@ -37,7 +37,7 @@ internal interface IWindowObserver
     /// <param name="features">Its features, for the observer to keep.</param>
     void Take(string device, float[] features);
 
-    /// <summary>The same for a dataset whose labels are measured values.</summary>
+    /// <summary>Receives a complete window of a dataset whose labels are measured values.</summary>
     /// <param name="device">The device.</param>
     /// <param name="features">The window's features.</param>
     /// <param name="values">What was measured in it: [labels], NaN if a value is missing.</param>

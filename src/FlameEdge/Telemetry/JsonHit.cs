@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>What a path has found.</summary>
+/// <summary>A value that a JSON path has found.</summary>
 /// <param name="Element">The value.</param>
 /// <param name="IsBad">True if its item marks it as bad.</param>
 internal readonly record struct JsonHit(JsonElement Element, bool IsBad = false)
@@ -10,7 +10,7 @@ internal readonly record struct JsonHit(JsonElement Element, bool IsBad = false)
     /// <summary>The named item that the path has found by its place; null for none.</summary>
     public Place? Placed { get; init; }
 
-    /// <summary>The same, or the value of an object such as <c>{"value":52.1}</c>.</summary>
+    /// <summary>The inner value of an object such as <c>{"value":52.1}</c>; otherwise this hit.</summary>
     public JsonHit Unwrapped =>
         Element.ValueKind == JsonValueKind.Object && JsonItem.ValueOf(Element) is { } value
             ? this with
@@ -20,6 +20,6 @@ internal readonly record struct JsonHit(JsonElement Element, bool IsBad = false)
             }
             : this;
 
-    /// <summary>Where the place begins and ends in the path, and the name of the item there.</summary>
+    /// <summary>The position of a list index in the path, and the name of the item at that index.</summary>
     public sealed record Place(int Start, int End, string Name);
 }

@@ -56,7 +56,7 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
         }
     }
 
-    /// <summary>Lets no value that came before now complete a sample.</summary>
+    /// <summary>Prevents earlier values from completing a sample.</summary>
     public void Clear() => Array.Clear(_isNew);
 
     /// <summary>Writes all values.</summary>

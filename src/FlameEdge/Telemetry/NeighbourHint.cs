@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>What a neighbour's model sees in a window. It helps people to find the cause, and raises no alarm.</summary>
+/// <summary>The prediction of a neighbour's model for a window. It helps people to find the cause, and raises no alarm.</summary>
 /// <param name="Class">The class.</param>
 /// <param name="Confidence">How sure the model is, from 0 to 1.</param>
 /// <param name="From">Whose model it is.</param>

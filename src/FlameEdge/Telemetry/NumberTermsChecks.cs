@@ -79,7 +79,7 @@ internal static class NumberTermsChecks
         }
     }
 
-    /// <summary>What a dataset with classes cannot have.</summary>
+    /// <summary>Checks that a dataset with classes has no keys for measured values.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> OfClasses(TelemetrySettings settings)
     {
         var label = settings.Label;

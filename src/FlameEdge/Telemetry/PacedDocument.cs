@@ -9,7 +9,7 @@ namespace FlameEdge.Telemetry;
 /// <summary>A stored document that changes often. Larger documents are written less often, to spare flash memory.</summary>
 internal sealed class PacedDocument(IStateStore state, string key, TimeProvider time)
 {
-    /// <summary>Where such documents are.</summary>
+    /// <summary>The collection of these documents.</summary>
     public const string Collection = "telemetry_intake";
 
     private const double BytesPerMinute = 32 << 10;

@@ -3,7 +3,7 @@ namespace FlameEdge.Telemetry;
 /// <summary>A time as a message has it. <see cref="TimeUnits"/> makes seconds of it.</summary>
 internal readonly record struct ReadingTime(double Value, ReadingTime.Kinds Kind)
 {
-    /// <summary>What the value counts.</summary>
+    /// <summary>The unit and origin of the value.</summary>
     public enum Kinds
     {
         /// <summary>Seconds since 1970.</summary>

@@ -6,10 +6,10 @@ namespace FlameEdge.Telemetry;
 /// <summary>Parses numbers and times as devices write them. NaN means a missing value, and null means an invalid one.</summary>
 internal static class ReadingValue
 {
-    /// <summary>What a warning advises for a value that is no number.</summary>
+    /// <summary>The advice in a warning about a value that is not a number.</summary>
     public const string Remedy = "send a number, true or false, or null for a missing value";
 
-    /// <summary>What a warning advises for a time that cannot be read.</summary>
+    /// <summary>The advice in a warning about a time that cannot be read.</summary>
     public const string TimeRemedy = "send a number, or ISO 8601 such as 2026-01-05T08:00:11Z";
 
     // A four-digit year and a dash: 01/02/2026 could be two dates, and is refused.

@@ -11,7 +11,7 @@ internal static class ReceivedText
     /// <summary>The text in quotes, cut to 40 characters, without control characters.</summary>
     public static string Quote(string text) => $"'{Plain(text)}'";
 
-    /// <summary>The same of bytes.</summary>
+    /// <summary>Quotes UTF-8 bytes like a text.</summary>
     public static string Quote(ReadOnlySpan<byte> utf8) => Quote(Encoding.UTF8.GetString(utf8[..Math.Min(utf8.Length, 4 * Longest)]));
 
     /// <summary>The text in quotes, cut only after 200 characters: two topics may differ at their end.</summary>

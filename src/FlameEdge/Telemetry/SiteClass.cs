@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>What a live site knows of a class.</summary>
+/// <summary>A live site's knowledge of one class.</summary>
 /// <param name="Name">Name of the class.</param>
 /// <param name="Rows">The site's labelled rows of this class.</param>
 public sealed record SiteClass(string Name, int Rows)

@@ -3,10 +3,7 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>
-/// A fair sample of a stream of rows, of bounded size: each row seen so far is in it with the same chance. The same stream and seed keep
-/// the same rows.
-/// </summary>
+/// <summary>A uniform random sample of bounded size from a stream of rows. The same stream and seed keep the same rows.</summary>
 /// <remarks>Not thread-safe. Balanced, each class has an equal part of the places and is sampled by itself.</remarks>
 /// <seealso href="https://doi.org/10.1145/3147.3165">Vitter 1985: random sampling with a reservoir, algorithm R</seealso>
 internal sealed class TelemetryReservoir
@@ -30,17 +27,17 @@ internal sealed class TelemetryReservoir
     /// <summary>Rows it holds, in the order of their places.</summary>
     public IEnumerable<TelemetryRow> Rows => _rows.OfType<TelemetryRow>();
 
-    /// <summary>The same, each with its place.</summary>
+    /// <summary>The rows with their places.</summary>
     public IEnumerable<(int Place, TelemetryRow Row)> Placed =>
         _rows.Index().Where(entry => entry.Item is not null).Select(entry => (entry.Index, entry.Item!)); // not null: asked just now
 
     /// <summary>Number of rows it holds.</summary>
     public int Count { get; private set; }
 
-    /// <summary>The same by class.</summary>
+    /// <summary>The number of rows of each class.</summary>
     public IReadOnlyList<int> Counts => _counts;
 
-    /// <summary>Offers a row; the place it took, with its number, or null if it is not kept.</summary>
+    /// <summary>Offers a row. Returns its place and the numbered row, or null if it is not kept.</summary>
     public (int Place, TelemetryRow Row)? Offer(TelemetryRow row)
     {
         var part = _settings.Balanced ? row.Label : 0;
@@ -75,8 +72,8 @@ internal sealed class TelemetryReservoir
     }
 
     /// <summary>
-    /// Gives rows places where classes have come or gone: the parts of a balanced reservoir have moved, and where one has shrunk, chance
-    /// decides which rows stay.
+    /// Assigns new places to rows after classes were added or removed. If a class's share of a balanced reservoir has shrunk, a random
+    /// subset stays.
     /// </summary>
     public IEnumerable<(int Place, TelemetryRow Row)> Places(IEnumerable<(int Place, TelemetryRow Row)> kept) =>
         !_settings.Balanced

@@ -25,8 +25,10 @@ public sealed class TelemetrySettings
     /// or <c>sparkplug</c> for Sparkplug B.</summary>
     public string Format { get; set; } = "json";
 
-    /// <summary>What is read: JSON paths such as <c>vibration.x</c>, names from <see cref="Columns"/>, or the names of Influx fields
-    /// or Sparkplug metrics. Each field gives features of its own.</summary>
+    /// <summary>
+    /// The values to read: JSON paths such as <c>vibration.x</c>, names from <see cref="Columns"/>, or the names of Influx fields or
+    /// Sparkplug metrics. Each field gives features of its own.
+    /// </summary>
     public List<string> Fields { get; set; } = [];
 
     /// <summary>
@@ -101,8 +103,7 @@ public sealed class TelemetrySettings
     public List<string> Classes { get; set; } = [];
 
     /// <summary>
-    /// Where the class of a row comes from, or the measured values to learn. Without it, jobs learn only from rows that people have
-    /// labelled.
+    /// The source of a row's class, or the measured values to learn. Without it, jobs learn only from rows that people have labelled.
     /// </summary>
     public TelemetryLabel Label { get; set; } = new();
 
@@ -196,8 +197,8 @@ public sealed class TelemetryWindow
 }
 
 /// <summary>
-/// Where the class of a row comes from: write <c>topic</c>, <c>field</c> or <c>rules</c>. Without <c>classes</c>, the measured value to
-/// learn: write <c>field</c> or <c>fields</c>.
+/// The source of a row's class: write <c>topic</c>, <c>field</c> or <c>rules</c>. Without <c>classes</c>, the measured value to learn:
+/// write <c>field</c> or <c>fields</c>.
 /// </summary>
 public sealed class TelemetryLabel
 {

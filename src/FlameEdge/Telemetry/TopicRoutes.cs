@@ -9,7 +9,7 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
     // Comparing a topic with every filter takes longer than reading a small message.
     private readonly Dictionary<string, TopicRoute> _known = new(StringComparer.Ordinal);
 
-    /// <summary>What to subscribe to. Labels come in the same stream: one counts for what comes after it.</summary>
+    /// <summary>The filters to subscribe to. Labels arrive in the same stream, and each applies to the readings after it.</summary>
     public IReadOnlyList<string> Filters { get; } =
     [
         .. new[] { settings.Filter }
@@ -21,7 +21,7 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
             .Distinct(),
     ];
 
-    /// <summary>What a topic brings.</summary>
+    /// <summary>Finds the kinds of content on a topic.</summary>
     public TopicRoute Of(string topic)
     {
         if (!_known.TryGetValue(topic, out var route))
@@ -48,7 +48,7 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
     }
 }
 
-/// <summary>What a topic brings.</summary>
+/// <summary>The kinds of content on a topic.</summary>
 /// <param name="IsLabel">Names of classes.</param>
 /// <param name="IsOffline">Reports that a device is offline or online.</param>
 /// <param name="IsShared">Messages with several fields.</param>

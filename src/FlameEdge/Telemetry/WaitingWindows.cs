@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Telemetry;
 
 /// <summary>
-/// Gives each window of a dataset its measured label: the window's own value, or that of a later one, for which it waits in memory. Not
+/// Gives each window its measured label: its own value, or that of a later window. Windows wait in memory for later values. Not
 /// thread-safe.
 /// </summary>
 internal sealed class WaitingWindows

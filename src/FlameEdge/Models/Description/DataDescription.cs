@@ -46,7 +46,7 @@ public sealed record DataDescription
     /// <summary>The columns that identify a row's series; null for a single series. Older values come from the same series.</summary>
     public IReadOnlyList<string>? Series { get; init; }
 
-    /// <summary>What a row must hold to be of the series that the model is for; null if it is for all rows.</summary>
+    /// <summary>The conditions that select the model's series; null if the model is for all rows.</summary>
     [JsonInclude]
     internal IReadOnlyList<ChosenSeries>? Chosen { get; init; }
 
@@ -107,7 +107,7 @@ public sealed record DataDescription
     public int Width =>
         Shape is { } shape ? shape.Aggregate(1, (product, dimension) => product * dimension) : Features.Sum(feature => feature.Width);
 
-    /// <summary>The same classes, features and scale, with files read as another description reads them.</summary>
+    /// <summary>A copy that reads files by the rules of another description. Classes, features and scale stay.</summary>
     internal DataDescription ReadLike(DataDescription other) =>
         this with
         {

@@ -9,6 +9,6 @@ internal static class DataRules
     /// <summary>Yes and no are numbers, names are compared in their composed form, and rows are put in the order of their times.</summary>
     public const int Current = 1;
 
-    /// <summary>What agents list under <c>supports</c> if they know <see cref="Current"/>.</summary>
+    /// <summary>The name that agents list under <c>supports</c> if they know <see cref="Current"/>.</summary>
     public const string Support = "data-rules";
 }

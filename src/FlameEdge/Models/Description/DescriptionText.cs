@@ -31,7 +31,7 @@ public static class DescriptionText
     /// <summary>A report as UTF-8 JSON.</summary>
     public static byte[] Write(DataReport report) => JsonSerializer.SerializeToUtf8Bytes(report, DescriptionJson.Default.DataReport);
 
-    /// <summary>What a run learned from as UTF-8 JSON, as <c>result.json</c> has it under <c>data</c>.</summary>
+    /// <summary>The described data of a run as UTF-8 JSON, as <c>result.json</c> has it under <c>data</c>.</summary>
     public static byte[] Write(DescribedData data) => JsonSerializer.SerializeToUtf8Bytes(data, DescriptionJson.Default.DescribedData);
 
     /// <summary>The SHA-256 that names a description, in lower-case hexadecimal.</summary>

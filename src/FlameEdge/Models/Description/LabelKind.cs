@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>What the label fields of a dataset hold.</summary>
+/// <summary>The kind of labels in a dataset.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<LabelKind>))]
 public enum LabelKind
 {

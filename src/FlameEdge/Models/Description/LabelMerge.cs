@@ -36,7 +36,7 @@ internal static class LabelMerge
         ];
     }
 
-    /// <summary>What the labels of a report are, so that those of others can be compared with it; empty for classes.</summary>
+    /// <summary>Describes a report's measured labels, for comparison with other reports; empty for classes.</summary>
     public static string Text(DataReport report) =>
         report.Measured is not { } labels
             ? string.Empty

@@ -8,6 +8,6 @@ namespace FlameEdge.Models.Description;
 /// <param name="Warnings">What a person should look at, a line each.</param>
 internal sealed record MergedData(DataDescription Description, IReadOnlyDictionary<string, string> Refused, IReadOnlyList<string> Warnings)
 {
-    /// <summary>What a person should look at, with short quotes.</summary>
+    /// <summary>The warnings, with their quotes shortened.</summary>
     public IReadOnlyList<string> Warnings { get; } = [.. Warnings.Select(Excerpt.InQuotes)];
 }

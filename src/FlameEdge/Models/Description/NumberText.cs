@@ -128,7 +128,7 @@ internal static class NumberText
         return plain;
     }
 
-    /// <summary>The same for one character.</summary>
+    /// <summary>Replaces one full-width character with its ASCII form.</summary>
     public static char WithoutWide(char text) => text is >= FirstWide and <= LastWide ? (char)(text - FirstWide + '!') : text;
 
     private static bool TryReadDigits(ReadOnlySpan<char> text, char mark, Span<char> plain, ref int length, out int end)

@@ -7,7 +7,7 @@ namespace FlameEdge.Models.Description;
 /// <param name="Report">What its source holds. If the rules matter, by <see cref="DataRules.Former"/>: released agents read it.</param>
 internal sealed record SourceReport(string From, DataReport Report)
 {
-    /// <summary>What it holds by <see cref="DataRules.Current"/>; null if that is the same.</summary>
+    /// <summary>The report under <see cref="DataRules.Current"/>; null if the rules make no difference.</summary>
     public DataReport? Current { get; init; }
 
     /// <summary>True if <see cref="DataRules.Current"/> refuse the source.</summary>
@@ -17,7 +17,7 @@ internal sealed record SourceReport(string From, DataReport Report)
     /// <summary>The report by one set of rules.</summary>
     public SourceReport By(int rules) => new(From, rules == DataRules.Former ? Report : Current ?? Report);
 
-    /// <summary>The same with a change to both reports.</summary>
+    /// <summary>Applies a change to both reports.</summary>
     public SourceReport With(Func<DataReport, DataReport> change) =>
         this with
         {

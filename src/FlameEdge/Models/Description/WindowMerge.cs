@@ -7,7 +7,10 @@ internal static class WindowMerge
     public static DescribedWindow? FirstOf(IEnumerable<SourceReport> reports) =>
         reports.Select(static report => report.Report.Window).FirstOrDefault(static window => window is { IsOfFiles: true });
 
-    /// <summary>What must be equal in all reports, in words. The step may differ: it changes only the number of windows.</summary>
+    /// <summary>
+    /// Describes the parts of the window that must be equal in all reports. The step may differ, because it changes only the number of
+    /// windows.
+    /// </summary>
     public static string Text(DataReport report)
     {
         if (report.Window is not { } window)

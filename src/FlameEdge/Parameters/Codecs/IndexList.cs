@@ -4,9 +4,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>
-/// Ascending indices as the gaps between them (the first counts from -1, a gap of 0 is the next index), each in LEB128: seven bits a byte,
-/// the lowest first.
-/// Order and uniqueness need no check: nothing else can be written.
+/// Encodes ascending indices as the gaps between them, in LEB128: seven bits per byte, lowest first. The first gap counts from -1, and a
+/// gap of 0 means the next index. The format can only express ascending, unique indices, so they need no check.
 /// </summary>
 internal static class IndexList
 {

@@ -6,9 +6,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>
-/// Blocks of a float32 scale and one signed byte per value: scale = max|x| / 127, code = x / scale rounded half to even, value = code ·
-/// scale. Codes lie in
-/// [-127, 127]; a block of zeros has scale 0. The last block may be shorter.
+/// Encodes blocks of a float32 scale and one signed byte per value. The scale is max|x| / 127, the code is x / scale rounded half to even,
+/// and a value decodes to code · scale. Codes lie in [-127, 127]; a block of zeros has scale 0. The last block may be shorter.
 /// </summary>
 public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
 {

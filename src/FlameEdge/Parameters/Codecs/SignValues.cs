@@ -6,9 +6,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>
-/// Blocks of a float32 scale and one bit per value: scale = mean |x| over the block, value = ±scale, bit 1 for x ≥ 0, the lowest bit first,
-/// unused bits 0.
-/// What it loses belongs into the next update (error feedback).
+/// Encodes blocks of a float32 scale and one bit per value. The scale is the block's mean |x|, and a value decodes to ±scale. A bit is 1
+/// for x ≥ 0; the lowest bit comes first, and unused bits are 0. The encoding error belongs in the next update (error feedback).
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1901.09847">Karimireddy et al. 2019, algorithm 1, with a scale per block</seealso>
 public sealed class SignValues(int block = SignValues.UsualBlock) : ValueFormat

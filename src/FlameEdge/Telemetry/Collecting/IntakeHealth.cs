@@ -9,7 +9,7 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
     private string? _dropping;
     private long _strangers;
 
-    /// <summary>What has become of the recent readings.</summary>
+    /// <summary>The counts of recent readings that were used or lost.</summary>
     public RecentLosses Recent { get; } = new();
 
     /// <summary>Why the dataset is not seen; null while it is. The text stays the same while its cause lasts.</summary>

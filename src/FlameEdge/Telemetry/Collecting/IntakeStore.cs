@@ -27,7 +27,7 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
     private ulong _savedBirths;
     private bool _isOutdated;
 
-    /// <summary>Lets a new intake continue where the last one was. What cannot be used is reported.</summary>
+    /// <summary>Restores the stored state into a new intake, and logs the parts that cannot be used.</summary>
     /// <param name="rows">How many rows were made, by the stored count.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task LoadAsync(long rows, CancellationToken cancellationToken)

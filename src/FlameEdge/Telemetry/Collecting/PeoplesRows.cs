@@ -20,7 +20,7 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     /// <summary>Rows of a class; fewer where rows are very long.</summary>
     public const int MostOfClass = 200;
 
-    /// <summary>Where the state keeps them, by dataset. Each document is also a file beside the database.</summary>
+    /// <summary>The collection of answers, by dataset. Each document is also a file beside the database.</summary>
     public const string Collection = "live_answers";
 
     private const int HeldAside = 5;

@@ -16,7 +16,7 @@ internal sealed class RecentLosses
     /// <summary>Recent readings.</summary>
     public long Count => _before.Used + _used + Lost;
 
-    /// <summary>Those of them that were lost.</summary>
+    /// <summary>The number of recent readings that were lost.</summary>
     public long Lost => _before.Lost + _lost;
 
     /// <summary>The reason of the latest loss.</summary>

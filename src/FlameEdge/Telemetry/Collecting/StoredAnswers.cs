@@ -56,7 +56,7 @@ internal sealed record StoredAnswer(string Device, string Class, int Number, boo
                 Rows = [.. rows.SelectMany(row => Rows.AsSpan(row * RowBytes, RowBytes).ToArray())],
             };
 
-    /// <summary>The same, with at most this many rows, spread over its time.</summary>
+    /// <summary>A copy with at most this many rows, spread evenly over the answer's period.</summary>
     public StoredAnswer Thinned(int most) =>
         Times.Length <= most ? this : Only([.. Enumerable.Range(0, most).Select(index => (int)((long)index * Times.Length / most))]);
 }

@@ -78,7 +78,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         }
     }
 
-    /// <summary>Lets monitors see the windows of their datasets from now on; asked by the dataset's name.</summary>
+    /// <summary>Attaches the monitors to their datasets. The function finds a monitor by its dataset's name.</summary>
     internal async Task ObserveAsync(Func<string, IWindowObserver?> observers, CancellationToken cancellationToken)
     {
         foreach (var one in _running)
@@ -182,7 +182,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             : _loader.Load(dataset, rows);
     }
 
-    /// <summary>The same rows as they were measured, with the settings that made them.</summary>
+    /// <summary>The rows of a dataset without standardization, with the settings that made them.</summary>
     /// <remarks>Added classes are left out if <paramref name="isOfJob"/> rejects them.</remarks>
     internal async Task<(TelemetrySettings Settings, Dataset Rows)> RowsAsync(
         DatasetSpec dataset,

@@ -47,7 +47,7 @@ internal sealed class TelemetryIntake
         Devices = new(_places, NewDevice, _rows.Labels);
     }
 
-    /// <summary>What to subscribe to.</summary>
+    /// <summary>The filters to subscribe to.</summary>
     public IReadOnlyList<string> Filters => _routes.Filters;
 
     /// <summary>Sees all windows, labelled or not; null for none. A new one receives the present impairment and offline reports.</summary>
@@ -73,7 +73,7 @@ internal sealed class TelemetryIntake
         set => _rows.Learner = value;
     }
 
-    /// <summary>What was not used, and why.</summary>
+    /// <summary>The counts of dropped messages and windows, by reason.</summary>
     public TelemetryDrops Drops { get; }
 
     /// <summary>Whether most of it is used.</summary>
@@ -88,7 +88,7 @@ internal sealed class TelemetryIntake
     /// <summary>The clock of arrivals.</summary>
     public ArrivalClock Clock { get; }
 
-    /// <summary>What a restart must keep of the devices.</summary>
+    /// <summary>Writes and restores the devices' state.</summary>
     public StoredDevices Devices { get; }
 
     /// <summary>Grows whenever there may be something new to store.</summary>

@@ -85,7 +85,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
     }
 
-    /// <summary>What its devices show: the rows that are kept, and the latest windows without a class.</summary>
+    /// <summary>The stored rows and the latest windows, without their classes.</summary>
     public async Task<Dataset> WindowsAsync(CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);

@@ -33,6 +33,6 @@ public sealed record TelemetryStatus(
     /// <summary>How far it is on the way to its first window or row; null if it does not wait for time or samples.</summary>
     internal string? Waiting { get; init; }
 
-    /// <summary>The same as <see cref="Dropped"/> by reason and field, such as <c>malformed temperature</c>.</summary>
+    /// <summary>The counts of <see cref="Dropped"/> by reason and field, such as <c>malformed temperature</c>.</summary>
     public IReadOnlyDictionary<string, long> DroppedByField { get; init; } = new Dictionary<string, long>(StringComparer.Ordinal);
 }

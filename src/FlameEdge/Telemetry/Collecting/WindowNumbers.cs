@@ -46,6 +46,6 @@ internal sealed class WindowNumbers
     /// <summary>Frees what is kept of a device.</summary>
     public void Forget(TelemetryDevice device) => _windows.Forget(device.Name);
 
-    /// <summary>What else may help where a field cannot be read.</summary>
+    /// <summary>Further advice for a field that cannot be read.</summary>
     public string Hint(string field) => _labels.Contains(field) ? "; if it names classes, list them under 'classes'" : string.Empty;
 }
