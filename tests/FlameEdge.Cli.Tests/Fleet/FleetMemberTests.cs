@@ -129,7 +129,7 @@ public sealed class FleetMemberTests : IDisposable
     [InlineData("belongs to sensors", "--sensor-topics", "a/#")]
     [InlineData("own topics", "--sensors", "plug-3", "--sensor-topics", "flameedge/live/#")]
     [InlineData("whole level", "--telemetry", "tele/plug-+/SENSOR")]
-    [InlineData("loses a blank", "--telemetry", "tele/plug ")]
+    [InlineData("drops a space", "--telemetry", "tele/plug ")]
     [InlineData("is named twice", "--sensors", "mill-1", "--sensor-topics", "a/#")]
     [InlineData("cannot be a user", "--sensors", "../x", "--sensor-topics", "a/#")]
     [InlineData("choose another name", "--people", "identity")]

@@ -13,7 +13,7 @@ public sealed class DivergenceTests : TemporaryFiles
     [Theory]
     [InlineData(
         90000,
-        "learning diverged, for 'pressure' has values up to 90003: write standardize: pooled in the datasets, or lower training.learningRate (50)"
+        "learning diverged, because 'pressure' has values up to 90003: write standardize: pooled in the datasets, or lower training.learningRate (50)"
     )]
     [InlineData(20, "learning diverged: lower training.learningRate (50)")]
     public async Task A_loss_that_runs_away_names_the_feature_and_the_remedy(int pressure, string expected)
@@ -93,7 +93,7 @@ public sealed class DivergenceTests : TemporaryFiles
 
         Assert.Equal(
             isDiverged
-                ? "learning diverged, for feature 1 has values up to 101325: write standardize: pooled in the datasets, or lower training.learningRate (0.1)"
+                ? "learning diverged, because feature 1 has values up to 101325: write standardize: pooled in the datasets, or lower training.learningRate (0.1)"
                 : null,
             FlameEdge.Federated.Divergence.Of(round, rows, null, 0.1)
         );

@@ -156,7 +156,7 @@ public sealed class MeasuredTelemetryTests
             error = await Assert.ThrowsAsync<DatasetException>(() =>
                 datasets.SurveyAsync(new() { Id = new("oven"), IsLive = true }, TestContext.Current.CancellationToken)
             );
-            Assert.Contains("(power), and a live job learns classes: have the section telemetry", error.Message, StringComparison.Ordinal);
+            Assert.Contains("(power), and a live job learns classes: give the dataset", error.Message, StringComparison.Ordinal);
         }
 
         await using (var collector = await StartAsync(classes))

@@ -6,13 +6,13 @@ namespace FlameEdge.Tests.Topology;
 public class LiveSectionTests
 {
     [Theory]
-    [InlineData("\"warmUp\": 5", "canoe: warmUp is for stored rows; remove it, or live")]
-    [InlineData("\"batches\": 5", "canoe: batches is for stored rows; remove it, or live")]
-    [InlineData("\"batchesPerSecond\": 5", "canoe: batchesPerSecond is for stored rows; remove it, or live")]
-    [InlineData("\"scoreEvery\": 5", "canoe: scoreEvery is for stored rows; remove it, or live")]
+    [InlineData("\"warmUp\": 5", "canoe: warmUp is for stored rows; remove it, or remove live: true")]
+    [InlineData("\"batches\": 5", "canoe: batches is for stored rows; remove it, or remove live: true")]
+    [InlineData("\"batchesPerSecond\": 5", "canoe: batchesPerSecond is for stored rows; remove it, or remove live: true")]
+    [InlineData("\"scoreEvery\": 5", "canoe: scoreEvery is for stored rows; remove it, or remove live: true")]
     [InlineData(
         "\"value\": { \"name\": \"load\", \"center\": 1, \"deviation\": 2 }",
-        "canoe: value is for stored rows; remove it, or live"
+        "canoe: value is for stored rows; remove it, or remove live: true"
     )]
     public void A_key_for_stored_rows_is_refused_by_name(string setting, string line) =>
         Assert.Contains(line, Refusals(JobOf(canoe: setting + ",")), StringComparer.Ordinal);
@@ -25,7 +25,7 @@ public class LiveSectionTests
     {
         var stored = JobOf(canoe: """ "stream": "W1-s0.json.gz", "lockstep": {}, "offers": "50", """);
 
-        Assert.Contains($"canoe: {key} is for stored rows; remove it, or live", Refusals(stored), StringComparer.Ordinal);
+        Assert.Contains($"canoe: {key} is for stored rows; remove it, or remove live: true", Refusals(stored), StringComparer.Ordinal);
     }
 
     [Theory]

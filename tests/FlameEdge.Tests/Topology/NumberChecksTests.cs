@@ -32,7 +32,7 @@ public class NumberChecksTests
     [InlineData("{ \"column\": \"power\", \"bands\": [1, 2] }", "'predict: number' learns the value itself; remove bands")]
     [InlineData(
         "\"load\"",
-        "the label 'load' is a feature of the same row, which tells the answer; remove it from 'features', or learn a later value with 'ahead'"
+        "the label 'load' is a feature of the same row, which gives away the answer; remove it from 'features', or learn a later value with 'ahead'"
     )]
     public void A_label_that_is_none_of_a_number_is_refused(string label, string problem) =>
         Assert.Contains(Found(s_meters.Text(label: label)), found => found.EndsWith(problem, StringComparison.Ordinal));

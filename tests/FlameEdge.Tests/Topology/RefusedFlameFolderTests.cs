@@ -54,7 +54,7 @@ public sealed class RefusedFlameFolderTests : IDisposable
                 ", \"aggregator\": [ \"distribute\", \"aggregate\" ]",
                 "",
                 "channel 'param-channel': funcTags are missing for role 'aggregator'",
-                "say what it does"
+                "list its functions"
             },
             { "schema.json", "\"replica\": 1", "§\"replicas\": 1", "role: unknown key 'replicas'", "did you mean 'replica'?" },
             {
@@ -113,7 +113,7 @@ public sealed class RefusedFlameFolderTests : IDisposable
             { "modelSpec.json", "\"rounds\": 7", "\"rounds\": §0", "hyperparameters: rounds is '0'", "at least 1" },
             { "modelSpec.json", "\"fedavg\"", "§\"fedagv\"", "unknown optimizer 'fedagv'", "did you mean 'fedavg'?" },
             { "modelSpec.json", "\"default\"", "§\"oorrt\"", "unknown selector 'oorrt'", "did you mean 'oort'?" },
-            { "datasets.json", "\"id\": \"d1\"", "\"id\": §\"d9\"", "dataset 'd1': its id says 'd9'", "make both the same" },
+            { "datasets.json", "\"id\": \"d1\"", "\"id\": §\"d9\"", "dataset 'd1': its id is 'd9'", "make both the same" },
             { "datasets.json", "\"d2\": {", "§\"d1\": {", "the key 'd1' occurs twice here", "keep one" },
             { "datasets.json", "\"url\": \"file://2\"", "§\"uri\": \"file://2\"", "dataset: unknown key 'uri'", "did you mean 'url'?" },
         };

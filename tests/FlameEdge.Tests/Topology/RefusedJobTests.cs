@@ -84,7 +84,7 @@ public class RefusedJobTests
             {
                 "\"groupBy\": \"default\"",
                 "\"codec\": §\"int8 12\"",
-                "channel 'global': codec 'int8 12' has no such block",
+                "channel 'global': codec 'int8 12' has an invalid block size",
                 "a multiple of 8"
             },
             {
@@ -266,7 +266,7 @@ public class RefusedJobTests
             {
                 "\"job\":",
                 "\"privacy\": { \"kind\": \"server\", \"clip\": 1, \"noise\": 1 }, \"optimizer\": §\"scaffold\", \"job\":",
-                "privacy: { kind: server } needs clients that tell nothing but their weighted change, which optimizer: scaffold prevents",
+                "privacy: { kind: server } needs clients that send only their weighted change, which optimizer: scaffold prevents",
                 "remove one of them"
             },
             {
@@ -298,7 +298,7 @@ public class RefusedJobTests
             {
                 "\"job\":",
                 "\"privacy\": { \"kind\": \"server\", \"clip\": 1, \"noise\": 1 }, \"sampler\": §\"fedbalancer\", \"job\":",
-                "sampler: fedbalancer needs clients that tell their losses, which privacy: { kind: server } prevents",
+                "sampler: fedbalancer needs clients that report their losses, which privacy: { kind: server } prevents",
                 "remove one of them"
             },
             {

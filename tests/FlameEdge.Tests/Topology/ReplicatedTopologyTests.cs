@@ -29,7 +29,7 @@ public class ReplicatedTopologyTests
     [InlineData(
         "{ \"name\": \"a\" }",
         "{ \"name\": \"a\", \"replica\": 2 }",
-        "role 'a': several workers of it share a group of channel 'global', and each would keep a model and a record of its own; keep one (killed, it goes on with --resume)"
+        "role 'a': several workers of it share a group of channel 'global', and each would keep a model and a record of its own; keep one (after a crash it continues with --resume)"
     )]
     [InlineData(
         "\"pair\": [ \"t\", \"m\" ]",

@@ -94,7 +94,7 @@ public sealed class TreeJobTests
     [InlineData(""" "personal": { "kind": "fine-tune", "steps": 5 }, """, "", "", "remove personal")]
     [InlineData(""" "personal": { "kind": "fedper", "tensors": "head" }, """, "", "", "all tensors to be shared")]
     [InlineData(""" "robust": "median", """, "", "", "changes of the model")]
-    [InlineData(""" "privacy": { "kind": "client", "clip": 1, "noise": 1 }, """, "", "", "nothing but their weighted change")]
+    [InlineData(""" "privacy": { "kind": "client", "clip": 1, "noise": 1 }, """, "", "", "only their weighted change")]
     [InlineData(""" "sampler": "fedbalancer", """, "", "", "the same rows")]
     [InlineData("", """, "freeze": ["leaves"]""", "", "remove freeze")]
     [InlineData("", """, "trainLast": 1""", "", "remove trainLast")]

@@ -7,7 +7,7 @@ namespace FlameEdge.Tests.Collaborative.Bench;
 /// <summary>
 /// The quick part of ./test long canoe-bands: every workload with good helpers, on digits with bad ones as well.
 /// MNIST, which takes minutes, and wisdm-har, where figures are known to be below
-/// (docs/reports/canoe-bands.md), are in the script alone.
+/// (artifacts/reports/canoe-bands.md), are in the script alone.
 /// </summary>
 [Trait("Category", "Golden")]
 [Trait("group", "all")]

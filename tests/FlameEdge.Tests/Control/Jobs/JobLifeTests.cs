@@ -189,7 +189,7 @@ public class JobLifeTests
         fleet.Report(agent, WorkPhase.Failed, "disk full", only: worker => worker == "trainer_0");
         fleet.Review();
         Assert.Equal(JobPhase.Failed, fleet.Status().State);
-        Assert.Equal($"trainer_0 failed 3 times, at last on {agent}: disk full", fleet.Status().Reason);
+        Assert.Equal($"trainer_0 failed 3 times, most recently on {agent}: disk full", fleet.Status().Reason);
     }
 
     [Fact]

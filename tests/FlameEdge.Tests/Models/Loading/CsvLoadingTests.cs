@@ -198,7 +198,7 @@ public class CsvLoadingTests : TemporaryFiles
             Refused(source with { Rows = new RowsSpec { Where = new Dictionary<string, string> { ["wd"] = "S" } } }),
             StringComparison.Ordinal
         );
-        Assert.Contains("every 0 cannot be", Refused(source with { Rows = new RowsSpec { Every = 0 } }), StringComparison.Ordinal);
+        Assert.Contains("every 0 is not valid", Refused(source with { Rows = new RowsSpec { Every = 0 } }), StringComparison.Ordinal);
         Assert.Contains("did you mean 'csv'?", Refused(source with { Format = "cvs" }), StringComparison.Ordinal);
         Assert.Contains("does not exist", Refused(source with { Paths = [Missing("no.csv")] }), StringComparison.Ordinal);
     }

@@ -31,7 +31,7 @@ public class NumberLoadingTests : TemporaryFiles
         Assert.Equal([1, -1], data.Targets.ToArray());
         Assert.Equal([1, 3], data.Features.ToArray());
         Assert.Contains(report.Warnings, line =>
-            line.EndsWith("rows.csv: 1 of 3 rows are left out, for their label is missing.", StringComparison.Ordinal)
+            line.EndsWith("rows.csv: 1 of 3 rows are left out, because their label is missing.", StringComparison.Ordinal)
         );
     }
 

@@ -126,7 +126,7 @@ public class FormTests : TemporaryFiles
     )]
     [InlineData(
         "2026,21.5,ok\n2027,21.6,worn\n",
-        "numbers stand where the column names should ('2026'); write the column names above the rows"
+        "the header has numbers in place of names ('2026'); write the column names above the rows"
     )]
     [InlineData(
         "x:state\n1:ok\n2:worn\n",
