@@ -14,7 +14,7 @@ internal sealed class CommandLine
 {
     // The time for an agent to stop its workers, write its state and disconnect, perhaps with a busy disk. The service manager waits for a
     // minute.
-    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_shutdownTimeout = TimeSpan.FromSeconds(30);
     private readonly Command _verbs;
 
     public CommandLine(RootCommand verbs, IReadOnlyList<IEngine> engines)
@@ -37,7 +37,7 @@ internal sealed class CommandLine
         var parsed = _verbs.Parse(written);
         try
         {
-            var settings = IsAsked(parsed) ? ClientSettings.Missing(parsed) : [];
+            var settings = NeedsSettings(parsed) ? ClientSettings.Missing(parsed) : [];
             if (settings.Count != 0)
             {
                 parsed = _verbs.Parse(Completed(written, settings));
@@ -65,7 +65,7 @@ internal sealed class CommandLine
                 Output = output,
                 Error = error,
                 EnableDefaultExceptionHandler = false,
-                ProcessTerminationTimeout = s_farewell,
+                ProcessTerminationTimeout = s_shutdownTimeout,
             };
             await using var returning = FreedMemory.GiveBackRegularly(TimeProvider.System);
             return await parsed.InvokeAsync(streams, cancellationToken);
@@ -106,7 +106,7 @@ internal sealed class CommandLine
     }
 
     /// <summary>False if only help or the version is requested. Both must work even with a broken settings file.</summary>
-    private static bool IsAsked(ParseResult parsed) =>
+    private static bool NeedsSettings(ParseResult parsed) =>
         parsed.Action is ParseErrorAction || parsed.Action == parsed.CommandResult.Command.Action;
 
     /// <summary>Adds the settings as options. They are inserted before <c>--</c>, which ends the options.</summary>

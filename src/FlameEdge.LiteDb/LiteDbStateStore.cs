@@ -52,7 +52,7 @@ public sealed partial class LiteDbStateStore : IStateStore
             manifests.Sweep();
             database = OpenOrRebuild(folder, manifests, logger);
             var store = new LiteDbStateStore(lockFile, manifests, database, folder);
-            store.TakeStock(database);
+            store.UpdateManifestsAndContents(database);
             return store;
         }
         catch
@@ -150,15 +150,15 @@ public sealed partial class LiteDbStateStore : IStateStore
     private static string CauseOf(Exception error) => (error.GetBaseException() is IOException cause ? cause : error).Message.TrimEnd('.');
 
     // Earlier versions wrote no files for answers, and a kill may come between a row and its file.
-    private void TakeStock(DatabaseFile file)
+    private void UpdateManifestsAndContents(DatabaseFile file)
     {
         var names = file.Database.GetCollectionNames().ToList();
-        if (names.Contains(PeoplesRows.Collection))
+        if (names.Contains(AnswerRows.Collection))
         {
             _manifests.Keep(
-                file.Database.GetCollection(PeoplesRows.Collection)
+                file.Database.GetCollection(AnswerRows.Collection)
                     .FindAll()
-                    .Select(static row => new StateChange(PeoplesRows.Collection, DocumentRow.Key(row), DocumentRow.Json(row)))
+                    .Select(static row => new StateChange(AnswerRows.Collection, DocumentRow.Key(row), DocumentRow.Json(row)))
                     .Where(answers => !_manifests.IsCurrent(answers))
             );
         }

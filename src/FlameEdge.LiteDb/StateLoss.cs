@@ -82,7 +82,7 @@ internal static class StateLoss
         }
     }
 
-    private static bool IsAnswers(StateChange document) => document.Collection == PeoplesRows.Collection;
+    private static bool IsAnswers(StateChange document) => document.Collection == AnswerRows.Collection;
 
     private static bool IsWhole(StateChange document)
     {
@@ -110,7 +110,7 @@ internal static class StateLoss
             "live_questions" => "the record of questions",
             "live_models" => "the models of jobs, which the controller sends again",
             "budget" => "the count of today's bytes",
-            PeoplesRows.Collection => "people's answers",
+            AnswerRows.Collection => "people's answers",
             Telemetry.AddedClasses.Collection => "the classes that people have added",
             _ => $"the records '{collection}'",
         };

@@ -10,7 +10,7 @@ internal sealed class BrokerList(IReadOnlyList<Uri> addresses)
     public const string Form = $"{BrokerAddress.Form}; several addresses of a cluster with commas";
 
     /// <summary>The most addresses in a list.</summary>
-    public const int Most = 32;
+    public const int MaxAddresses = 32;
 
     /// <summary>The addresses, in the order in which they are tried.</summary>
     public IReadOnlyList<Uri> Addresses => addresses;
@@ -19,7 +19,7 @@ internal sealed class BrokerList(IReadOnlyList<Uri> addresses)
     public string? Fault =>
         addresses switch
         {
-            { Count: > Most } => $"has {addresses.Count} addresses: write at most {Most}",
+            { Count: > MaxAddresses } => $"has {addresses.Count} addresses: write at most {MaxAddresses}",
             _ when addresses.Any(BrokerAddress.IsTls) && !addresses.All(BrokerAddress.IsTls) =>
                 "mixes addresses with and without TLS: write mqtts:// or wss:// for all of them, or for none",
             _ => null,

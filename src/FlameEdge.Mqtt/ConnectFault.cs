@@ -21,17 +21,17 @@ internal static class ConnectFault
         // In TLS 1.3, the broker checks the client's certificate after the client has finished its handshake. The connection may close
         // before the broker's alert arrives.
         var cause = Innermost(exception);
-        var isTold = cause.Message.Contains(" alert ", StringComparison.Ordinal);
+        var hasAlert = cause.Message.Contains(" alert ", StringComparison.Ordinal);
         var isCutOff =
             cause is SocketException or WebSocketException or IOException
             || exception is MqttCommunicationException and not MqttCommunicationTimedOutException;
-        if (attempt.Trust is not { HasAccepted: true } || !(isTold || isCutOff) || WebRefusal.Of(exception) is not null)
+        if (attempt.Trust is not { HasAccepted: true } || !(hasAlert || isCutOff) || WebRefusal.Of(exception) is not null)
         {
             return null;
         }
 
         var answer =
-            isTold ? cause.Message[(cause.Message.LastIndexOf(':') + 1)..]
+            hasAlert ? cause.Message[(cause.Message.LastIndexOf(':') + 1)..]
             : options.IsCluster ? "it ended the connection after the TLS handshake, as a cluster also does just after the loss of a node"
             : "it ended the connection after the TLS handshake";
         return new CredentialsException(
@@ -41,7 +41,7 @@ internal static class ConnectFault
             exception
         )
         {
-            IsCertain = isTold,
+            IsCertain = hasAlert,
         };
     }
 

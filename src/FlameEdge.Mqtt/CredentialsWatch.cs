@@ -25,7 +25,7 @@ internal sealed partial class CredentialsWatch(
     private async Task RunAsync(TaskGroup tasks, CancellationToken stopping)
     {
         _seen = credentials.Stamp();
-        Look();
+        ReadCertificateInUse();
         while (true)
         {
             WarnOfEnd();
@@ -41,14 +41,14 @@ internal sealed partial class CredentialsWatch(
         if (credentials.Stamp() is var found && found != _seen && AreUsable())
         {
             _seen = found;
-            Look();
+            ReadCertificateInUse();
             _nextWarning = default;
             LogRenewing(options.Host, options.Port);
             await renew(stopping);
         }
     }
 
-    private void Look()
+    private void ReadCertificateInUse()
     {
         _used = credentials.InUse();
         if (_used is { Skipped: { } cause, File: var file })

@@ -11,8 +11,8 @@ namespace FlameEdge.Mqtt;
 /// <summary>Authenticates the embedded broker's clients by certificate or password, and enforces their rights.</summary>
 /// <param name="access">The rights of all users; null allows every authenticated user everything.</param>
 /// <param name="passwords">Passwords; null for none.</param>
-/// <param name="told">Receives the reason if the passwords cannot be read.</param>
-internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, Action<string> told)
+/// <param name="reportError">Receives the reason if the passwords cannot be read.</param>
+internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, Action<string> reportError)
 {
     private static readonly UserAccess s_everything = new(string.Empty, ["#"], ["#"]);
     private readonly ConcurrentDictionary<string, UserAccess> _clients = new(StringComparer.Ordinal);
@@ -66,7 +66,7 @@ internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, 
         }
         catch (StateException exception)
         {
-            told(exception.Message);
+            reportError(exception.Message);
             return null;
         }
     }

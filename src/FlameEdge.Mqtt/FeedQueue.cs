@@ -8,11 +8,11 @@ namespace FlameEdge.Mqtt;
 internal sealed class FeedQueue
 {
     // This number of messages always fits, whatever their size.
-    private const int LeastMessages = 1024;
+    private const int MinMessages = 1024;
 
     // Sensors' queues also hold the backlog of a gateway: a minute of a thousand small messages a second.
-    private const int MostMessages = 65_536;
-    private const long MostBytes = 16L << 20;
+    private const int MaxMessages = 65_536;
+    private const long MaxBytes = 16L << 20;
     private const int Overhead = 96;
 
     private readonly Channel<TopicMessage> _messages;
@@ -24,7 +24,7 @@ internal sealed class FeedQueue
     public FeedQueue(string? name)
     {
         _name = name;
-        _messages = Queues.DropOldest<TopicMessage>(name is null ? MostMessages : LeastMessages, Drop);
+        _messages = Queues.DropOldest<TopicMessage>(name is null ? MaxMessages : MinMessages, Drop);
     }
 
     /// <summary>The waiting messages. Pass each one that is read to <see cref="Taken"/>.</summary>
@@ -35,7 +35,7 @@ internal sealed class FeedQueue
     {
         Interlocked.Add(ref _bytes, BytesOf(message));
         _messages.Writer.TryWrite(message);
-        while (Volatile.Read(ref _bytes) > MostBytes && Reader.Count > LeastMessages && Reader.TryRead(out var oldest))
+        while (Volatile.Read(ref _bytes) > MaxBytes && Reader.Count > MinMessages && Reader.TryRead(out var oldest))
         {
             Drop(oldest);
         }

@@ -49,12 +49,12 @@ internal sealed class IndexedRoutes
 
     private static string LastLevel(string text) => text[(text.LastIndexOf('/') + 1)..] is not "+" and var level ? level : Open;
 
-    private static MqttApplicationMessage CopyOf(MqttApplicationMessage message, MqttQualityOfServiceLevel most) =>
+    private static MqttApplicationMessage CopyOf(MqttApplicationMessage message, MqttQualityOfServiceLevel maxQuality) =>
         new()
         {
             Topic = message.Topic,
             Payload = message.Payload,
-            QualityOfServiceLevel = message.QualityOfServiceLevel < most ? message.QualityOfServiceLevel : most,
+            QualityOfServiceLevel = message.QualityOfServiceLevel < maxQuality ? message.QualityOfServiceLevel : maxQuality,
         };
 
     private Task Change(Action change)

@@ -12,7 +12,7 @@ namespace FlameEdge.Mqtt;
 internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, TimeProvider time) : IBulletin
 {
     // Recheck after one and three seconds, to find messages that were retained at the moment of the subscription.
-    private const int Looks = 2;
+    private const int Rechecks = 2;
 
     private readonly Lock _gate = new();
     private readonly List<Watcher> _watchers = [];
@@ -53,23 +53,23 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var watcher = new Watcher(topic, Queues.DropOldest<Bulletin>(topic.MostWaiting, "notices"));
+        var watcher = new Watcher(topic, Queues.DropOldest<Bulletin>(topic.MaxWaiting, "notices"));
         lock (_gate)
         {
             _watchers.Add(watcher);
         }
 
         string[] filter = [session.Topics.Notice(topic)];
-        await using var look = new RetainedRecheck(
+        await using var recheck = new RetainedRecheck(
             token => session.Control.RenewAsync(filter, token),
-            () => topic.IsRetained && watcher.Looks++ < Looks,
+            () => topic.IsRetained && watcher.Rechecks++ < Rechecks,
             time,
             session.Logger
         );
         try
         {
             await session.Control.SubscribeOrRetryAsync(filter, cancellationToken);
-            look.Start();
+            recheck.Start();
             await foreach (var notice in watcher.Notices.Reader.ReadAllAsync(cancellationToken))
             {
                 yield return notice;
@@ -90,10 +90,10 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
         this.FirstAsync(topic, bound, time, cancellationToken);
 
     /// <summary>Checks the signature of a message and passes the message to the watchers of its topic.</summary>
-    internal void Tell(BulletinTopic topic, byte[] message) => Tell(signer.Read(topic, session.Topics.Place(topic), message));
+    internal void Deliver(BulletinTopic topic, byte[] message) => Deliver(signer.Read(topic, session.Topics.Place(topic), message));
 
     /// <summary>Passes a message to the watchers of its topic.</summary>
-    internal void Tell(Bulletin notice)
+    internal void Deliver(Bulletin notice)
     {
         lock (_gate)
         {
@@ -123,7 +123,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     {
         private readonly Dictionary<BulletinTopic, Bulletin> _last = [];
 
-        public int Looks { get; set; }
+        public int Rechecks { get; set; }
 
         public bool IsNews(Bulletin notice)
         {

@@ -29,7 +29,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private readonly string _hereTopic;
     private readonly string[] _dataFilters;
     private readonly PlacementDictionary _placement;
-    private readonly RetainedRecheck _look;
+    private readonly RetainedRecheck _recheck;
     private readonly DirectSender? _direct;
     private readonly PresenceFilters _filters;
     private readonly ConcurrentDictionary<WorkerId, long> _unseen = new();
@@ -51,13 +51,13 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         _hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
         _dataFilters = session.Topics.DataFilters(endpoint);
         _filters = new PresenceFilters(session, endpoint);
-        _look = new RetainedRecheck(
+        _recheck = new RetainedRecheck(
             token => AskAsync(MissingFilters(), token),
             () => _exchange.Peers.Count < _placement.Count,
             session.Time,
             session.Logger
         );
-        _look.Start();
+        _recheck.Start();
     }
 
     public ChannelEndpoint Endpoint => _exchange.Endpoint;
@@ -192,7 +192,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             // Without a broker, the peers cannot be notified. The agent's heartbeat shows that the worker has left.
         }
 
-        await _look.DisposeAsync();
+        await _recheck.DisposeAsync();
         _presence.Dispose();
         await _exchange.DisposeAsync();
     }
@@ -246,7 +246,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         if (read is not null || note.Length == 0)
         {
             _presence.Here(topic.Agent, topic.Worker, read);
-            ToldOfPresence();
+            NotifyPresenceChanged();
         }
     }
 
@@ -254,7 +254,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     internal void Alive(AgentId agent, AliveNote note)
     {
         _presence.Alive(agent, note);
-        ToldOfPresence();
+        NotifyPresenceChanged();
     }
 
     /// <summary>Called when the control connection is new, before the retained presence notes arrive again.</summary>
@@ -299,7 +299,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             _session.Bulk.UnsubscribeAsync(_dataFilters, cancellationToken)
         );
 
-    private void ToldOfPresence()
+    private void NotifyPresenceChanged()
     {
         if (IsDirect)
         {
@@ -310,7 +310,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private void NoteUnseen(WorkerId worker, long incarnation)
     {
         _unseen[worker] = incarnation;
-        _look.Hurry();
+        _recheck.Hurry();
     }
 
     // A peer is missing too if a newer run of it has sent packets.

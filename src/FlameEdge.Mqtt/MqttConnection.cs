@@ -19,7 +19,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     private const int MaximumUnderWay = 32;
 
     // Time for an answer that was read before the connection ended to reach its caller.
-    private static readonly TimeSpan s_lastWord = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan s_lastAnswerWait = TimeSpan.FromMilliseconds(200);
 
     private static readonly TimeSpan s_overRefusal = TimeSpan.FromSeconds(2);
 
@@ -41,7 +41,7 @@ internal sealed class MqttConnection : IAsyncDisposable
 
     /// <param name="number">Counts the connections of a link from 1.</param>
     /// <param name="received">Called with every message on the reading thread. It must be quick, and copy what it keeps.</param>
-    /// <param name="heard">Called whenever the broker sends anything.</param>
+    /// <param name="onActivity">Called whenever the broker sends anything.</param>
     /// <param name="traffic">Counts the messages of all the link's connections.</param>
     /// <param name="time">The clock; the system's by default.</param>
     /// <param name="skipped">Called with topic and bytes of a message that is too large to accept.</param>
@@ -50,7 +50,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     public MqttConnection(
         int number,
         Action<MqttApplicationMessage> received,
-        Action heard,
+        Action onActivity,
         MqttTrafficCounter traffic,
         TimeProvider? time = null,
         Action<string, int>? skipped = null,
@@ -65,11 +65,11 @@ internal sealed class MqttConnection : IAsyncDisposable
         _speed = speed ?? new LineSpeed(_time);
         _tasks = new TaskGroup(OnWatchFailed, Lost);
         Opened = _time.GetTimestamp();
-        _watch = new ConnectionWatch(heard, _time);
+        _watch = new ConnectionWatch(onActivity, _time);
         _wire = new WireAdapterFactory(
             message =>
             {
-                traffic.Comes(message);
+                traffic.CountReceived(message);
                 received(message);
             },
             skipped ?? (static (_, _) => { }),
@@ -94,8 +94,8 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>The time from the first to the last byte of the last large packet.</summary>
     public TimeSpan PacketTime => _watch.PacketTime;
 
-    /// <inheritdoc cref="ConnectionWatch.HeardAt"/>
-    public long HeardAt => _watch.HeardAt;
+    /// <inheritdoc cref="ConnectionWatch.ReceivedAt"/>
+    public long ReceivedAt => _watch.ReceivedAt;
 
     /// <summary>The timestamp at which the connection was created.</summary>
     public long Opened { get; }
@@ -262,7 +262,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         long acknowledged = 0;
         try
         {
-            _traffic.Leaves(message);
+            _traffic.CountSent(message);
             NoteSize(message.Payload.Length);
 
             // Not cancelled: a packet cut off in the middle would spoil the stream.
@@ -390,10 +390,10 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// </summary>
     private async Task WatchAsync(CancellationToken stopping)
     {
-        using var looks = new PeriodicTimer(_watch.LookEvery, _time);
-        while (await looks.WaitForNextTickAsync(stopping))
+        using var timer = new PeriodicTimer(_watch.CheckInterval, _time);
+        while (await timer.WaitForNextTickAsync(stopping))
         {
-            if (_watch.Look(out var mustAsk) is { } fault)
+            if (_watch.Check(out var mustAsk) is { } fault)
             {
                 await EndAsync(new(LossKind.Line, fault));
             }
@@ -427,7 +427,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
         catch (OperationCanceledException) when (Lost.IsCancellationRequested)
         {
-            await Task.WhenAny(asked, Task.Delay(s_lastWord, TimeProvider.System, CancellationToken.None));
+            await Task.WhenAny(asked, Task.Delay(s_lastAnswerWait, TimeProvider.System, CancellationToken.None));
             if (asked.IsCompletedSuccessfully)
             {
                 return await asked;

@@ -17,7 +17,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private const int HangUpsThatRefuse = 5;
 
     // Each topic with an oversized message is logged once, up to this number of topics.
-    private const int MostSkipped = 100;
+    private const int MaxSkipped = 100;
 
     // A refused message may wait for a quota.
     private static readonly TimeSpan s_messageAgain = TimeSpan.FromSeconds(10);
@@ -39,8 +39,8 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private readonly TaskGroup _tasks;
     private readonly PacketLimit _limit;
     private int _announcedBytes = int.MaxValue;
-    private long _lastWord;
-    private int _hasToldOfRefusal;
+    private long _lastActivity;
+    private int _hasLoggedRefusal;
 
     /// <param name="clientId">The MQTT client id.</param>
     /// <param name="options">The broker and the connection settings.</param>
@@ -75,7 +75,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         _time = time;
         _logger = logger;
         _current = new(time);
-        _lastWord = time.GetTimestamp();
+        _lastActivity = time.GetTimestamp();
         Speed = new LineSpeed(time);
         _tasks = new TaskGroup(FailureLog.Of(logger, $"The broker connection {clientId}"));
         _subscriptions = new Subscriptions(clientId, _current, time, logger, _tasks);
@@ -85,7 +85,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
             clientId,
             options,
             configure,
-            number => new MqttConnection(number, received, Heard, _traffic, time, Skipped, refusedTopics, Speed) { Limit = _limit },
+            number => new MqttConnection(number, received, RecordActivity, _traffic, time, Skipped, refusedTopics, Speed) { Limit = _limit },
             PrepareAsync,
             logger
         )
@@ -117,7 +117,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     public TimeSpan Lasted => _time.GetElapsedTime(_current.ChangedAt);
 
     /// <summary>Time since any byte came from the broker, an answer to a ping included.</summary>
-    public TimeSpan Quiet => _current.Last is { } connection ? _time.GetElapsedTime(connection.HeardAt) : TimeSpan.Zero;
+    public TimeSpan Quiet => _current.Last is { } connection ? _time.GetElapsedTime(connection.ReceivedAt) : TimeSpan.Zero;
 
     /// <summary>Bytes of messages so far, over all connections.</summary>
     public MqttTraffic Traffic => _traffic.Total;
@@ -132,7 +132,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     public bool IsReceiving => _current.Live?.IsReceiving == true;
 
     /// <summary>Time since the broker last sent anything.</summary>
-    public TimeSpan Silence => _time.GetElapsedTime(Interlocked.Read(ref _lastWord));
+    public TimeSpan Silence => _time.GetElapsedTime(Interlocked.Read(ref _lastActivity));
 
     /// <summary>Connects for the first time and keeps connected from then on.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached within the start timeout, or refuses this client.</exception>
@@ -239,7 +239,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
             // A caller that waits for an answer has its own timeout. A part that is too large is sent again in smaller ones.
             if (!exception.IsTooLarge || payload.Length <= MaximumPacketBytes)
             {
-                TellOfRefusal(exception);
+                LogFirstRefusal(exception);
             }
         }
         catch (Exception exception) when (ConnectionTrouble.Is(exception))
@@ -275,7 +275,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _tasks.DisposeAsync();
 
-    private void Heard() => Interlocked.Exchange(ref _lastWord, _time.GetTimestamp());
+    private void RecordActivity() => Interlocked.Exchange(ref _lastActivity, _time.GetTimestamp());
 
     private async Task PrepareAsync(MqttConnection connection, CancellationToken cancellationToken)
     {
@@ -316,7 +316,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
             {
                 if (!exception.IsTemporary)
                 {
-                    TellOfRefusal(exception);
+                    LogFirstRefusal(exception);
                 }
 
                 throw ErrorOf(exception);
@@ -340,9 +340,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
         };
 
     /// <summary>Logs only the first refusal, because an agent that has lost its rights keeps trying for days.</summary>
-    private void TellOfRefusal(MqttRefusedException exception)
+    private void LogFirstRefusal(MqttRefusedException exception)
     {
-        if (Interlocked.Exchange(ref _hasToldOfRefusal, 1) == 0)
+        if (Interlocked.Exchange(ref _hasLoggedRefusal, 1) == 0)
         {
             LogRefused(_clientId, exception.Message, $"{char.ToUpperInvariant(exception.Remedy[0])}{exception.Remedy[1..]}");
         }
@@ -362,7 +362,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         bool isNew;
         lock (_gate)
         {
-            isNew = _skipped.Count < MostSkipped && _skipped.Add(topic);
+            isNew = _skipped.Count < MaxSkipped && _skipped.Add(topic);
         }
 
         if (isNew)

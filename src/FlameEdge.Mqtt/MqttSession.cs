@@ -26,7 +26,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 {
     private readonly MqttOptions _options;
     private readonly TimeProvider _time;
-    private readonly RetainedOriginals _book = new();
+    private readonly RetainedOriginals _originals = new();
     private readonly RetainedPoster _poster;
     private readonly ListeningChannels _channels = new();
     private readonly OwnPresence _presence;
@@ -63,14 +63,14 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         _name = new NameClaim(time);
         var runs = new RunSigns(options.Run);
         _poster = new RetainedPoster(
-            _book,
+            _originals,
             (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token),
             time,
             logger,
             _tasks
         );
-        _refresh = new(_book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time);
-        _presence = new OwnPresence(_aliveTopic, SessionId, options, _name, runs, _book, _poster, logger);
+        _refresh = new(_originals, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time);
+        _presence = new OwnPresence(_aliveTopic, SessionId, options, _name, runs, _originals, _poster, logger);
 
         // Brokers that bind client ids to users take the user's name and what follows an underscore.
         var controlId = options.Run is { } run ? $"{agent.Value}_{run}" : agent.Value;
@@ -97,7 +97,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         );
         var stateTopic = Topics.Notice(BulletinTopic.OfFleet(agent, BulletinKind.State));
         Task PostStateAsync(CancellationToken token) =>
-            _book.Find(stateTopic) is { } state ? _poster.PostAsync(stateTopic, state, token) : Task.CompletedTask;
+            _originals.Find(stateTopic) is { } state ? _poster.PostAsync(stateTopic, state, token) : Task.CompletedTask;
         _stateWill = options.PostsState ? new StateWill(agent, PostStateAsync, time, _tasks) : null;
         Bulk = new MqttLink(
             bulkId,
@@ -123,7 +123,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         _obstacles = new(Control, Bulk, _channels);
         Own = new MqttTopicFeed(Bulk, "notices");
         _live = new MqttLiveBoard(this);
-        _former = new FormerRuns(Control, Topics, _aliveTopic, _book, options, time);
+        _former = new FormerRuns(Control, Topics, _aliveTopic, _originals, options, time);
         _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own, _feed);
     }
 
@@ -297,7 +297,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             await _direct.DisposeAsync();
         }
 
-        await _presence.SayGoodByeAsync(Control, _time);
+        await _presence.PublishLeaveAsync(Control, _time);
         await _tasks.DisposeAsync();
         Board.Close();
         await Bulk.DisposeAsync();
@@ -344,7 +344,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>Deletes a retained message.</summary>
     internal Task ClearAsync(string topic, CancellationToken cancellationToken)
     {
-        _book.Drop(topic);
+        _originals.Drop(topic);
         return Control.PublishAsync(topic, ReadOnlyMemory<byte>.Empty, retain: true, cancellationToken);
     }
 

@@ -24,7 +24,7 @@ internal sealed class MqttTrafficCounter
     public MqttTraffic Total => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
     /// <summary>Counts a sent message.</summary>
-    public void Leaves(MqttApplicationMessage message)
+    public void CountSent(MqttApplicationMessage message)
     {
         var bytes = BytesOf(message);
         Interlocked.Add(ref _sent, bytes);
@@ -32,7 +32,7 @@ internal sealed class MqttTrafficCounter
     }
 
     /// <summary>Counts a received message.</summary>
-    public void Comes(MqttApplicationMessage message)
+    public void CountReceived(MqttApplicationMessage message)
     {
         var bytes = BytesOf(message);
         Interlocked.Add(ref _received, bytes);

@@ -301,7 +301,7 @@ internal sealed class WireAdapter(
         BytesReceived += read;
         if (read > 0)
         {
-            watch.Heard();
+            watch.RecordReceived();
         }
 
         return read > 0;

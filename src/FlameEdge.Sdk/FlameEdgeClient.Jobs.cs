@@ -14,7 +14,7 @@ namespace FlameEdge;
 public sealed partial class FlameEdgeClient
 {
     // A client can join the controller on a job's channel only once at a time.
-    private readonly AsyncLock _meeting = new();
+    private readonly AsyncLock _jobChannelLock = new();
 
     /// <summary>
     /// Submits a job to the controller as text. A job that is submitted twice runs once. The job's data must already be on the agents.
@@ -85,7 +85,7 @@ public sealed partial class FlameEdgeClient
     /// <exception cref="DatasetException">The controller has no description of such a job yet.</exception>
     /// <exception cref="ChannelException">The controller does not answer, or the broker cannot be reached.</exception>
     public Task<JobPlan> ReadJobAsync(string job, CancellationToken cancellationToken = default) =>
-        MeetAsync(job, JobResults.ReadPlanAsync, cancellationToken);
+        ReadFromControllerAsync(job, JobResults.ReadPlanAsync, cancellationToken);
 
     /// <summary>
     /// Fetches the records of a job's rounds from its last checkpoint, oldest first. Requires an operator's rights, and also transfers the
@@ -96,7 +96,7 @@ public sealed partial class FlameEdgeClient
     /// <exception cref="DatasetException">There is no checkpoint yet.</exception>
     /// <exception cref="ChannelException">The controller does not answer, or the broker cannot be reached.</exception>
     public Task<IReadOnlyList<RoundResult>> ReadRoundsAsync(string job, CancellationToken cancellationToken = default) =>
-        MeetAsync(job, JobResults.ReadRoundsAsync, cancellationToken);
+        ReadFromControllerAsync(job, JobResults.ReadRoundsAsync, cancellationToken);
 
     /// <summary>Submits the job of a telemetry dataset, as <c>flame-edge learn</c> does.</summary>
     /// <exception cref="TopologyException">The fleet cannot learn the dataset, or the controller refuses the job.</exception>
@@ -109,9 +109,9 @@ public sealed partial class FlameEdgeClient
 
     /// <summary>The content of a job's <c>predictor.onnx</c>.</summary>
     internal Task<ReadOnlyMemory<byte>> FetchPredictorAsync(string job, CancellationToken cancellationToken) =>
-        MeetAsync(job, JobResults.FetchPredictorAsync, cancellationToken);
+        ReadFromControllerAsync(job, JobResults.FetchPredictorAsync, cancellationToken);
 
-    private async Task<T> MeetAsync<T>(
+    private async Task<T> ReadFromControllerAsync<T>(
         string job,
         Func<OperatorSession, JobId, TimeSpan, CancellationToken, Task<T>> readAsync,
         CancellationToken cancellationToken
@@ -119,7 +119,7 @@ public sealed partial class FlameEdgeClient
     {
         var id = IdOf(job);
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
-        using var held = await _meeting.EnterAsync(cancellationToken).ConfigureAwait(false);
+        using var held = await _jobChannelLock.EnterAsync(cancellationToken).ConfigureAwait(false);
         return await readAsync(session, id, _options.Timeout, cancellationToken).ConfigureAwait(false);
     }
 }

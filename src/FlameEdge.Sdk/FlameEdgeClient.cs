@@ -112,7 +112,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public async Task<FlameEdgeModel> FetchModelAsync(string job, CancellationToken cancellationToken = default) =>
         FlameEdgeModel.Of(
-            (await MeetAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).ToArray(),
+            (await ReadFromControllerAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).ToArray(),
             $"the model of '{job}'"
         );
 
@@ -168,7 +168,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
                 $"'{answer}' is none of the question's classes: {string.Join(", ", classes)}. 'usual' and 'unusual' are answers too",
                 nameof(answer)
             )
-            : PostAsync(device, LiveKind.Answer, DeviceWords.Answer(device.Question, answer), cancellationToken);
+            : PostAsync(device, LiveKind.Answer, DeviceAnswerText.Answer(device.Question, answer), cancellationToken);
     }
 
     /// <summary>Sends a command to a device's monitor, such as <c>pause 8h</c>, <c>resume</c> or <c>test</c>.</summary>
@@ -199,7 +199,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(device);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
         return from < to
-            ? PostAsync(device, LiveKind.Answer, DeviceWords.Label(from, to, label), cancellationToken)
+            ? PostAsync(device, LiveKind.Answer, DeviceAnswerText.Label(from, to, label), cancellationToken)
             : throw new ArgumentException("The time must end after it begins", nameof(to));
     }
 

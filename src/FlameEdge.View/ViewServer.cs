@@ -18,8 +18,8 @@ internal sealed class ViewServer : IAsyncDisposable
     public const int LongestBody = 16 * 1024;
 
     // A browser opens six connections.
-    private const int MostConnections = 128;
-    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(3);
+    private const int MaxConnections = 128;
+    private static readonly TimeSpan s_shutdownTimeout = TimeSpan.FromSeconds(3);
     private readonly WebApplication _app;
 
     private ViewServer(WebApplication app, Uri address)
@@ -55,7 +55,7 @@ internal sealed class ViewServer : IAsyncDisposable
             {
                 options.AddServerHeader = false;
                 options.Limits.MaxRequestBodySize = LongestBody;
-                options.Limits.MaxConcurrentConnections = MostConnections;
+                options.Limits.MaxConcurrentConnections = MaxConnections;
                 options.Listen(entrance.Endpoint, listen =>
                 {
                     if (entrance.Certificate is { } certificate)
@@ -64,7 +64,7 @@ internal sealed class ViewServer : IAsyncDisposable
                     }
                 });
             });
-        builder.Services.AddRoutingCore().AddSingleton(time).Configure<HostOptions>(static options => options.ShutdownTimeout = s_farewell);
+        builder.Services.AddRoutingCore().AddSingleton(time).Configure<HostOptions>(static options => options.ShutdownTimeout = s_shutdownTimeout);
         builder.Services.AddFlameEdge(settings).AddClient();
         builder.Services.AddSingleton(services => new DeviceBoard(services.GetRequiredService<FlameEdgeClient>(), log, time));
         builder.Services.AddHostedService(static services => services.GetRequiredService<DeviceBoard>());

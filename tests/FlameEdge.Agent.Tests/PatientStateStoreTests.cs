@@ -16,7 +16,7 @@ public class PatientStateStoreTests
         await using var state = LiteDbStateStore.Open(disk["state"], NullLogger.Instance);
         var attempts = 0;
         var clock = new TestClock();
-        var store = new PatientStateStore(state, clock, NullLogger.Instance, () =>
+        var store = new RetryingStateStore(state, clock, NullLogger.Instance, () =>
         {
             if (++attempts == 3)
             {

@@ -50,7 +50,7 @@ public sealed class BrokerListTests
 
     [Theory]
     [InlineData("mqtts://a", 1, "mixes addresses with and without TLS")]
-    [InlineData("mqtt://a", BrokerList.Most, "has 33 addresses: write at most 32")]
+    [InlineData("mqtt://a", BrokerList.MaxAddresses, "has 33 addresses: write at most 32")]
     public void A_list_that_cannot_work_is_refused_before_any_connection(string other, int count, string fault)
     {
         var options = new MqttOptions { OtherBrokers = [.. Enumerable.Repeat(new Uri(other), count)] };

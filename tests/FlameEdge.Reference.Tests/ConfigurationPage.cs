@@ -35,7 +35,7 @@ internal static partial class ConfigurationPage
                             $"`{key.Path}`",
                             ValueOf(key),
                             key.Default == "none" ? string.Empty : key.Default,
-                            !key.IsFromAfar ? string.Empty
+                            !key.IsRemote ? string.Empty
                             : key.NeedsRestart ? "next start"
                             : "yes",
                             MeaningOf(key),

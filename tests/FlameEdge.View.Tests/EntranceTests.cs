@@ -60,7 +60,7 @@ public sealed class EntranceTests : IDisposable
         using var known = BrowserOf(server);
         Assert.Equal(HttpStatusCode.OK, await OpenAsync(known, server, Password));
         using var stranger = BrowserOf(server);
-        for (var tries = 0; tries < PagePassword.MostWrong; tries++)
+        for (var tries = 0; tries < PagePassword.MaxWrong; tries++)
         {
             Assert.Equal(HttpStatusCode.Unauthorized, await OpenAsync(stranger, server, $"{Password}{tries}"));
         }

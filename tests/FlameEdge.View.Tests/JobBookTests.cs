@@ -22,7 +22,7 @@ public class JobBookTests
 
         var kept = book.Since(0);
 
-        Assert.InRange(kept.Count, RoundBook.Most / 4, RoundBook.Most);
+        Assert.InRange(kept.Count, RoundBook.MaxRounds / 4, RoundBook.MaxRounds);
         Assert.Equal((1, 20_000), (kept[0].Round, kept[^1].Round));
         Assert.Equal(
             Enumerable.Range(20_000 - RoundBook.Detailed + 2, RoundBook.Detailed - 1),

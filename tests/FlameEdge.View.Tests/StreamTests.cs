@@ -102,7 +102,7 @@ public class StreamTests
     {
         await using var page = await OpenAsync();
         var streams = new List<EventReader>();
-        for (var i = 0; i < EventStreams.Most; i++)
+        for (var i = 0; i < EventStreams.MaxPages; i++)
         {
             streams.Add(await EventReader.OpenAsync(page.Browser));
         }

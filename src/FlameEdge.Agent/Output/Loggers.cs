@@ -9,7 +9,7 @@ namespace FlameEdge.Agent.Output;
 internal sealed class Loggers(TextWriter error) : ILoggerFactory
 {
     /// <summary>The minimum level that is written. It may change at any time.</summary>
-    public LogLevel Least { get; set; } = LogLevel.Warning;
+    public LogLevel MinLevel { get; set; } = LogLevel.Warning;
 
     /// <summary>A factory that writes to <paramref name="error"/>.</summary>
     public static ILoggerFactory ToError(TextWriter error) => new Loggers(error);
@@ -31,7 +31,7 @@ internal sealed class Loggers(TextWriter error) : ILoggerFactory
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => null;
 
-        public bool IsEnabled(LogLevel logLevel) => logLevel >= factory.Least && logLevel != LogLevel.None;
+        public bool IsEnabled(LogLevel logLevel) => logLevel >= factory.MinLevel && logLevel != LogLevel.None;
 
         public void Log<TState>(
             LogLevel logLevel,

@@ -29,14 +29,14 @@ internal static class ServeHost
         }
 
         PrivateFiles.Keep(configuration.Settings.State, configuration.Settings.DataFolder);
-        using var loggers = new Loggers(error) { Least = configuration.Settings.LogLevel };
+        using var loggers = new Loggers(error) { MinLevel = configuration.Settings.LogLevel };
         using var notifier = SystemdNotifier.OfEnvironment();
         if (StateOwner.Claim(configuration.Settings.State, configuration.Settings.Name, StateOwner.Machine()) is { } copied)
         {
             await error.WriteLineAsync($"warning: {copied}");
         }
 
-        using var service = new AgentService(parts, configuration, loggers, level => loggers.Least = level, notifier, TimeProvider.System);
+        using var service = new AgentService(parts, configuration, loggers, level => loggers.MinLevel = level, notifier, TimeProvider.System);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = s_shutdownBound);
         builder.Services.AddSingleton<IHostedService>(service);

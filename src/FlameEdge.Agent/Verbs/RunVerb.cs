@@ -100,14 +100,14 @@ internal static class RunVerb
         CancellationToken cancellationToken
     )
     {
-        var talk = request.IsJson ? streams.Error : streams.Output;
+        var progressOutput = request.IsJson ? streams.Error : streams.Output;
         using var loggers = Loggers.ToError(streams.Error);
-        var show = parts.Tool?.Live(talk, plan) ?? (work => work(new LineProgress(talk, plan)));
-        var results = await new JobRun(request, plan, parts, loggers, talk).RunAsync(SaveAndShow, cancellationToken);
+        var show = parts.Tool?.Live(progressOutput, plan) ?? (work => work(new LineProgress(progressOutput, plan)));
+        var results = await new JobRun(request, plan, parts, loggers, progressOutput).RunAsync(SaveAndShow, cancellationToken);
         if (results.Results.Count > 0)
         {
             Write(results, request, plan, made, parts, streams.Output);
-            made?.ShowNextSteps(talk, results.Files);
+            made?.ShowNextSteps(progressOutput, results.Files);
         }
         else if (results.HasEvents && !request.IsJson)
         {
@@ -121,7 +121,7 @@ internal static class RunVerb
         // The job is saved only after the run has claimed its folder. A refused run must not replace the job of an unfinished one.
         Task SaveAndShow(Func<IJobObserver, Task> work)
         {
-            made?.Save(talk);
+            made?.Save(progressOutput);
             return show(work);
         }
     }

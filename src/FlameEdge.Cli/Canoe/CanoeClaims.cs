@@ -105,11 +105,11 @@ internal sealed record ClaimResult(string Dataset, string Claim, string Measured
 {
     /// <summary>A claim that a figure reaches a threshold.</summary>
     public static ClaimResult AtLeast(string dataset, string claim, double value, double must, double aim, string format = "0.0#") =>
-        new(dataset, claim, Say(value, format), $"≥ {Say(must, format)}", $"≥ {Say(aim, format)}", value >= must, value >= aim);
+        new(dataset, claim, Format(value, format), $"≥ {Format(must, format)}", $"≥ {Format(aim, format)}", value >= must, value >= aim);
 
     /// <summary>A claim that a figure stays below a threshold.</summary>
     public static ClaimResult Below(string dataset, string claim, double value, double must, double aim) =>
-        new(dataset, claim, Say(value, "0.0#"), $"< {Say(must, "0.##")}", $"≤ {Say(aim, "0.##")}", value < must, value <= aim);
+        new(dataset, claim, Format(value, "0.0#"), $"< {Format(must, "0.##")}", $"≤ {Format(aim, "0.##")}", value < must, value <= aim);
 
     /// <summary>The result as text for the report.</summary>
     public string Verdict =>
@@ -117,5 +117,5 @@ internal sealed record ClaimResult(string Dataset, string Claim, string Measured
         : IsMet ? "met"
         : "**missed**";
 
-    private static string Say(double value, string format) => value.ToString(format, CultureInfo.InvariantCulture);
+    private static string Format(double value, string format) => value.ToString(format, CultureInfo.InvariantCulture);
 }

@@ -13,7 +13,7 @@ internal static class CanoePlots
     /// <summary>Plots the mean accuracy over seeds after each batch, with its 95 % interval. The change is at batch 0.</summary>
     public static void Accuracy(string path, IReadOnlyList<StreamFigures> methods)
     {
-        using var plot = PlotLook.Begin();
+        using var plot = PlotAppearance.Begin();
         Curve(plot, 0, "isolated", [.. methods[0].Seeds.Select(seed => (seed.Before, seed.Isolated))]);
         foreach (var (index, method) in methods.Index())
         {
@@ -22,21 +22,21 @@ internal static class CanoePlots
 
         var change = plot.Add.VerticalLine(0.5, 1.5f, Colors.Black.WithAlpha(.6), LinePattern.Dashed);
         change.Text = "change";
-        PlotLook.Label(
+        PlotAppearance.Label(
             plot,
             $"{methods[0].Dataset}, {methods[0].Workload}: accuracy, mean of {methods[0].Seeds.Count} seeds and its 95 % interval",
             "batch after the change",
             "macro accuracy"
         );
-        PlotLook.EndAtOne(plot);
-        PlotLook.ShowLegend(plot, isShown: true);
-        PlotLook.Save(plot, path);
+        PlotAppearance.EndAtOne(plot);
+        PlotAppearance.ShowLegend(plot, isShown: true);
+        PlotAppearance.Save(plot, path);
     }
 
     /// <summary>Bytes of each method as bars on a logarithmic scale.</summary>
     public static void Bytes(string path, string title, IReadOnlyList<(string Method, double Bytes)> methods)
     {
-        using var plot = PlotLook.Begin();
+        using var plot = PlotAppearance.Begin();
         foreach (var (index, (_, bytes)) in methods.Index())
         {
             var height = Math.Log10(Math.Max(1, bytes));
@@ -54,7 +54,7 @@ internal static class CanoePlots
             text.LabelFontName = PlotFont.Name;
         }
 
-        PlotLook.Label(plot, title, "", "bytes");
+        PlotAppearance.Label(plot, title, "", "bytes");
         plot.Axes.Bottom.TickGenerator = new ScottPlot.TickGenerators.NumericManual(
             [.. methods.Select((_, i) => (double)i)],
             [.. methods.Select(method => method.Method)]
@@ -70,14 +70,14 @@ internal static class CanoePlots
             [.. powers.Select(power => Short(Math.Pow(10, power)))]
         );
         plot.Axes.SetLimits(-0.7, methods.Count - 0.3, 0, top);
-        PlotLook.ShowLegend(plot, isShown: false);
-        PlotLook.Save(plot, path);
+        PlotAppearance.ShowLegend(plot, isShown: false);
+        PlotAppearance.Save(plot, path);
     }
 
     /// <summary>Plots the drifts, requests, packets and verdicts of one seed, by batch.</summary>
     public static void Timeline(string path, StreamFigures figures, SeedFigures seed)
     {
-        using var plot = PlotLook.Begin();
+        using var plot = PlotAppearance.Begin();
         foreach (var (lane, kind) in s_lanes.Index())
         {
             var last = double.NegativeInfinity;
@@ -103,7 +103,7 @@ internal static class CanoePlots
             }
         }
 
-        PlotLook.Label(
+        PlotAppearance.Label(
             plot,
             $"{figures.Dataset}, {figures.Workload}, {figures.Method}: what happened, seed {seed.Seed}",
             "batch after the change",
@@ -121,8 +121,8 @@ internal static class CanoePlots
             -0.6,
             s_lanes.Length - 0.4
         );
-        PlotLook.ShowLegend(plot, isShown: false);
-        PlotLook.Save(plot, path);
+        PlotAppearance.ShowLegend(plot, isShown: false);
+        PlotAppearance.Save(plot, path);
     }
 
     private static void Curve(

@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.Canoe;
 /// <summary>The arguments of verbs that make fresh streams: workload, datasets, seeds and output folder.</summary>
 internal sealed class StreamArguments
 {
-    private const int MostSeeds = 1000;
+    private const int MaxSeeds = 1000;
     private readonly Argument<string> _workload = new("WORKLOAD")
     {
         Description = $"what changes in the data: {string.Join(", ", Workloads)}, or all",
@@ -67,7 +67,7 @@ internal sealed class StreamArguments
             Workload = OneOf("workload", parsed.GetValue(_workload)!, [.. Workloads, "all"]), // not null: it is required
             Data = parsed.GetValue(_data),
             Datasets = parsed.GetValue(_dataset)!, // not null, here and below: they have defaults
-            Seeds = Within("--seeds", parsed.GetValue(_seeds), 1, MostSeeds),
+            Seeds = Within("--seeds", parsed.GetValue(_seeds), 1, MaxSeeds),
             FirstSeed = Within("--first-seed", parsed.GetValue(_first), 0, 1_000_000),
             Out = parsed.GetValue(_target)!,
         };

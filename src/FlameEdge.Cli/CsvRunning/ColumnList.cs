@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.CsvRunning;
 internal static class ColumnList
 {
     // This many lines fit on a screen.
-    private const int MostShown = 40;
+    private const int MaxShown = 40;
 
     private static readonly string[] s_labelWords =
     [
@@ -29,7 +29,7 @@ internal static class ColumnList
     {
         // Of equally likely columns the last one is the label in most files.
         ColumnValues[] likely = [.. survey.Columns.Reverse().OrderByDescending(Rank)];
-        ColumnValues[] shown = [.. survey.Columns.Intersect(likely.Take(MostShown))];
+        ColumnValues[] shown = [.. survey.Columns.Intersect(likely.Take(MaxShown))];
         var width = shown.Max(column => FaultText.Short(column.Name).Length);
         output.WriteLine($"The columns of {(survey.Paths is [var only] ? Path.GetFileName(only) : $"{survey.Paths.Count} files")}:");
         foreach (var column in shown)

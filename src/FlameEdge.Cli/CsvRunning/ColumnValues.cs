@@ -7,10 +7,10 @@ namespace FlameEdge.Cli.CsvRunning;
 internal sealed partial class ColumnValues(string name)
 {
     /// <summary>A column with more distinct whole numbers than this holds measured values.</summary>
-    public const int MostCodes = 20;
+    public const int MaxCodes = 20;
 
     /// <summary>Texts are collected until there are more than this.</summary>
-    public const int MostTexts = 1000;
+    public const int MaxTexts = 1000;
 
     // The reader's rule: a column of numbers may have text in one cell of ten.
     private const int CellsPerText = 10;
@@ -57,7 +57,7 @@ internal sealed partial class ColumnValues(string name)
     public bool IsNumeric => _numbers > 0 && _others * CellsPerText <= _numbers + _others;
 
     /// <summary>False once the column is known to hold measured values.</summary>
-    public bool MayHoldClasses => !IsNumeric || (!HasFractions && _codes.Count <= MostCodes);
+    public bool MayHoldClasses => !IsNumeric || (!HasFractions && _codes.Count <= MaxCodes);
 
     /// <summary>True for numbers with fractions, for many different ones, and for a few rows that mostly differ.</summary>
     public bool IsMeasured => IsNumeric && (!MayHoldClasses || _codes.Count > Math.Max(2, _numbers / 2));
@@ -83,8 +83,8 @@ internal sealed partial class ColumnValues(string name)
                 Least = Math.Min(Least, value);
                 Most = Math.Max(Most, value);
                 HasFractions |= !double.IsInteger(value);
-                _differsInEachRow = _differsInEachRow && !HasFractions && (seen.Count >= MostTexts || seen.Add(value));
-                if (_codes.Count <= MostCodes)
+                _differsInEachRow = _differsInEachRow && !HasFractions && (seen.Count >= MaxTexts || seen.Add(value));
+                if (_codes.Count <= MaxCodes)
                 {
                     _codes.Add(value);
                 }
@@ -101,7 +101,7 @@ internal sealed partial class ColumnValues(string name)
             {
                 EmptyRows += rows;
             }
-            else if (_texts.Count <= MostTexts)
+            else if (_texts.Count <= MaxTexts)
             {
                 _texts.Add(text);
             }

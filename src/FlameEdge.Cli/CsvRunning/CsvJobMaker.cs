@@ -15,7 +15,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
 {
     // Each device stores its update in each round. With hundreds of devices on one machine, trees would take half an hour.
     // They grow from sums over all rows, so one dataset of all files gives an equally good model.
-    private const int MostDevices = 20;
+    private const int MaxDevices = 20;
 
     /// <summary>Makes the job for a request with a label.</summary>
     /// <exception cref="FlameEdgeException">No job can be made from the files or the options.</exception>
@@ -33,7 +33,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             Title = SafeName.From($"learn {label}")!, // not null: 'learn' remains
             Origin = "the job for the CSV files",
             PredictsNumbers = choice.IsNumber,
-            IsMerged = model.IsTrees && survey.Paths.Count > MostDevices,
+            IsMerged = model.IsTrees && survey.Paths.Count > MaxDevices,
             Classes = choice.NamedClasses,
             RequiresLabel = choice.UnlabelledRows > 0,
             Ignore = [.. request.Ignore.SelectMany(text => Ignored(text.Trim(), label, survey)).Distinct(StringComparer.Ordinal)],

@@ -12,7 +12,7 @@ namespace FlameEdge.Cli.CsvRunning;
 internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedClasses, long UnlabelledRows, IReadOnlyList<string> Lines)
 {
     // A column with more distinct texts holds remarks, identifiers or times. Each class also makes every update larger.
-    private const int MostClasses = 100;
+    private const int MaxClasses = 100;
     private const int ShownClasses = 8;
 
     /// <summary>Decides between classes and a number.</summary>
@@ -62,9 +62,9 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
             throw Refusal(label, $"{held} in all files, so there is nothing to learn. Add other files, or name another column");
         }
 
-        if (classes.Length > ColumnValues.MostTexts)
+        if (classes.Length > ColumnValues.MaxTexts)
         {
-            throw Refusal(label, $"has more than {ColumnValues.MostTexts} different values, too many for classes. Name another column");
+            throw Refusal(label, $"has more than {ColumnValues.MaxTexts} different values, too many for classes. Name another column");
         }
 
         if (isFound && HasTooManyTexts(label))
@@ -97,7 +97,7 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
         column.Texts.All(text => NumberOf(text) is not null) ? [.. column.Texts.DistinctBy(NumberOf).OrderBy(NumberOf)] : [.. column.Texts];
 
     private static bool HasTooManyTexts(ColumnValues column) =>
-        column.Texts.Count > Math.Clamp(column.Rows / 2, ColumnValues.MostCodes, MostClasses);
+        column.Texts.Count > Math.Clamp(column.Rows / 2, ColumnValues.MaxCodes, MaxClasses);
 
     private static double? NumberOf(string text) =>
         double.TryParse(text.Replace(',', '.'), NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number : null;

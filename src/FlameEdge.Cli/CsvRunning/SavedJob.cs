@@ -11,13 +11,13 @@ internal static class SavedJob
 {
     private const string Mark = "# 'flame-edge run --label' replaces this file only while it is unchanged. Checksum: ";
     private const int ChecksumDigits = 8;
-    private const int MostFiles = 1000;
+    private const int MaxFiles = 1000;
 
     /// <summary>Writes <c>job.yaml</c>, or <c>job-2.yaml</c> and so on if that name is taken, and returns the path.</summary>
     /// <exception cref="StateException">The folder cannot be written.</exception>
     public static string Write(string folder, string text, TextWriter notes)
     {
-        for (var number = 1; number <= MostFiles; number++)
+        for (var number = 1; number <= MaxFiles; number++)
         {
             var path = Path.Combine(folder, number == 1 ? "job.yaml" : $"job-{number}.yaml");
             if (!Path.Exists(path) || IsUnchanged(path))
@@ -29,7 +29,7 @@ internal static class SavedJob
             notes.WriteLine($"{path} was written or changed by hand. It stays as it is, and this run does not use it.");
         }
 
-        throw new StateException($"{folder} contains {MostFiles} jobs already; choose another folder with --out");
+        throw new StateException($"{folder} contains {MaxFiles} jobs already; choose another folder with --out");
     }
 
     private static bool IsUnchanged(string path)

@@ -10,7 +10,7 @@ internal static partial class SpecYaml
     private const int Width = 80;
 
     // A mapping with more keys is easier to edit with a line for each.
-    private const int MostKeysInLine = 3;
+    private const int MaxKeysInLine = 3;
 
     /// <summary>The text; each line ends with a line feed.</summary>
     public static string Of(SpecMapping root) => string.Concat(Block(root).Select(line => $"{line}\n"));
@@ -54,7 +54,7 @@ internal static partial class SpecYaml
     private static bool Fits(SpecNode node) =>
         node switch
         {
-            SpecMapping { Entries.Count: > MostKeysInLine } => false,
+            SpecMapping { Entries.Count: > MaxKeysInLine } => false,
             SpecSequence { Items: var items } when items.Any(item => item is not SpecScalar) => false,
             _ => node is SpecScalar || InLine(node).Length <= Width,
         };

@@ -13,7 +13,7 @@ internal sealed class DeviceTable(DeviceText text)
     private const int ShortestText = 4;
 
     // An alarm's text is not understandable with fewer characters.
-    private const int LeastWhy = 24;
+    private const int MinWhy = 24;
     private const string Why = "why";
 
     // A narrow terminal drops these columns, in this order.
@@ -29,7 +29,7 @@ internal sealed class DeviceTable(DeviceText text)
         var columns = ColumnsOf(devices, selected);
         foreach (var name in width is null ? [] : s_dispensable)
         {
-            if (WidthOf(columns.Select(column => column.Name == Why ? Math.Min(LeastWhy, column.Width) : column.Width)) > width)
+            if (WidthOf(columns.Select(column => column.Name == Why ? Math.Min(MinWhy, column.Width) : column.Width)) > width)
             {
                 columns.RemoveAll(column => column.Name == name);
             }

@@ -39,12 +39,12 @@ internal sealed class RequestSender(ILiveBoard live, IBulletin bulletin)
         await foreach (var notice in bulletin.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken))
         {
             if (
-                FleetJson.Read(notice.Json.Span, FleetJson.Default.JsonObject) is { } told
-                && $"{told["event"]}" == "refused"
-                && _asked.TryGetValue($"{told["topic"]}", out var device)
+                FleetJson.Read(notice.Json.Span, FleetJson.Default.JsonObject) is { } report
+                && $"{report["event"]}" == "refused"
+                && _asked.TryGetValue($"{report["topic"]}", out var device)
             )
             {
-                yield return PlainText.Of($"{device.Name}: refused by {device.Id.Agent}: {told["why"]}");
+                yield return PlainText.Of($"{device.Name}: refused by {device.Id.Agent}: {report["why"]}");
             }
         }
     }

@@ -15,8 +15,8 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
     private const int Capacity = 256;
 
     // The screen is redrawn regularly, because the terminal may be resized and the connection may break.
-    private static readonly TimeSpan s_lookAgain = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_noticeStays = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_refreshInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_noticeDuration = TimeSpan.FromSeconds(10);
     private readonly Channel<ScreenEvent> _events = Channel.CreateBounded<ScreenEvent>(Capacity);
     private long _noticeAt;
 
@@ -57,7 +57,7 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
             screen.Notice = notice;
             _noticeAt = time.GetTimestamp();
         }
-        else if (time.GetElapsedTime(_noticeAt) > s_noticeStays)
+        else if (time.GetElapsedTime(_noticeAt) > s_noticeDuration)
         {
             screen.Notice = string.Empty;
         }
@@ -75,7 +75,7 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
 
     private async Task TickAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(s_lookAgain, time);
+        using var timer = new PeriodicTimer(s_refreshInterval, time);
         while (await timer.WaitForNextTickAsync(cancellationToken))
         {
             _events.Writer.TryWrite(new());

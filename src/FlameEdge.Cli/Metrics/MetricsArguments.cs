@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Metrics;
 /// <summary>The options of <c>controller</c> for monitoring systems.</summary>
 internal sealed class MetricsArguments
 {
-    private const int MostPort = 65535;
+    private const int MaxPort = 65535;
     private readonly Option<int?> _port = new("--metrics-port")
     {
         Description = "port on this machine for /metrics, /health/live and /health/ready; without it, there is none",
@@ -23,7 +23,7 @@ internal sealed class MetricsArguments
 
     public MetricsArguments(Command verb)
     {
-        _port.Validators.Add(static result => RequireBetween(result, 1, MostPort));
+        _port.Validators.Add(static result => RequireBetween(result, 1, MaxPort));
         _agents.Validators.Add(static result => RequireBetween(result, 0, 100_000));
         verb.Add(_port);
         verb.Add(_agents);

@@ -13,7 +13,7 @@ internal static class ClusterFindings
     public const string KeepsNothing =
         "a cluster keeps nothing for a program that is away: " + "sensors' messages, events, answers and commands of that time are lost";
 
-    private const int MostNamed = 20;
+    private const int MaxNamed = 20;
 
     /// <summary>Checks the addresses, and names the agents that cannot change their node. No line for a single broker.</summary>
     public static async Task<IReadOnlyList<Finding>> ReadAsync(
@@ -30,8 +30,8 @@ internal static class ClusterFindings
         List<Finding> found = [await AddressesAsync(session, cancellationToken)];
         if (agents.Where(static agent => agent.IsCluster is not true).Select(static agent => agent.Agent).ToList() is [_, ..] single)
         {
-            var names = PlainText.Of(string.Join(", ", single.Take(MostNamed)));
-            var more = single.Count > MostNamed ? $" and {single.Count - MostNamed} more" : string.Empty;
+            var names = PlainText.Of(string.Join(", ", single.Take(MaxNamed)));
+            var more = single.Count > MaxNamed ? $" and {single.Count - MaxNamed} more" : string.Empty;
             var text =
                 $"{names}{more}; they may stay away until their node returns. "
                 + "Upgrade them, and give them all addresses or broker.cluster";

@@ -16,12 +16,12 @@ internal static class ConfigAnswers
     /// <summary>Waits until every agent has read its text, or until the timeout. Returns the reports of the agents that answered.</summary>
     /// <param name="session">The operator's connection.</param>
     /// <param name="posted">The texts by agent.</param>
-    /// <param name="patience">The timeout.</param>
+    /// <param name="timeout">The timeout.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
     public static async Task<IReadOnlyDictionary<string, ConfigReport>> ReadAsync(
         OperatorSession session,
         IReadOnlyDictionary<string, byte[]> posted,
-        TimeSpan patience,
+        TimeSpan timeout,
         CancellationToken cancellationToken
     )
     {
@@ -31,7 +31,7 @@ internal static class ConfigAnswers
             text => Convert.ToHexStringLower(SHA256.HashData(text.Value))[..HashDigits],
             StringComparer.Ordinal
         );
-        using var deadline = new Deadline(patience, TimeProvider.System, cancellationToken);
+        using var deadline = new Deadline(timeout, TimeProvider.System, cancellationToken);
         try
         {
             await foreach (

@@ -76,7 +76,7 @@ internal sealed class ConfigChange
             throw new TopologyException($"{option} '{path}': there is no such key{hint}; docs/reference/configuration.md lists them");
         }
 
-        if (!key.IsFromAfar)
+        if (!key.IsRemote)
         {
             throw new TopologyException($"{option} '{path}': only the device itself sets this key");
         }

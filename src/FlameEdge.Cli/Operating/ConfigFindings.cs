@@ -10,8 +10,8 @@ namespace FlameEdge.Cli.Operating;
 /// </summary>
 internal static class ConfigFindings
 {
-    private const int MostLines = 20;
-    private const int MostNames = 5;
+    private const int MaxLines = 20;
+    private const int MaxNames = 5;
 
     /// <summary>A line for each reason, the most frequent first; none if nothing was refused.</summary>
     public static IEnumerable<Finding> Of(IEnumerable<AgentReading> agents)
@@ -22,7 +22,7 @@ internal static class ConfigFindings
             .OrderByDescending(group => group.Count())
             .ThenBy(group => group.Key.Key, StringComparer.Ordinal)
             .ToList();
-        foreach (var group in refusals.Take(MostLines))
+        foreach (var group in refusals.Take(MaxLines))
         {
             yield return new(
                 false,
@@ -33,17 +33,17 @@ internal static class ConfigFindings
             );
         }
 
-        if (refusals.Count > MostLines)
+        if (refusals.Count > MaxLines)
         {
             yield return new(
                 false,
                 "configuration",
-                $"{refusals.Count - MostLines} more keys are refused; `flame-edge fleet show AGENT` names them",
+                $"{refusals.Count - MaxLines} more keys are refused; `flame-edge fleet show AGENT` names them",
                 ExitCode.BadJob
             );
         }
     }
 
     private static string Names(List<string> agents) =>
-        $"{string.Join(", ", agents.Take(MostNames))}{(agents.Count > MostNames ? $" and {agents.Count - MostNames} more" : string.Empty)}";
+        $"{string.Join(", ", agents.Take(MaxNames))}{(agents.Count > MaxNames ? $" and {agents.Count - MaxNames} more" : string.Empty)}";
 }

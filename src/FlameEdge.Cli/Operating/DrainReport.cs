@@ -9,14 +9,14 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>Reports the work that a drained agent still has.</summary>
 internal static class DrainReport
 {
-    private const int MostNamed = 5;
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(15);
+    private const int MaxNamed = 5;
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
 
     /// <summary>Waits briefly until the agent has no work, and returns a line about what is left.</summary>
     public static async Task<string> WaitAsync(OperatorSession session, string agent, CancellationToken cancellationToken)
     {
         AgentState? state = null;
-        using var deadline = new Deadline(s_patience, TimeProvider.System, cancellationToken);
+        using var deadline = new Deadline(s_timeout, TimeProvider.System, cancellationToken);
         try
         {
             await foreach (
@@ -37,8 +37,8 @@ internal static class DrainReport
 
         return state is null
             ? $"{agent} does not report whether it has work left"
-            : $"{agent} still has {string.Join(", ", state.Work.Take(MostNamed).Select(work => $"{work.Worker} of {work.Job}"))}"
-                + $"{(state.Work.Count > MostNamed ? " and more" : "")}: a trainer ends its round first, "
+            : $"{agent} still has {string.Join(", ", state.Work.Take(MaxNamed).Select(work => $"{work.Worker} of {work.Job}"))}"
+                + $"{(state.Work.Count > MaxNamed ? " and more" : "")}: a trainer ends its round first, "
                 + "and workers that must run on this agent stay there";
     }
 }

@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>The lines of <c>doctor</c> about monitors that cannot see some of their devices.</summary>
 internal static class MonitorFindings
 {
-    private const int MostLines = 20;
+    private const int MaxLines = 20;
     private const string Remedy = "check the sensors; `flame-edge live --list` shows all devices";
 
     /// <summary>A line for each such monitor, and one that counts those beyond twenty.</summary>
@@ -20,9 +20,9 @@ internal static class MonitorFindings
             where dataset.Value.Blind is not null
             select Bad($"monitor {dataset.Key} on {agent.Agent}", PlainText.Of(dataset.Value.Blind!)), // not null: see above
         ];
-        return blind.Count <= MostLines
+        return blind.Count <= MaxLines
             ? blind
-            : [.. blind[..MostLines], Bad("monitors", $"{blind.Count - MostLines} more cannot see some of their devices")];
+            : [.. blind[..MaxLines], Bad("monitors", $"{blind.Count - MaxLines} more cannot see some of their devices")];
     }
 
     private static Finding Bad(string what, string text) => new(false, what, $"{text}; {Remedy}", ExitCode.BadData);

@@ -6,7 +6,7 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>Formats the runs and models of a job for display.</summary>
 internal static class RunsText
 {
-    private const int MostAgents = 3;
+    private const int MaxAgents = 3;
 
     /// <summary>The reason for a job's state, followed by details of its runs and models; empty if there are none.</summary>
     public static string WithReason(JobStatus status) => string.Join("; ", Parts(status).Prepend(status.Reason).OfType<string>());
@@ -28,7 +28,7 @@ internal static class RunsText
     private static string Agents(JobTrial trial) =>
         trial.AgentCount == 0
             ? ""
-            : $" on {string.Join(", ", trial.Agents.Take(MostAgents))}"
-                + $"{(trial.AgentCount > MostAgents ? $" and {trial.AgentCount - MostAgents} more" : "")}, "
+            : $" on {string.Join(", ", trial.Agents.Take(MaxAgents))}"
+                + $"{(trial.AgentCount > MaxAgents ? $" and {trial.AgentCount - MaxAgents} more" : "")}, "
                 + $"{trial.Taken} of {trial.AgentCount} use it{(trial.Until is { } until ? $", until {until.UtcDateTime:u}" : "")}";
 }

@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Operating;
 /// </summary>
 internal static class TelemetryFindings
 {
-    private const int MostLines = 20;
+    private const int MaxLines = 20;
 
     // Released agents do not report whether they still fill their first window, so fewer messages without a row are no fault.
     private const int ManyMessages = 100;
@@ -31,7 +31,7 @@ internal static class TelemetryFindings
             .ThenBy(dataset => dataset.Agent, StringComparer.Ordinal)
             .ThenBy(dataset => dataset.Name, StringComparer.Ordinal)
             .ToList();
-        foreach (var (agent, name, figures) in datasets.Take(MostLines))
+        foreach (var (agent, name, figures) in datasets.Take(MaxLines))
         {
             yield return new(
                 IsWell(figures),
@@ -41,9 +41,9 @@ internal static class TelemetryFindings
             );
         }
 
-        if (datasets.Count > MostLines)
+        if (datasets.Count > MaxLines)
         {
-            var rest = datasets[MostLines..];
+            var rest = datasets[MaxLines..];
             yield return new(
                 rest.TrueForAll(dataset => IsWell(dataset.Figures)),
                 "telemetry",

@@ -8,32 +8,32 @@ namespace FlameEdge.Cli.Output;
 internal static class ClassTable
 {
     // More columns do not fit a terminal, and more lines are too many to read.
-    private const int MostColumns = 10;
-    private const int MostLines = 20;
+    private const int MaxColumns = 10;
+    private const int MaxLines = 20;
     private const int LongestName = 16;
     private static readonly string[] s_heads = ["class", "rows", "precision", "recall"];
 
     /// <summary>Writes a line with the accuracy of all rows, and then the table.</summary>
     public static void Write(TextWriter output, ConfusionMatrix matrix)
     {
-        var isLong = matrix.Classes.Count > MostLines;
+        var isLong = matrix.Classes.Count > MaxLines;
         output.WriteLine(
             $"accuracy {Figures.Score((double)matrix.Right / matrix.Rows, matrix.Rows)}"
-                + $"{(isLong ? $"; the {MostLines} classes of {matrix.Classes.Count} with the lowest recall" : string.Empty)}"
+                + $"{(isLong ? $"; the {MaxLines} classes of {matrix.Classes.Count} with the lowest recall" : string.Empty)}"
         );
         Terminal.Show(output, Forms(matrix).First(table => Terminal.Fits(output, table) || table.Columns.Count == s_heads.Length));
         if (matrix.Classes.Where(static one => one.Rows == 0).Select(static one => one.Name).ToList() is { Count: > 0 } untested)
         {
-            var more = untested.Count > MostColumns ? $" and {untested.Count - MostColumns} more" : string.Empty;
+            var more = untested.Count > MaxColumns ? $" and {untested.Count - MaxColumns} more" : string.Empty;
             var verb = untested.Count == 1 ? "was" : "were";
-            output.WriteLine($"{string.Join(", ", untested.Take(MostColumns))}{more} {verb} not tested: no test row has such a label.");
+            output.WriteLine($"{string.Join(", ", untested.Take(MaxColumns))}{more} {verb} not tested: no test row has such a label.");
         }
     }
 
     // The layouts, from the widest to one that fits every terminal.
     private static IEnumerable<Table> Forms(ConfusionMatrix matrix)
     {
-        if (matrix.HasCounts && matrix.Classes.Count <= MostColumns)
+        if (matrix.HasCounts && matrix.Classes.Count <= MaxColumns)
         {
             yield return Form(matrix, Name, [.. matrix.Classes.Select((one, index) => $"as {Name(one, index)}")]);
             yield return Form(
@@ -50,8 +50,8 @@ internal static class ClassTable
     {
         var table = Terminal.Table([.. s_heads, .. predicted]);
         foreach (
-            var (index, one) in matrix.Classes.Count > MostLines
-                ? matrix.Classes.Index().Where(pair => pair.Item.Rows > 0).OrderBy(pair => pair.Item.Recall).Take(MostLines)
+            var (index, one) in matrix.Classes.Count > MaxLines
+                ? matrix.Classes.Index().Where(pair => pair.Item.Rows > 0).OrderBy(pair => pair.Item.Recall).Take(MaxLines)
                 : matrix.Classes.Index()
         )
         {

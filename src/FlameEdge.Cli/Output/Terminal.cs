@@ -12,7 +12,7 @@ internal static class Terminal
     private const int PipeWidth = 160;
 
     // In a narrower column, wrapped text has only a word or two on each line.
-    private const int LeastTextWidth = 20;
+    private const int MinTextWidth = 20;
 
     /// <summary>Writes a table, with colours only if the terminal supports them.</summary>
     public static void Show(TextWriter output, Table table)
@@ -67,7 +67,7 @@ internal static class Terminal
             ),
         ];
         var longest = widths.Index().MaxBy(width => width.Item).Index;
-        if (widths[longest] - excess >= LeastTextWidth)
+        if (widths[longest] - excess >= MinTextWidth)
         {
             widths[longest] -= excess;
         }

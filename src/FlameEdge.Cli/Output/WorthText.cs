@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Output;
 /// <summary>Writes the assessment of a model at the end of a run: a rare class, the features that trees used, and doubts.</summary>
 internal static class WorthText
 {
-    private const int MostFeatures = 5;
+    private const int MaxFeatures = 5;
 
     // A class is rare if it has less than this part of an equal share of the rows.
     private const double RareShare = 0.5;
@@ -63,7 +63,7 @@ internal static class WorthText
     {
         var scored = matrix?.Classes.Where(static one => one.Rows > 0).ToList() ?? [];
         var rare = scored
-            .Where(one => one.Rows >= ClassDoubts.LeastRows && one.Rows < RareShare * matrix!.Rows / scored.Count)
+            .Where(one => one.Rows >= ClassDoubts.MinRows && one.Rows < RareShare * matrix!.Rows / scored.Count)
             .MinBy(static one => one.Recall);
         if (rare is null)
         {
@@ -80,7 +80,7 @@ internal static class WorthText
 
     private static void WriteImportance(TextWriter output, IReadOnlyList<FeatureShare>? importance, string? advice)
     {
-        var largest = (importance ?? []).Where(static one => one.Share > 0).Take(MostFeatures).ToList();
+        var largest = (importance ?? []).Where(static one => one.Share > 0).Take(MaxFeatures).ToList();
         if (largest.Count == 0)
         {
             return;

@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Plots;
 public static class ConfusionPlot
 {
     // With more classes the figures would be unreadable, so only colours are shown.
-    private const int MostLabelled = 20;
+    private const int MaxLabelled = 20;
     private const int LongestName = 14;
 
     /// <summary>Writes the picture, and replaces an existing file.</summary>
@@ -19,7 +19,7 @@ public static class ConfusionPlot
     /// <param name="matrix">A matrix with counts for each pair of classes.</param>
     public static void Write(string path, string title, ConfusionMatrix matrix)
     {
-        using var plot = PlotLook.Begin();
+        using var plot = PlotAppearance.Begin();
         var size = matrix.Classes.Count;
         var shares = new double[size, size];
         for (var actual = 0; actual < size; actual++)
@@ -34,8 +34,8 @@ public static class ConfusionPlot
         var cells = plot.Add.Heatmap(shares);
         cells.Colormap = new ScottPlot.Colormaps.Blues().Reversed(); // White for none.
         cells.ManualRange = new(0, 1);
-        PlotLook.Label(plot, title, "taken for", "class");
-        if (size <= MostLabelled)
+        PlotAppearance.Label(plot, title, "taken for", "class");
+        if (size <= MaxLabelled)
         {
             AddCounts(plot, matrix, shares);
             var names = matrix.Classes.Select(one => Short(one.Name)).ToArray();
@@ -46,8 +46,8 @@ public static class ConfusionPlot
 
         plot.HideGrid();
         plot.Axes.SetLimits(-0.5, size - 0.5, -0.5, size - 0.5);
-        PlotLook.ShowLegend(plot, isShown: false);
-        PlotLook.Save(plot, path);
+        PlotAppearance.ShowLegend(plot, isShown: false);
+        PlotAppearance.Save(plot, path);
     }
 
     private static void AddCounts(Plot plot, ConfusionMatrix matrix, double[,] shares)

@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Plots;
 /// <summary>Draws the feature importance of trees as a PNG file, with a bar for each feature and the largest at the top.</summary>
 internal static class ImportancePlot
 {
-    private const int MostBars = 20;
+    private const int MaxBars = 20;
     private const int LongestName = 40;
     private const double Percent = 100;
 
@@ -16,7 +16,7 @@ internal static class ImportancePlot
     private const double AxisByLargest = 1.12;
 
     // Few features would give very thick bars.
-    private const int LeastPlaces = 6;
+    private const int MinPlaces = 6;
     private const int FigureSize = 14;
 
     /// <summary>Writes the picture, and replaces an existing file.</summary>
@@ -25,21 +25,21 @@ internal static class ImportancePlot
     /// <param name="importance">The features, the largest share first.</param>
     public static void Write(string path, string job, IReadOnlyList<FeatureShare> importance)
     {
-        using var plot = PlotLook.Begin();
-        var shown = importance.Take(MostBars).ToList();
+        using var plot = PlotAppearance.Begin();
+        var shown = importance.Take(MaxBars).ToList();
         double[] places = [.. shown.Select(static (_, index) => (double)-index)];
         var bars = plot.Add.Bars(shown.Zip(places, BarOf).ToArray());
         bars.Horizontal = true;
         bars.ValueLabelStyle.FontName = PlotFont.Name;
         bars.ValueLabelStyle.FontSize = FigureSize;
-        var part = importance.Count > MostBars ? $", the largest {MostBars} of {importance.Count} features" : string.Empty;
-        PlotLook.Label(plot, $"{job}: what the trees learned from", $"share of all gains in %{part}", string.Empty);
+        var part = importance.Count > MaxBars ? $", the largest {MaxBars} of {importance.Count} features" : string.Empty;
+        PlotAppearance.Label(plot, $"{job}: what the trees learned from", $"share of all gains in %{part}", string.Empty);
         plot.Axes.Left.SetTicks(places, [.. shown.Select(static one => PlainText.Cut(PlainText.Of(one.Feature), LongestName))]);
         var largest = shown.Select(static one => one.Share * Percent).Append(1).Max();
-        plot.Axes.SetLimits(0, largest * AxisByLargest, 0.5 - Math.Max(shown.Count, LeastPlaces), 0.5);
+        plot.Axes.SetLimits(0, largest * AxisByLargest, 0.5 - Math.Max(shown.Count, MinPlaces), 0.5);
         plot.Grid.YAxisStyle.IsVisible = false;
-        PlotLook.ShowLegend(plot, isShown: false);
-        PlotLook.Save(plot, path);
+        PlotAppearance.ShowLegend(plot, isShown: false);
+        PlotAppearance.Save(plot, path);
     }
 
     private static Bar BarOf(FeatureShare feature, double place) =>

@@ -41,22 +41,22 @@ public static class LearningCurvePlot
         bool isShare = false
     )
     {
-        using var plot = PlotLook.Begin();
+        using var plot = PlotAppearance.Begin();
         foreach (var (index, (name, xs, ys)) in series.Index())
         {
             AddLine(plot, index, name, xs, ys);
         }
 
-        PlotLook.Label(plot, title, xLabel, yLabel);
+        PlotAppearance.Label(plot, title, xLabel, yLabel);
         if (isShare)
         {
-            PlotLook.EndAtOne(plot);
+            PlotAppearance.EndAtOne(plot);
             NameStart(plot, yLabel);
         }
 
         Scale(plot, series);
-        PlotLook.ShowLegend(plot, isShown: series.Count > 1);
-        PlotLook.Save(plot, path);
+        PlotAppearance.ShowLegend(plot, isShown: series.Count > 1);
+        PlotAppearance.Save(plot, path);
     }
 
     // An axis that does not start at 0 makes small gains look large.

@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Plots;
 internal static class NumberPlots
 {
     // More tick labels would overlap.
-    private const int MostTicks = 9;
+    private const int MaxTicks = 9;
 
     /// <summary>
     /// Each picture's file name, and the action that writes it to a path. With several values, each has its own pictures, such as
@@ -58,7 +58,7 @@ internal static class NumberPlots
 
     private static void WritePredicted(string path, string title, NumberScore number, ConfusionMatrix matrix)
     {
-        using var plot = PlotLook.Begin();
+        using var plot = PlotAppearance.Begin();
         var size = matrix.Classes.Count;
         var cells = new double[size, size];
         for (var cell = 0; cell < size * size; cell++)
@@ -70,13 +70,13 @@ internal static class NumberPlots
         plot.Add.Heatmap(cells).Colormap = new ScottPlot.Colormaps.Blues().Reversed(); // White for none.
         plot.Add.Line(-0.5, -0.5, size - 0.5, size - 0.5).LinePattern = LinePattern.Dotted;
         var unit = number.Unit is null ? string.Empty : $" [{number.Unit}]";
-        PlotLook.Label(plot, $"{title}: {number.Label} on {number.Rows} rows", $"predicted{unit}", $"measured{unit}");
+        PlotAppearance.Label(plot, $"{title}: {number.Label} on {number.Rows} rows", $"predicted{unit}", $"measured{unit}");
         var (first, last) = UsedSteps(matrix);
         int[] ticks =
         [
             .. Enumerable
                 .Range(first, last - first + 1)
-                .Where(step => step < size - 1 && (step - first) % (((last - first) / MostTicks) + 1) == 0),
+                .Where(step => step < size - 1 && (step - first) % (((last - first) / MaxTicks) + 1) == 0),
         ];
         double[] places = [.. ticks.Select(static step => step + 0.5)];
         string[] names = [.. ticks.Select(step => UpperLimit(matrix.Classes[step].Name))];
@@ -84,8 +84,8 @@ internal static class NumberPlots
         plot.Axes.Left.SetTicks(places, names);
         plot.HideGrid();
         plot.Axes.SetLimits(first - 0.5, last + 0.5, first - 0.5, last + 0.5);
-        PlotLook.ShowLegend(plot, isShown: false);
-        PlotLook.Save(plot, path);
+        PlotAppearance.ShowLegend(plot, isShown: false);
+        PlotAppearance.Save(plot, path);
     }
 
     // Empty steps at either end are left out.

@@ -11,8 +11,8 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
     private const int Width = 1400,
         PanelHeight = 130,
         HeadHeight = 44,
-        MostPanels = 20,
-        MostDevices = 6;
+        MaxPanels = 20,
+        MaxDevices = 6;
     private const int Left = 90,
         Right = 50,
         Above = 22,
@@ -45,10 +45,10 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
         var devices = Enumerable
             .Range(0, names.Count)
             .OrderByDescending(device => outcome.Unusual.Count(alarm => alarm.Device == names[device]))
-            .Take(MostDevices)
+            .Take(MaxDevices)
             .Order()
             .ToList();
-        var each = Math.Min(fields.Count, (MostPanels / devices.Count) - 1);
+        var each = Math.Min(fields.Count, (MaxPanels / devices.Count) - 1);
         var panels = devices
             .SelectMany(device => FieldsOf(device, each).Append(SignalTraces.Score).Select(field => (device, field)))
             .ToList();
@@ -124,9 +124,9 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
         var values = points.Select(static point => point.Y).Where(double.IsFinite).DefaultIfEmpty().ToList();
         var margin = Math.Max(values.Max() - values.Min(), Math.Max(Math.Abs(values[0]), 1) / 1e5) / 10;
         var (low, high) = isScore ? (0, HighestScore) : (values.Min() - margin, values.Max() + margin);
-        var plot = PlotLook.Begin();
+        var plot = PlotAppearance.Begin();
         plot.Axes.DateTimeTicksBottom().TickGenerator = new ScottPlot.TickGenerators.DateTimeAutomatic { LabelFormatter = LabelOf };
-        PlotLook.Label(
+        PlotAppearance.Label(
             plot,
             $"{name}: {(isScore ? "score, where 1 is the limit" : outcome.Setup.Rows.Fields[field])}",
             string.Empty,

@@ -106,5 +106,5 @@ internal sealed class ReplayKeeper : IAsyncDisposable
     private static string RecordedAs(string name, ReplaySetup setup) => setup.Plan.Devices is [var only] ? only : name;
 
     private static (string Form, double? Step) FormOf(ReplaySettings settings) =>
-        (MonitorTerms.Of(settings.ReadMonitor(), settings.ReadDataset()).Form.Key(), settings.ReadDataset().Window.Step);
+        (MonitorRules.Of(settings.ReadMonitor(), settings.ReadDataset()).Form.Key(), settings.ReadDataset().Window.Step);
 }

@@ -12,7 +12,7 @@ namespace FlameEdge.Cli.Replaying;
 internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, ReplayRequest request)
 {
     // The table on disk lists all silences.
-    private const int MostSilences = 5;
+    private const int MaxSilences = 5;
 
     private readonly RecordedRows _rows = outcome.Setup.Rows;
 
@@ -93,11 +93,11 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
     {
         if (alarms.Count > 0)
         {
-            var longest = alarms.OrderByDescending(static alarm => alarm.To - alarm.From).Take(MostSilences);
+            var longest = alarms.OrderByDescending(static alarm => alarm.To - alarm.From).Take(MaxSilences);
             output.WriteLine();
             output.WriteLine(
                 $"Gaps and missing values raise {Counted(alarms.Count, "alarm")} of the kind 'silent', which count for no figure"
-                    + (alarms.Count > MostSilences ? ". The longest:" : ":")
+                    + (alarms.Count > MaxSilences ? ". The longest:" : ":")
             );
             WriteTable(["device", "from", "lasted", "why"], longest.OrderBy(static alarm => alarm.From).Select(CellsOf));
         }

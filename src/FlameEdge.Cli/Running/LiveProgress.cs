@@ -18,9 +18,9 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 
     private int Rounds => plan.Job.Rounds.Count;
 
-    /// <summary>Returns a function that shows a job's progress; null if <paramref name="talk"/> is not a terminal.</summary>
-    public static Func<Func<IJobObserver, Task>, Task>? On(TextWriter talk, JobPlan plan) =>
-        Terminal.IsInteractive(talk) ? new LiveProgress(plan).RunAsync : null;
+    /// <summary>Returns a function that shows a job's progress; null if <paramref name="output"/> is not a terminal.</summary>
+    public static Func<Func<IJobObserver, Task>, Task>? On(TextWriter output, JobPlan plan) =>
+        Terminal.IsInteractive(output) ? new LiveProgress(plan).RunAsync : null;
 
     private Task RunAsync(Func<IJobObserver, Task> work) =>
         AnsiConsole

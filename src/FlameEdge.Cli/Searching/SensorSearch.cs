@@ -15,18 +15,18 @@ internal sealed class SensorSearch : IAsyncDisposable
     private const string Visitor = "watch";
 
     private readonly TopicListener _listener;
-    private readonly HeardSensors _heard;
-    private readonly TimeSpan _patience;
+    private readonly CollectedSensors _collected;
+    private readonly TimeSpan _timeout;
     private readonly TimeProvider _time;
     private readonly TaskGroup _tasks;
     private readonly ConcurrentQueue<string> _faults = new();
     private bool _isDisposed;
 
-    private SensorSearch(TopicListener listener, HeardSensors heard, TimeSpan patience, TimeProvider time)
+    private SensorSearch(TopicListener listener, CollectedSensors collected, TimeSpan timeout, TimeProvider time)
     {
         _listener = listener;
-        _heard = heard;
-        _patience = patience;
+        _collected = collected;
+        _timeout = timeout;
         _time = time;
         _tasks = new(error => _faults.Enqueue($"The search has stopped listening: {error.Message.TrimEnd('.')}."));
     }
@@ -70,7 +70,7 @@ internal sealed class SensorSearch : IAsyncDisposable
     /// <remarks>After the first call, a topic that appears after the first 30 s counts only 10 s after its first message.</remarks>
     public Proposal Propose(JsonObject? settings)
     {
-        var proposal = _heard.Propose(settings);
+        var proposal = _collected.Propose(settings);
         string[] loss = _listener.WasInterrupted ? ["The connection to the broker was interrupted, so a sensor may be missing."] : [];
         return proposal with { Notes = [.. proposal.Notes, .. _faults, .. loss] };
     }
@@ -103,7 +103,7 @@ internal sealed class SensorSearch : IAsyncDisposable
 
     private async Task ListenToSensorsAsync(string[] filters, CancellationToken cancellationToken)
     {
-        if (await TryListenAsync(_listener.Others, filters, _heard.Add, cancellationToken) is { } refusal)
+        if (await TryListenAsync(_listener.Others, filters, _collected.Add, cancellationToken) is { } refusal)
         {
             var what = filters is [Everything] ? "all topics (#)" : string.Join(" and ", filters);
             throw new ChannelException(
@@ -118,7 +118,7 @@ internal sealed class SensorSearch : IAsyncDisposable
     {
         if (_listener.Topics.Read(message.Topic) is LiveDataTopic live)
         {
-            _heard.Add(live.Topic, message.Payload);
+            _collected.Add(live.Topic, message.Payload);
         }
     }
 
@@ -147,7 +147,7 @@ internal sealed class SensorSearch : IAsyncDisposable
         });
         try
         {
-            return await answer.Task.WaitAsync(_patience, _time, cancellationToken);
+            return await answer.Task.WaitAsync(_timeout, _time, cancellationToken);
         }
         catch (TimeoutException error)
         {

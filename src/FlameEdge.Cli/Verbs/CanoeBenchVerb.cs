@@ -237,16 +237,16 @@ internal static class CanoeBenchVerb
                 of.Dataset,
                 of.Workload,
                 of.Method,
-                Say(of.MedianRatio, "0.0"),
-                Say(of.RatioOfMeans, "0.0"),
-                $"{Say(of.Area.Isolated, "0.000")} → {Say(of.Area.Method, "0.000")}",
-                Say(of.WorstSeed, "+0.000;-0.000;0.000"),
-                Say(of.PayloadBytes, "0")
+                FormatNumber(of.MedianRatio, "0.0"),
+                FormatNumber(of.RatioOfMeans, "0.0"),
+                $"{FormatNumber(of.Area.Isolated, "0.000")} → {FormatNumber(of.Area.Method, "0.000")}",
+                FormatNumber(of.WorstSeed, "+0.000;-0.000;0.000"),
+                FormatNumber(of.PayloadBytes, "0")
             );
         }
 
         Terminal.Show(output, table);
     }
 
-    private static string Say(double value, string format) => value.ToString(format, CultureInfo.InvariantCulture);
+    private static string FormatNumber(double value, string format) => value.ToString(format, CultureInfo.InvariantCulture);
 }

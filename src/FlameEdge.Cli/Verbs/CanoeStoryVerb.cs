@@ -37,13 +37,13 @@ internal static class CanoeStoryVerb
         {
             var story = CanoeStory.Read(parsed.GetValue(helped)!); // The argument is required.
             var other = parsed.GetValue(alone) is { } folder ? CanoeStory.Read(folder) : null;
-            Tell(story, other, parsed.GetValue(picture), parsed.InvocationConfiguration.Output);
+            WriteReport(story, other, parsed.GetValue(picture), parsed.InvocationConfiguration.Output);
             return ExitCode.Ok;
         });
         return verb;
     }
 
-    private static void Tell(CanoeStory story, CanoeStory? alone, string? picture, TextWriter output)
+    private static void WriteReport(CanoeStory story, CanoeStory? alone, string? picture, TextWriter output)
     {
         foreach (var (batch, text) in story.Sentences())
         {

@@ -105,7 +105,7 @@ internal static class ControllerVerb
         PrivateFiles.Keep(folder);
 
         // People want to see when a standby has a copy, and which controller is in charge.
-        using var loggers = new Loggers(streams.Error) { Least = settings.IsStandby ? LogLevel.Information : LogLevel.Warning };
+        using var loggers = new Loggers(streams.Error) { MinLevel = settings.IsStandby ? LogLevel.Information : LogLevel.Warning };
         settings.MeasuredAgents = metrics.Agents;
 
         // Start the metrics server before any connection, so that everything is measured.
@@ -125,7 +125,7 @@ internal static class ControllerVerb
                 return null;
             }
 
-            var signs = new HostedSigns("the controller", TimeProvider.System);
+            var signs = new HostedServiceStatus("the controller", TimeProvider.System);
             signs.Connected(() => session.IsConnected);
             (server.IsLive, server.IsReady) = (() => signs.IsLive, () => signs.IsReady);
             return new LoopWatch(controller, signs, TimeProvider.System);

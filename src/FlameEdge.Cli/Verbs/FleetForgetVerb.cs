@@ -68,7 +68,7 @@ internal static class FleetForgetVerb
                 var authority = parsed.GetValue(folder) is { } path ? PrivateAuthority.Open(path, TimeProvider.System) : null;
                 await using (var session = await asking.ConnectAsync(parsed, cancellationToken))
                 {
-                    await TellControllersAsync(session, agent, isBack, cancellationToken);
+                    await UpdateControllersAsync(session, agent, isBack, cancellationToken);
                     output.WriteLine(
                         isBack
                             ? $"controller '{session.Controller}' takes {agent} back"
@@ -83,7 +83,7 @@ internal static class FleetForgetVerb
 
                 if (authority is not null)
                 {
-                    output.WriteLine(TurnCertificate(authority, agent, isBack));
+                    output.WriteLine(RetireOrRestoreCertificate(authority, agent, isBack));
                 }
 
                 return ExitCode.Ok;
@@ -92,7 +92,7 @@ internal static class FleetForgetVerb
         return verb;
     }
 
-    private static async Task TellControllersAsync(OperatorSession session, string agent, bool isBack, CancellationToken cancellationToken)
+    private static async Task UpdateControllersAsync(OperatorSession session, string agent, bool isBack, CancellationToken cancellationToken)
     {
         if (!session.Senders.MayWork(agent) || agent == session.Controller.Value || agent == session.Self.Value)
         {
@@ -158,7 +158,7 @@ internal static class FleetForgetVerb
         }
     }
 
-    private static string TurnCertificate(PrivateAuthority authority, string agent, bool isBack) =>
+    private static string RetireOrRestoreCertificate(PrivateAuthority authority, string agent, bool isBack) =>
         isBack
             ? authority.TakeBack(agent)
                 ? $"the certificate of {agent} counts again; replace it with 'flame-edge identity rotate {agent}'"

@@ -41,7 +41,7 @@ internal static class IdentityApproveVerb
         try
         {
             using var reader = File.OpenText(file);
-            var text = new char[SigningRequest.MostLength + 1];
+            var text = new char[SigningRequest.MaxLength + 1];
             return SigningRequest.Read(new string(text, 0, reader.ReadBlock(text)))
                 ?? throw new TopologyException($"{file} is not {SigningRequest.Form}; 'flame-edge-agent enrol' prints one");
         }

@@ -119,8 +119,8 @@ internal static class TopologyAclVerb
 
         // The rights file of a fleet's folder keeps its controllers and operators, unless the command names others.
         var fleet = KnownFleet.Of(parsed.GetValue(options.Out), parsed.GetValue(options.Policy));
-        var namesNobody = Split(parsed.GetValue(options.Controllers)).Count + Split(parsed.GetValue(options.Operators)).Count == 0;
-        var policyFile = parsed.GetValue(options.Policy) ?? (namesNobody ? fleet?.Policy : null);
+        var hasNoNames = Split(parsed.GetValue(options.Controllers)).Count + Split(parsed.GetValue(options.Operators)).Count == 0;
+        var policyFile = parsed.GetValue(options.Policy) ?? (hasNoNames ? fleet?.Policy : null);
         var policy = policyFile is null ? new() : AgentPolicy.ReadOfFleet(policyFile);
         if (parsed.GetValue(options.Remove) && !options.Access.IsApplied(parsed) && parsed.GetValue(options.Out) is null)
         {

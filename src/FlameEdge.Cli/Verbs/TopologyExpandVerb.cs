@@ -13,7 +13,7 @@ namespace FlameEdge.Cli.Verbs;
 /// <summary><c>topology expand</c>: every worker a job makes, with its dataset, its device and the groups it joins.</summary>
 internal static class TopologyExpandVerb
 {
-    private const int MostRows = 200;
+    private const int MaxRows = 200;
 
     public static Command Create(JobSource jobs)
     {
@@ -57,7 +57,7 @@ internal static class TopologyExpandVerb
     private static void WriteTable(TextWriter output, JobPlan plan)
     {
         var table = Terminal.Table("#", "worker", "role", "dataset", "agent", "groups");
-        foreach (var (worker, at) in plan.Workers.Take(MostRows).Select((worker, at) => (worker, at)))
+        foreach (var (worker, at) in plan.Workers.Take(MaxRows).Select((worker, at) => (worker, at)))
         {
             table.AddRow(
                 (at + 1).ToString(CultureInfo.InvariantCulture),
@@ -70,9 +70,9 @@ internal static class TopologyExpandVerb
         }
 
         Terminal.Show(output, table);
-        if (plan.Workers.Count > MostRows)
+        if (plan.Workers.Count > MaxRows)
         {
-            output.WriteLine($"… and {plan.Workers.Count - MostRows} more; --format json shows all");
+            output.WriteLine($"… and {plan.Workers.Count - MaxRows} more; --format json shows all");
         }
 
         output.WriteLine($"{plan.Job.Name}: {plan.Workers.Count} workers ({PlanJson.CountsText(plan)})");

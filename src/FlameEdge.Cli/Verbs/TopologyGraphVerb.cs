@@ -11,7 +11,7 @@ namespace FlameEdge.Cli.Verbs;
 internal static class TopologyGraphVerb
 {
     /// <summary>A channel with more groups is drawn as one line, with a summary of its groups.</summary>
-    private const int MostGroups = 8;
+    private const int MaxGroups = 8;
 
     public static Command Create(JobSource jobs)
     {
@@ -71,7 +71,7 @@ internal static class TopologyGraphVerb
             )
             .Where(group => group.Lower > 0)
             .ToList();
-        if (groups.Count <= MostGroups)
+        if (groups.Count <= MaxGroups)
         {
             return groups.Select(group =>
                 lower == upper

@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Verbs;
 internal static class ViewProgram
 {
     private const string Framework = "Microsoft.AspNetCore.App";
-    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
     /// Runs the page's program until it ends or is cancelled. It also ends with this process, because its input closes then.
@@ -89,10 +89,10 @@ internal static class ViewProgram
     private static async Task EndAsync(Process process)
     {
         process.StandardInput.Close();
-        using var patience = new CancellationTokenSource(s_farewell, TimeProvider.System);
+        using var timeout = new CancellationTokenSource(s_stopTimeout, TimeProvider.System);
         try
         {
-            await process.WaitForExitAsync(patience.Token);
+            await process.WaitForExitAsync(timeout.Token);
         }
         catch (OperationCanceledException)
         {

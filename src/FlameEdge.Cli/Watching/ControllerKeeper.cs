@@ -18,7 +18,7 @@ namespace FlameEdge.Cli.Watching;
 /// <param name="time">The clock.</param>
 internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromMinutes(1);
     private string? _reported;
 
     /// <summary>Checks once a minute whether this gateway should run the controller, until cancelled.</summary>
@@ -42,7 +42,7 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
                 Report(error.Fault == ChannelFault.Fenced ? ControllerChoice.Elsewhere : $"No controller runs here: {error.Message}");
             }
 
-            await Task.Delay(s_look, time, cancellationToken);
+            await Task.Delay(s_checkInterval, time, cancellationToken);
         }
     }
 

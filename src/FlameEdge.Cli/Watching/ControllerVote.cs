@@ -22,7 +22,7 @@ internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvi
 
     /// <summary>True if no candidate with an earlier name has appeared in the time.</summary>
     public async Task<bool> WinsAsync(CancellationToken cancellationToken) =>
-        !await Deadline.TryAsync(Length, time, token => TaskGroup.RunAsync(token, UntilBeatenAsync, StandAsync), cancellationToken);
+        !await Deadline.TryAsync(Length, time, token => TaskGroup.RunAsync(token, UntilBeatenAsync, AnnounceCandidateAsync), cancellationToken);
 
     private Task<Bulletin> UntilBeatenAsync(CancellationToken cancellationToken) =>
         bulletin
@@ -35,7 +35,7 @@ internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvi
         && string.CompareOrdinal(notice.Topic.Agent?.Value, self.Value) < 0;
 
     // The message is not retained, so it is repeated for candidates that come later.
-    private async Task StandAsync(CancellationToken cancellationToken)
+    private async Task AnnounceCandidateAsync(CancellationToken cancellationToken)
     {
         var json = FleetJson.Write(new FleetQuestion { Ask = Candidate }, FleetJson.Default.FleetQuestion);
         while (true)

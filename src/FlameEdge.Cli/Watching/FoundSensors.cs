@@ -13,7 +13,7 @@ namespace FlameEdge.Cli.Watching;
 internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSpan listen, WatchScreen screen, TimeProvider time)
 {
     private static readonly TimeSpan s_slowest = TimeSpan.FromMinutes(15);
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(30);
 
     /// <summary>Listens, shows the sensors found, and adds them to the settings. A new file is written only after listening.</summary>
     public async Task ListenAsync(string agent, CancellationToken cancellationToken)
@@ -36,12 +36,12 @@ internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSp
     /// <param name="cancellationToken">Ends it.</param>
     public async Task AddSlowSendersAsync(Action<AgentConfiguration> changed, CancellationToken cancellationToken)
     {
-        for (var waited = TimeSpan.Zero; waited < s_slowest; waited += s_look)
+        for (var waited = TimeSpan.Zero; waited < s_slowest; waited += s_checkInterval)
         {
-            await Task.Delay(s_look, time, cancellationToken);
+            await Task.Delay(s_checkInterval, time, cancellationToken);
             try
             {
-                Look(changed);
+                AddNewDatasets(changed);
             }
             catch (Exception error) when (error is TopologyException or StateException or IOException)
             {
@@ -54,7 +54,7 @@ internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSp
         await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
     }
 
-    private void Look(Action<AgentConfiguration> changed)
+    private void AddNewDatasets(Action<AgentConfiguration> changed)
     {
         if (search.Propose(file.ReadJson()).Datasets is { Count: > 0 } found)
         {

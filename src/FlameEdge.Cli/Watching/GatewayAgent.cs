@@ -27,8 +27,8 @@ internal sealed class GatewayAgent : IDisposable
             error.WriteLine($"warning: {copied}");
         }
 
-        _loggers = new(error) { Least = settings.LogLevel };
-        _service = new(parts, configuration, _loggers, level => _loggers.Least = level, _notifier, time);
+        _loggers = new(error) { MinLevel = settings.LogLevel };
+        _service = new(parts, configuration, _loggers, level => _loggers.MinLevel = level, _notifier, time);
     }
 
     /// <summary>Runs until cancelled.</summary>

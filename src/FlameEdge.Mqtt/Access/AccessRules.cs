@@ -16,7 +16,7 @@ public static class AccessRules
     private static readonly string[] s_clearedNotices = ["birth", "state", "alive", "config"];
 
     // A person's answer or command concerns one device.
-    private static readonly string[] s_wishes = ["answer", "command"];
+    private static readonly string[] s_requestLevels = ["answer", "command"];
 
     /// <summary>Returns the rights of all members in the request.</summary>
     /// <exception cref="TopologyException">A name is not valid in a topic or is used twice, or a telemetry filter is invalid.</exception>
@@ -112,7 +112,7 @@ public static class AccessRules
                 $"{prefix}/data/+/spec/default/{name}/+/+",
                 $"{prefix}/here/+/spec/default/{name}/+",
                 $"{prefix}/fleet/{name}/probe/#",
-                .. s_wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"),
+                .. s_requestLevels.Select(level => $"{prefix}/live/+/+/+/{level}"),
             ],
             [
                 .. Watching(prefix),
@@ -126,7 +126,7 @@ public static class AccessRules
     private static UserAccess OfPerson(string prefix, string discovery, string name) =>
         new(
             name,
-            [$"{prefix}/fleet/{name}/alive", .. s_wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"), "homeassistant/status"],
+            [$"{prefix}/fleet/{name}/alive", .. s_requestLevels.Select(level => $"{prefix}/live/+/+/+/{level}"), "homeassistant/status"],
             [$"{prefix}/live/#", $"{prefix}/fleet/+/alive", .. new[] { "homeassistant/#", $"{discovery}/#" }.Distinct()]
         );
 

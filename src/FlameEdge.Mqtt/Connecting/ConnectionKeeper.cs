@@ -36,7 +36,7 @@ internal sealed partial class ConnectionKeeper(
     private static readonly TimeSpan s_leaving = TimeSpan.FromMilliseconds(500);
 
     private readonly ReconnectPolicy _policy = options.NewReconnectPolicy();
-    private bool _hasToldOfName;
+    private bool _hasLoggedNameConflict;
     private long _failures;
     private long _nextLogged = 1;
 
@@ -58,7 +58,7 @@ internal sealed partial class ConnectionKeeper(
         {
             var connection = await Retries(_policy.AtStart, ConnectionTrouble.Is)
                 .ExecuteAsync(
-                    async token => await ConnectOrRefuseAsync(exception => last = MoreTelling(last, exception), token),
+                    async token => await ConnectOrRefuseAsync(exception => last = MoreUsefulError(last, exception), token),
                     deadline.Token
                 );
             tasks.Add(stopping => RunAsync(connection, stopping));
@@ -83,7 +83,7 @@ internal sealed partial class ConnectionKeeper(
             .Build();
 
     /// <summary>The start timeout cuts the last attempt off, so an earlier attempt's error is more useful.</summary>
-    private static Exception MoreTelling(Exception? known, Exception latest) => latest is TimeoutException ? known ?? latest : latest;
+    private static Exception MoreUsefulError(Exception? known, Exception latest) => latest is TimeoutException ? known ?? latest : latest;
 
     /// <summary>
     /// At the start, a refusal is final unless the broker marks it as temporary. Retrying a wrong password does not help.
@@ -196,14 +196,14 @@ internal sealed partial class ConnectionKeeper(
         LastLoss = new ConnectionLoss(time.GetUtcNow(), isTaken ? $"another client uses the name {clientId}" : connection.End.Reason);
         if (!isTaken)
         {
-            _hasToldOfName = false;
+            _hasLoggedNameConflict = false;
             LogLost(clientId, connection.End.Reason, pause.TotalSeconds);
             connector.Leave();
         }
-        else if (!_hasToldOfName)
+        else if (!_hasLoggedNameConflict)
         {
             // Log it once, because the two clients may disconnect each other for days.
-            _hasToldOfName = true;
+            _hasLoggedNameConflict = true;
             LogTakenOver(clientId, pause.TotalSeconds);
         }
 

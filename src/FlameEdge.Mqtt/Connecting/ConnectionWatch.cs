@@ -12,10 +12,10 @@ namespace FlameEdge.Mqtt.Connecting;
 internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
 {
     /// <summary>The checks in one keep-alive period. The connection ends if the broker is silent for two periods.</summary>
-    private const int LooksPerPeriod = 8;
+    private const int ChecksPerPeriod = 8;
 
     // Ping shortly before the period ends, because the broker disconnects late clients.
-    private const int AskAfter = LooksPerPeriod - 1;
+    private const int AskAfter = ChecksPerPeriod - 1;
 
     private const int BeingWritten = -1;
 
@@ -25,10 +25,10 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
 
     private readonly Lock _gate = new();
     private readonly Dictionary<ushort, int> _unanswered = [];
-    private long _heardAt = time.GetTimestamp();
+    private long _receivedAt = time.GetTimestamp();
     private long _largeSince;
-    private int _looksSinceHeard;
-    private int _looksSinceSent;
+    private int _checksSinceReceived;
+    private int _checksSinceSent;
 
     /// <summary>The keep-alive period agreed with the broker; zero for none.</summary>
     public TimeSpan KeepAlive { get; set; }
@@ -40,16 +40,16 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     public TimeSpan PacketTime { get; private set; }
 
     /// <summary>When bytes last came from the broker, answers to pings included (a timestamp).</summary>
-    public long HeardAt => Interlocked.Read(ref _heardAt);
+    public long ReceivedAt => Interlocked.Read(ref _receivedAt);
 
     /// <summary>The time between two checks.</summary>
-    public TimeSpan LookEvery => (KeepAlive > TimeSpan.Zero ? KeepAlive : s_withoutKeepAlive) / LooksPerPeriod;
+    public TimeSpan CheckInterval => (KeepAlive > TimeSpan.Zero ? KeepAlive : s_withoutKeepAlive) / ChecksPerPeriod;
 
     /// <summary>Bytes have come from the broker.</summary>
-    public void Heard()
+    public void RecordReceived()
     {
-        Volatile.Write(ref _looksSinceHeard, 0);
-        Interlocked.Exchange(ref _heardAt, time.GetTimestamp());
+        Volatile.Write(ref _checksSinceReceived, 0);
+        Interlocked.Exchange(ref _receivedAt, time.GetTimestamp());
     }
 
     /// <summary>A large packet begins.</summary>
@@ -69,14 +69,14 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     /// <summary>A message has come, or a part of one.</summary>
     public void Progressed()
     {
-        Heard();
+        RecordReceived();
         progressed();
     }
 
     /// <summary>A packet has been written; 0 for one that is not acknowledged.</summary>
     public void Wrote(ushort identifier)
     {
-        Volatile.Write(ref _looksSinceSent, 0);
+        Volatile.Write(ref _checksSinceSent, 0);
         lock (_gate)
         {
             // The answer may have been read before the write returned.
@@ -115,22 +115,22 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
 
     /// <summary>Checks the connection once. Returns the reason to end it; null if it is healthy.</summary>
     /// <param name="mustAsk">True if a ping is due.</param>
-    public string? Look(out bool mustAsk)
+    public string? Check(out bool mustAsk)
     {
-        var quiet = Interlocked.Increment(ref _looksSinceHeard);
-        var unsent = Interlocked.Increment(ref _looksSinceSent);
+        var quiet = Interlocked.Increment(ref _checksSinceReceived);
+        var unsent = Interlocked.Increment(ref _checksSinceSent);
         mustAsk = KeepAlive > TimeSpan.Zero && (quiet == AskAfter || unsent >= AskAfter);
-        if (KeepAlive > TimeSpan.Zero && quiet >= 2 * LooksPerPeriod)
+        if (KeepAlive > TimeSpan.Zero && quiet >= 2 * ChecksPerPeriod)
         {
             return $"nothing came from the broker for {(2 * KeepAlive).TotalSeconds:0.#} s";
         }
 
         lock (_gate)
         {
-            foreach (var (identifier, looks) in _unanswered)
+            foreach (var (identifier, checks) in _unanswered)
             {
-                _unanswered[identifier] = looks == BeingWritten ? looks : looks + 1;
-                if (looks * LookEvery >= s_answerBound)
+                _unanswered[identifier] = checks == BeingWritten ? checks : checks + 1;
+                if (checks * CheckInterval >= s_answerBound)
                 {
                     return $"the broker has not acknowledged a packet for {s_answerBound.TotalSeconds:0} s";
                 }

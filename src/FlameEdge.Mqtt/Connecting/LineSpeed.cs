@@ -12,9 +12,9 @@ internal sealed class LineSpeed(TimeProvider time)
     private const int FirstBytes = 32 * 1024;
 
     // For fewer bytes, the measured time reflects latency rather than speed.
-    private const int LeastSample = 16 * 1024;
-    private const int LeastBytes = 4 * 1024;
-    private const int MostBytes = 1 << 30;
+    private const int MinSampleBytes = 16 * 1024;
+    private const int MinBytes = 4 * 1024;
+    private const int MaxBytes = 1 << 30;
 
     private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(4);
 
@@ -53,7 +53,7 @@ internal sealed class LineSpeed(TimeProvider time)
             _underWay--;
             _acknowledged += bytes;
             var elapsed = time.GetElapsedTime(_since);
-            if (bytes == 0 || _acknowledged < LeastSample)
+            if (bytes == 0 || _acknowledged < MinSampleBytes)
             {
                 if (bytes > 0 && _underWay == 0)
                 {
@@ -63,8 +63,8 @@ internal sealed class LineSpeed(TimeProvider time)
                 return;
             }
 
-            var carried = elapsed > TimeSpan.Zero ? Math.Min(MostBytes, _acknowledged * (s_longest / elapsed)) : MostBytes;
-            PacketBytes = Math.Max(LeastBytes, 1 << BitOperations.Log2((uint)carried));
+            var carried = elapsed > TimeSpan.Zero ? Math.Min(MaxBytes, _acknowledged * (s_longest / elapsed)) : MaxBytes;
+            PacketBytes = Math.Max(MinBytes, 1 << BitOperations.Log2((uint)carried));
             if (elapsed >= s_window)
             {
                 Begin();

@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt.Connecting;
 internal sealed class PacketLimit(Action<int, int> lowered)
 {
     // Headers of transfers and the agents' own messages need this much.
-    private const int LeastBytes = 4096;
+    private const int MinBytes = 4096;
     private readonly Lock _gate = new();
     private volatile int _refusedBytes = int.MaxValue;
 
@@ -25,7 +25,7 @@ internal sealed class PacketLimit(Action<int, int> lowered)
     {
         lock (_gate)
         {
-            if (bytes > LeastBytes && bytes < _refusedBytes)
+            if (bytes > MinBytes && bytes < _refusedBytes)
             {
                 var before = Bytes;
                 _refusedBytes = (int)bytes;

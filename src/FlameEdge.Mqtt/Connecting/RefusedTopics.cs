@@ -10,7 +10,7 @@ internal sealed class RefusedTopics(TimeProvider time)
     private static readonly TimeSpan s_remembered = TimeSpan.FromMinutes(5);
 
     // An agent without any rights still posts on few topics.
-    private const int Most = 1000;
+    private const int MaxTopics = 1000;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, (long Since, string Refusal)> _topics = [];
@@ -29,7 +29,7 @@ internal sealed class RefusedTopics(TimeProvider time)
     {
         lock (_gate)
         {
-            if (_topics.Count >= Most)
+            if (_topics.Count >= MaxTopics)
             {
                 _topics.Clear();
             }

@@ -17,7 +17,7 @@ internal sealed partial class Subscriptions
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly Lock _gate = new();
-    private readonly FilterBook _filters = new();
+    private readonly FilterHolders _filters = new();
     private readonly Dictionary<string, (RefusedFilter Refusal, long Since)> _refused = new(StringComparer.Ordinal);
     private readonly RetryLater _soon;
     private readonly RetryLater _seldom;

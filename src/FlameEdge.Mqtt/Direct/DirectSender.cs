@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt.Direct;
 /// <summary>Sends a channel's packets to the agents of their addressees, each agent once.</summary>
 internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint, PresenceTable presence, Func<IReadOnlyList<Peer>> peers)
 {
-    private static readonly WorkerId?[] s_everybody = [null];
+    private static readonly WorkerId?[] s_wholeRole = [null];
 
     /// <summary>
     /// Sends a packet directly. Returns the workers that only the broker can reach; a null entry means all workers of the role.
@@ -53,7 +53,7 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
         }
 
         copy?.Release();
-        return to is null && left.Count > 1 && left.Count == addressees.Count ? s_everybody : left;
+        return to is null && left.Count > 1 && left.Count == addressees.Count ? s_wholeRole : left;
     }
 
     private DataTopic Topic(WorkerId? to) =>

@@ -14,7 +14,7 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
     private const int PieceBytes = 64 * 1024;
 
     private readonly byte[] _head = new byte[PeerFrame.HeaderBytes + PeerFrame.LongestTopic];
-    private long _heardAt = time.GetTimestamp();
+    private long _receivedAt = time.GetTimestamp();
     private long _writingSince;
 
     /// <summary>The agent at the other end.</summary>
@@ -28,7 +28,7 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
 
     /// <summary>True if nothing has arrived, or a write has been blocked, for longer than the given time.</summary>
     public bool IsStuck(TimeSpan atMost) =>
-        time.GetElapsedTime(Interlocked.Read(ref _heardAt)) > atMost
+        time.GetElapsedTime(Interlocked.Read(ref _receivedAt)) > atMost
         || (Interlocked.Read(ref _writingSince) is var since and not 0 && time.GetElapsedTime(since) > atMost);
 
     /// <summary>Writes a packet; completes when it has left for the network.</summary>
@@ -101,7 +101,7 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
                 return false;
             }
 
-            Interlocked.Exchange(ref _heardAt, time.GetTimestamp());
+            Interlocked.Exchange(ref _receivedAt, time.GetTimestamp());
             memory = memory[count..];
         }
 

@@ -13,7 +13,7 @@ namespace FlameEdge.Mqtt.Direct;
 internal sealed partial class PeerNode : IAsyncDisposable
 {
     // The maximum number of different refusals that are logged.
-    private const int Complaints = 64;
+    private const int MaxLoggedRefusals = 64;
     private const string UnknownAddress = "an unknown address";
     private static readonly TimeSpan s_restartPause = TimeSpan.FromSeconds(1);
 
@@ -27,7 +27,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
     private readonly SemaphoreSlim _handshakes;
     private readonly TaskGroup _tasks;
     private readonly Dictionary<AgentId, PeerLink> _links = [];
-    private readonly HashSet<string> _complaints = [];
+    private readonly HashSet<string> _loggedRefusals = [];
     private readonly Signal _presence = new();
     private PeerListener? _listener;
     private long _queuedBytes;
@@ -151,7 +151,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
         catch (SocketException exception)
         {
             // The peer has gone, or the process is out of files. The group starts this loop again.
-            Complain(UnknownAddress, exception.Message);
+            LogRefusalOnce(UnknownAddress, exception.Message);
         }
     }
 
@@ -187,7 +187,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
         catch (Exception exception) when (PeerTrouble.Is(exception))
         {
             socket.Dispose();
-            Complain(from ?? UnknownAddress, PeerTrouble.Of(exception));
+            LogRefusalOnce(from ?? UnknownAddress, PeerTrouble.Of(exception));
         }
         finally
         {
@@ -273,12 +273,12 @@ internal sealed partial class PeerNode : IAsyncDisposable
         }
     }
 
-    private void Complain(string from, string why)
+    private void LogRefusalOnce(string from, string why)
     {
         bool isNews;
         lock (_gate)
         {
-            isNews = _complaints.Count < Complaints && _complaints.Add(why);
+            isNews = _loggedRefusals.Count < MaxLoggedRefusals && _loggedRefusals.Add(why);
         }
 
         if (isNews)

@@ -17,12 +17,12 @@ public sealed class PasswordBook(string path)
 {
     // A hash takes tens of milliseconds, which slows down guessing.
     private const int Iterations = 100_000;
-    private const int MostIterations = 10_000_000;
+    private const int MaxIterations = 10_000_000;
     private const int SaltBytes = 12; // The size that mosquitto accepts.
     private const int HashBytes = 64;
 
     // Unknown names are compared with this entry, so that the response time does not reveal which users exist.
-    private static readonly Entry s_nobody = new(Iterations, new byte[SaltBytes], new byte[HashBytes]);
+    private static readonly Entry s_unknownUser = new(Iterations, new byte[SaltBytes], new byte[HashBytes]);
 
     // Caches successful checks, so that a fleet that reconnects at once need not wait for hashes. It holds HMACs under a key of this
     // process, not the passwords.
@@ -34,7 +34,7 @@ public sealed class PasswordBook(string path)
     public bool IsRight(string user, ReadOnlySpan<byte> password)
     {
         var known = Read().GetValueOrDefault(user);
-        var entry = known ?? s_nobody;
+        var entry = known ?? s_unknownUser;
         var mark = HMACSHA256.HashData(_key, password);
         if (
             _right.TryGetValue(user, out var before)
@@ -120,7 +120,7 @@ public sealed class PasswordBook(string path)
             if (
                 text.Split('$') is not ["", "7", var count, var salt, var hash]
                 || !int.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out var iterations)
-                || iterations is < 1 or > MostIterations
+                || iterations is < 1 or > MaxIterations
             )
             {
                 return null;

@@ -9,7 +9,7 @@ namespace FlameEdge.Mqtt.Identity;
 internal sealed record SigningRequest(string Subject, PublicKey Key)
 {
     /// <summary>The maximum number of characters in a request. FlameEdge's requests have about 350.</summary>
-    public const int MostLength = 4096;
+    public const int MaxLength = 4096;
 
     /// <summary>What a text must be, for messages.</summary>
     public const string Form = "a signing request in PEM form, for an ECDSA key on the curve P-256 and signed with that key";
@@ -21,7 +21,7 @@ internal sealed record SigningRequest(string Subject, PublicKey Key)
     /// <summary>Reads a request; null if the text is not of the <see cref="Form"/>.</summary>
     public static SigningRequest? Read(string text)
     {
-        if (text.Length > MostLength)
+        if (text.Length > MaxLength)
         {
             return null;
         }

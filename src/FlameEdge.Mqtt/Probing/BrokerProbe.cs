@@ -15,12 +15,12 @@ public sealed class BrokerProbe
     private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(150);
 
     private readonly MqttOptions _options;
-    private readonly ProbeClients _desk;
+    private readonly ProbeClients _clients;
 
     private BrokerProbe(MqttOptions options, string name)
     {
         _options = options;
-        _desk = new ProbeClients(options, name);
+        _clients = new ProbeClients(options, name);
     }
 
     /// <summary>Probes a broker; takes up to two and a half minutes.</summary>
@@ -69,12 +69,12 @@ public sealed class BrokerProbe
 
     private async Task<BrokerFindings> MeasureAsync(CancellationToken cancellationToken)
     {
-        await using var sender = await _desk.FirstAsync(cancellationToken);
+        await using var sender = await _clients.FirstAsync(cancellationToken);
         await RequireRightsAsync(sender, cancellationToken);
-        var retained = new RetainedProbe(_desk, sender);
-        var sessions = new SessionProbe(_desk, sender);
-        var subscriptions = new SubscriptionProbe(_desk, sender);
-        var flow = new FlowProbe(_desk, sender);
+        var retained = new RetainedProbe(_clients, sender);
+        var sessions = new SessionProbe(_clients, sender);
+        var subscriptions = new SubscriptionProbe(_clients, sender);
+        var flow = new FlowProbe(_clients, sender);
         var answer = sender.Connection.Answer!; // It is connected.
         int? announced = answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : null;
         var byTopic = await retained.ByTopicAsync(cancellationToken);
@@ -86,7 +86,7 @@ public sealed class BrokerProbe
         var (largest, isLimit) = await flow.LargestAsync(announced, throughput, cancellationToken);
         return new BrokerFindings
         {
-            Protocol = _desk.IsNew ? "5" : "3.1.1",
+            Protocol = _clients.IsNew ? "5" : "3.1.1",
             MaximumPacketBytes = isLimit ? largest : announced,
             Window = answer.ReceiveMaximum is > 0 and < ushort.MaxValue and var window ? window : null,
             ExactRetained = byTopic && !byWildcard,
@@ -114,9 +114,9 @@ public sealed class BrokerProbe
         Exception? refusal = null;
         try
         {
-            await sender.SubscribeAsync($"{_desk.Root}/rights", cancellationToken);
-            await sender.PublishAsync($"{_desk.Root}/rights", "mine");
-            if (await sender.HasAsync($"{_desk.Root}/rights", 1, ProbeClients.Patience, cancellationToken))
+            await sender.SubscribeAsync($"{_clients.Root}/rights", cancellationToken);
+            await sender.PublishAsync($"{_clients.Root}/rights", "mine");
+            if (await sender.HasAsync($"{_clients.Root}/rights", 1, ProbeClients.Patience, cancellationToken))
             {
                 return;
             }
@@ -127,7 +127,7 @@ public sealed class BrokerProbe
         }
 
         throw new ChannelException(
-            $"the broker at {_options.Host}:{_options.Port} does not let '{_desk.Name}' write and read {_desk.Root}/#: "
+            $"the broker at {_options.Host}:{_options.Port} does not let '{_clients.Name}' write and read {_clients.Root}/#: "
                 + "probe as an operator of its access list (--name); 'flame-edge topology acl' gives operators this right",
             refusal
         )

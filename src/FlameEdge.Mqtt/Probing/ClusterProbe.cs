@@ -9,7 +9,7 @@ namespace FlameEdge.Mqtt.Probing;
 internal sealed class ClusterProbe(MqttOptions options, string name)
 {
     private readonly List<string> _faults = [];
-    private readonly ProbeClients _desk = new(options.Copy(), name);
+    private readonly ProbeClients _clients = new(options.Copy(), name);
 
     /// <summary>What does not work, with its consequence; empty if all does.</summary>
     public IReadOnlyList<string> Faults => _faults;
@@ -17,14 +17,14 @@ internal sealed class ClusterProbe(MqttOptions options, string name)
     /// <summary>The first address that answers; null if none does.</summary>
     public Uri? Reached { get; private set; }
 
-    private string Kept => $"{_desk.Root}/cluster-kept";
+    private string Kept => $"{_clients.Root}/cluster-kept";
 
-    private string Passing => $"{_desk.Root}/cluster-passing";
+    private string Passing => $"{_clients.Root}/cluster-passing";
 
     /// <summary>Checks all addresses. This takes up to a quarter of a minute for each.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        for (var left = options.OtherBrokers.Count; left >= 0 && Reached is null; left--, _desk.Options.Turn.Move())
+        for (var left = options.OtherBrokers.Count; left >= 0 && Reached is null; left--, _clients.Options.Turn.Move())
         {
             await UseAsync((writer, token) => CompareAsync(writer, left, token), Timeout.InfiniteTimeSpan, cancellationToken);
         }
@@ -32,20 +32,20 @@ internal sealed class ClusterProbe(MqttOptions options, string name)
 
     private async Task CompareAsync(ProbeClient writer, int others, CancellationToken cancellationToken)
     {
-        Reached = _desk.Options.Address;
+        Reached = _clients.Options.Address;
         var first = BrokerAddress.NameOf(Reached);
         using var deadline = new Deadline(options.ConnectTimeout + ProbeClients.Patience, TimeProvider.System, cancellationToken);
         await writer.SubscribeAsync(Kept, deadline.Token);
         await writer.PublishAsync(Kept, "kept", retain: true).WaitAsync(deadline.Token);
         if (!await writer.HasAsync(Kept, 1, ProbeClients.Patience, deadline.Token))
         {
-            _faults.Add($"the addresses were not compared, because '{name}' may not write and read {_desk.Root}/#: use an operator's name");
+            _faults.Add($"the addresses were not compared, because '{name}' may not write and read {_clients.Root}/#: use an operator's name");
             return;
         }
 
         for (var other = 0; other < others; other++)
         {
-            _desk.Options.Turn.Move();
+            _clients.Options.Turn.Move();
             await UseAsync(
                 (reader, token) => ReadAsync(reader, writer, first, token),
                 options.ConnectTimeout + (2 * ProbeClients.Patience),
@@ -58,7 +58,7 @@ internal sealed class ClusterProbe(MqttOptions options, string name)
 
     private async Task ReadAsync(ProbeClient reader, ProbeClient writer, string first, CancellationToken cancellationToken)
     {
-        var second = BrokerAddress.NameOf(_desk.Options.Address);
+        var second = BrokerAddress.NameOf(_clients.Options.Address);
         await reader.SubscribeAsync(Passing, cancellationToken);
 
         // A subscription takes a moment to reach the other nodes, and so does a retained message.
@@ -92,11 +92,11 @@ internal sealed class ClusterProbe(MqttOptions options, string name)
 
     private async Task UseAsync(Func<ProbeClient, CancellationToken, Task> work, TimeSpan limit, CancellationToken cancellationToken)
     {
-        var address = BrokerAddress.NameOf(_desk.Options.Address);
+        var address = BrokerAddress.NameOf(_clients.Options.Address);
         using var deadline = new Deadline(options.ConnectTimeout, TimeProvider.System, cancellationToken);
         try
         {
-            await using var client = await _desk.FirstAsync(deadline.Token);
+            await using var client = await _clients.FirstAsync(deadline.Token);
             deadline.Restart(limit);
             await work(client, deadline.Token);
         }

@@ -3,13 +3,13 @@ using FlameEdge.Mqtt.Connecting;
 namespace FlameEdge.Mqtt.Probing;
 
 /// <summary>Measures a broker's speed and its largest packet.</summary>
-internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
+internal sealed class FlowProbe(ProbeClients clients, ProbeClient sender)
 {
     /// <summary>The largest packet tried.</summary>
-    public const int MostBytes = 16 * 1024 * 1024;
+    public const int MaxBytes = 16 * 1024 * 1024;
 
     /// <summary>Every broker accepts a packet of this size.</summary>
-    private const int LeastBytes = 1024;
+    private const int MinBytes = 1024;
 
     // Topic and lengths around a payload.
     private const int Overhead = 256;
@@ -35,7 +35,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     /// <summary>The median round-trip time of a small message.</summary>
     public async Task<TimeSpan> RoundTripAsync(CancellationToken cancellationToken)
     {
-        var topic = $"{desk.Root}/echo";
+        var topic = $"{clients.Root}/echo";
         await sender.SubscribeAsync(topic, cancellationToken);
         var times = new List<TimeSpan>(RoundTrips);
         var before = sender.CountOf(topic);
@@ -58,8 +58,8 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     /// <summary>The throughput from the sender to one receiver, in bytes per second.</summary>
     public async Task<double> ThroughputAsync(CancellationToken cancellationToken)
     {
-        var topic = $"{desk.Root}/bulk";
-        await using var receiver = await desk.NextAsync(cancellationToken);
+        var topic = $"{clients.Root}/bulk";
+        await using var receiver = await clients.NextAsync(cancellationToken);
         await receiver.SubscribeAsync(topic, cancellationToken);
         var chunk = new byte[await ChunkThatArrivesAsync(cancellationToken)];
         var start = TimeProvider.System.GetTimestamp();
@@ -84,13 +84,13 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     {
         var start = TimeProvider.System.GetTimestamp();
         var tried = (int)
-            Math.Clamp(bytesPerSecond * s_longestPacket.TotalSeconds, 2 * LeastBytes, Math.Min(announced ?? MostBytes, MostBytes));
-        var arrived = LeastBytes;
+            Math.Clamp(bytesPerSecond * s_longestPacket.TotalSeconds, 2 * MinBytes, Math.Min(announced ?? MaxBytes, MaxBytes));
+        var arrived = MinBytes;
         var failed = int.MaxValue;
         var isLimit = false;
 
         // Halve the size until a packet arrives. Then bisect until the gap is a sixteenth of the size.
-        while (failed - arrived > arrived / 16 && tried > LeastBytes && TimeProvider.System.GetElapsedTime(start) < s_bisectionBound)
+        while (failed - arrived > arrived / 16 && tried > MinBytes && TimeProvider.System.GetElapsedTime(start) < s_bisectionBound)
         {
             var fate = await SendAsync(tried, cancellationToken);
             if (fate == Fate.Arrived)
@@ -107,7 +107,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
                 isLimit = fate == Fate.Refused;
             }
 
-            tried = arrived > LeastBytes ? arrived + ((failed - arrived) / 2) : tried / 2;
+            tried = arrived > MinBytes ? arrived + ((failed - arrived) / 2) : tried / 2;
         }
 
         return (arrived, isLimit);
@@ -116,7 +116,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     private async Task<int> ChunkThatArrivesAsync(CancellationToken cancellationToken)
     {
         var bytes = Math.Min(ChunkBytes, sender.Connection.MaximumPacketBytes - Overhead);
-        while (bytes > LeastBytes && await SendAsync(bytes + Overhead, cancellationToken) == Fate.Refused)
+        while (bytes > MinBytes && await SendAsync(bytes + Overhead, cancellationToken) == Fate.Refused)
         {
             bytes /= 2;
         }
@@ -126,11 +126,11 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
 
     private async Task<Fate> SendAsync(int bytes, CancellationToken cancellationToken)
     {
-        var topic = $"{desk.Root}/large";
+        var topic = $"{clients.Root}/large";
         try
         {
             // Use a new connection each time, because an oversized packet ends it.
-            await using var client = await desk.NextAsync(cancellationToken);
+            await using var client = await clients.NextAsync(cancellationToken);
             await client.SubscribeAsync(topic, cancellationToken);
             await client
                 .PublishAsync(topic, new byte[bytes - Overhead])

@@ -1,9 +1,9 @@
 namespace FlameEdge.Mqtt.Probing;
 
 /// <summary>Tests how a broker stores and delivers retained messages.</summary>
-internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
+internal sealed class RetainedProbe(ProbeClients clients, ProbeClient sender)
 {
-    private readonly string _topic = $"{desk.Root}/kept";
+    private readonly string _topic = $"{clients.Root}/kept";
 
     // The shortest expiry that MQTT allows.
     private static readonly TimeSpan s_expiry = TimeSpan.FromSeconds(1);
@@ -12,14 +12,14 @@ internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
     public Task<bool> ByTopicAsync(CancellationToken cancellationToken) => ComesAsync(_topic, cancellationToken);
 
     /// <summary>True if a wildcard subscription receives the retained message.</summary>
-    public Task<bool> ByWildcardAsync(CancellationToken cancellationToken) => ComesAsync($"{desk.AnyRoot}/kept", cancellationToken);
+    public Task<bool> ByWildcardAsync(CancellationToken cancellationToken) => ComesAsync($"{clients.AnyRoot}/kept", cancellationToken);
 
     /// <summary>True if a client that resumes its session and subscribes again receives the retained message again.</summary>
     public async Task<bool> AfterReconnectAsync(CancellationToken cancellationToken)
     {
         const string Id = "back";
         await sender.PublishAsync(_topic, "kept", retain: true);
-        await using (var before = await desk.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
+        await using (var before = await clients.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
         {
             await before.SubscribeAsync(_topic, cancellationToken);
             await before.HasAsync(_topic, 1, ProbeClients.Patience, cancellationToken);
@@ -27,29 +27,29 @@ internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
         }
 
         bool comes;
-        await using (var after = await desk.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
+        await using (var after = await clients.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
         {
             await after.SubscribeAsync(_topic, cancellationToken);
             comes = await after.HasAsync(_topic, 1, ProbeClients.Patience, cancellationToken);
             await after.Connection.CloseAsync(ProbeClients.Patience);
         }
 
-        await desk.ForgetAsync(Id, cancellationToken);
+        await clients.ForgetAsync(Id, cancellationToken);
         return comes;
     }
 
     /// <summary>True if the broker deletes an expired message. Always false in MQTT 3.1.1, which has no expiry.</summary>
     public async Task<bool> ExpiresAsync(CancellationToken cancellationToken)
     {
-        if (!desk.IsNew)
+        if (!clients.IsNew)
         {
             return false;
         }
 
-        var passing = $"{desk.Root}/passing";
+        var passing = $"{clients.Root}/passing";
         await sender.PublishAsync(passing, "passing", s_expiry);
         await Task.Delay(2 * s_expiry, TimeProvider.System, cancellationToken);
-        await using var late = await desk.NextAsync(cancellationToken);
+        await using var late = await clients.NextAsync(cancellationToken);
         await late.SubscribeAsync(passing, cancellationToken);
 
         // This message follows any retained one, so its arrival ends the wait.
@@ -66,7 +66,7 @@ internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
     private async Task<bool> ComesAsync(string filter, CancellationToken cancellationToken)
     {
         await sender.PublishAsync(_topic, "kept", retain: true);
-        await using var late = await desk.NextAsync(cancellationToken);
+        await using var late = await clients.NextAsync(cancellationToken);
         await late.SubscribeAsync(filter, cancellationToken);
         return await late.HasAsync(_topic, 1, ProbeClients.Patience, cancellationToken);
     }

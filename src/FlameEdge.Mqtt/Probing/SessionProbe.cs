@@ -1,7 +1,7 @@
 namespace FlameEdge.Mqtt.Probing;
 
 /// <summary>Tests a broker's persistent sessions and last wills.</summary>
-internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
+internal sealed class SessionProbe(ProbeClients clients, ProbeClient sender)
 {
     private static readonly TimeSpan s_delay = TimeSpan.FromSeconds(2);
 
@@ -9,8 +9,8 @@ internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
     public async Task<bool> ResumesAsync(CancellationToken cancellationToken)
     {
         const string Id = "away";
-        var topic = $"{desk.Root}/away";
-        await using (var before = await desk.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
+        var topic = $"{clients.Root}/away";
+        await using (var before = await clients.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
         {
             await before.SubscribeAsync(topic, cancellationToken);
             await before.Connection.CloseAsync(ProbeClients.Patience);
@@ -18,13 +18,13 @@ internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
 
         await sender.PublishAsync(topic, "meanwhile");
         bool came;
-        await using (var after = await desk.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
+        await using (var after = await clients.LastingAsync(Id, will: null, TimeSpan.Zero, cancellationToken))
         {
             came = await after.HasAsync(topic, 1, ProbeClients.Patience, cancellationToken);
             await after.Connection.CloseAsync(ProbeClients.Patience);
         }
 
-        await desk.ForgetAsync(Id, cancellationToken);
+        await clients.ForgetAsync(Id, cancellationToken);
         return came;
     }
 
@@ -36,7 +36,7 @@ internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
     /// True if the broker publishes a last will only after the requested delay. Always false in MQTT 3.1.1, which has no delay.
     /// </summary>
     public async Task<bool> DelaysWillsAsync(CancellationToken cancellationToken) =>
-        desk.IsNew
+        clients.IsNew
         && await DiesAsync(
             "delayed",
             s_delay,
@@ -48,12 +48,12 @@ internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
 
     private async Task<bool> DiesAsync(string id, TimeSpan delay, Func<string, Task<bool>> judge, CancellationToken cancellationToken)
     {
-        var topic = $"{desk.Root}/{id}";
+        var topic = $"{clients.Root}/{id}";
         await sender.SubscribeAsync(topic, cancellationToken);
-        var dying = await desk.LastingAsync(id, topic, delay, cancellationToken);
+        var dying = await clients.LastingAsync(id, topic, delay, cancellationToken);
         await dying.DisposeAsync();
-        var isSpoken = await judge(topic);
-        await desk.ForgetAsync(id, cancellationToken);
-        return isSpoken;
+        var wasPublished = await judge(topic);
+        await clients.ForgetAsync(id, cancellationToken);
+        return wasPublished;
     }
 }

@@ -4,21 +4,21 @@ using MQTTnet.Protocol;
 namespace FlameEdge.Mqtt.Probing;
 
 /// <summary>Tests which subscriptions a broker grants.</summary>
-internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
+internal sealed class SubscriptionProbe(ProbeClients clients, ProbeClient sender)
 {
     /// <summary>
     /// Counts the subscriptions that one session can hold. At its limit, a broker refuses, disconnects or stops answering.
     /// </summary>
-    public async Task<int> CountAsync(int most, CancellationToken cancellationToken)
+    public async Task<int> CountAsync(int maxCount, CancellationToken cancellationToken)
     {
-        await using var many = await desk.NextAsync(cancellationToken);
+        await using var many = await clients.NextAsync(cancellationToken);
         var taken = 0;
         await TryAsync(
             async () =>
             {
-                while (taken < most)
+                while (taken < maxCount)
                 {
-                    await many.SubscribeAsync($"{desk.Root}/many/{taken}", cancellationToken)
+                    await many.SubscribeAsync($"{clients.Root}/many/{taken}", cancellationToken)
                         .WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
                     taken++;
                 }
@@ -31,22 +31,22 @@ internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
     /// <summary>The quality of service that the broker grants when 2 is requested: 0, 1 or 2.</summary>
     public async Task<int> GrantedAsync(CancellationToken cancellationToken)
     {
-        await using var client = await desk.NextAsync(cancellationToken);
-        return (int)await client.Connection.GrantedAsync($"{desk.Root}/granted", MqttQualityOfServiceLevel.ExactlyOnce, cancellationToken);
+        await using var client = await clients.NextAsync(cancellationToken);
+        return (int)await client.Connection.GrantedAsync($"{clients.Root}/granted", MqttQualityOfServiceLevel.ExactlyOnce, cancellationToken);
     }
 
     /// <summary>True if a message arrives on a topic as long as FlameEdge's longest.</summary>
     public async Task<bool> CarriesLongTopicsAsync(CancellationToken cancellationToken)
     {
-        var missing = BrokerNeeds.TopicLevels - desk.Root.Split('/').Length;
+        var missing = BrokerNeeds.TopicLevels - clients.Root.Split('/').Length;
         var levels = string.Concat(Enumerable.Repeat("/long", missing));
-        var topic = (desk.Root + levels).PadRight(BrokerNeeds.TopicBytes, 'g');
+        var topic = (clients.Root + levels).PadRight(BrokerNeeds.TopicBytes, 'g');
         var hasCome = false;
         await TryAsync(
             async () =>
             {
                 // A client of its own: some brokers end the connection.
-                await using var client = await desk.NextAsync(cancellationToken);
+                await using var client = await clients.NextAsync(cancellationToken);
                 await client
                     .SubscribeAsync(topic, cancellationToken)
                     .WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
@@ -62,15 +62,15 @@ internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
     public async Task<bool> SharesAsync(CancellationToken cancellationToken)
     {
         const int Packets = 10;
-        var topic = $"{desk.Root}/shared";
-        await using var one = await desk.NextAsync(cancellationToken);
-        await using var other = await desk.NextAsync(cancellationToken);
+        var topic = $"{clients.Root}/shared";
+        await using var one = await clients.NextAsync(cancellationToken);
+        await using var other = await clients.NextAsync(cancellationToken);
         var areShared = false;
         await TryAsync(
             async () =>
             {
-                await one.SubscribeAsync($"$share/{desk.Name}/{topic}", cancellationToken);
-                await other.SubscribeAsync($"$share/{desk.Name}/{topic}", cancellationToken);
+                await one.SubscribeAsync($"$share/{clients.Name}/{topic}", cancellationToken);
+                await other.SubscribeAsync($"$share/{clients.Name}/{topic}", cancellationToken);
                 for (var packet = 0; packet < Packets; packet++)
                 {
                     await sender.PublishAsync(topic, "part");

@@ -10,7 +10,7 @@ namespace FlameEdge.Mqtt.Renewal;
 internal sealed class CertificateBoard(MqttSession session)
 {
     // Ten times the largest fleet that was measured.
-    private const int MostMembers = 10_000;
+    private const int MaxMembers = 10_000;
 
     // Retained messages arrive together after a subscription. A pause of this length marks their end.
     private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
@@ -66,7 +66,7 @@ internal sealed class CertificateBoard(MqttSession session)
 
     private async Task ReadFiltersAsync(string[] filters, TimeSpan limit, CancellationToken cancellationToken)
     {
-        var heard = new Wakeup();
+        var arrived = new Wakeup();
         await Deadline.TryAsync(limit, session.Time, token => TaskGroup.RunAsync(token, TakeAsync, UntilQuietAsync), cancellationToken);
 
         async Task TakeAsync(CancellationToken token)
@@ -74,7 +74,7 @@ internal sealed class CertificateBoard(MqttSession session)
             await foreach (var message in session.Own.WatchAsync(filters, token))
             {
                 Take(message);
-                heard.Send();
+                arrived.Send();
             }
         }
 
@@ -82,7 +82,7 @@ internal sealed class CertificateBoard(MqttSession session)
         {
             // The silence counts once the broker has confirmed the subscription, however slow the line is.
             await session.Bulk.RenewAsync(filters, token);
-            while (await heard.WaitAsync(s_quiet, session.Time, token))
+            while (await arrived.WaitAsync(s_quiet, session.Time, token))
             {
                 // More may follow.
             }
@@ -108,7 +108,7 @@ internal sealed class CertificateBoard(MqttSession session)
             return null;
         }
 
-        if (!_members.ContainsKey(name) && _members.Count >= MostMembers)
+        if (!_members.ContainsKey(name) && _members.Count >= MaxMembers)
         {
             FlameEdgeMeter.Drop("too large");
             return null;

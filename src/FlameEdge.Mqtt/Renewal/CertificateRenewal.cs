@@ -16,7 +16,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
 
     // Brokers lose retained messages, and an authority may start later. So a request is sent a dozen times or more.
     private const int RepeatsPerLife = 24;
-    private const int MostProblems = 16;
+    private const int MaxProblems = 16;
     private static readonly TimeSpan s_longestPause = TimeSpan.FromHours(1);
     private static readonly TimeSpan s_shortestPause = TimeSpan.FromSeconds(1);
 
@@ -201,7 +201,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
     private bool Report(string problem)
     {
         _problem = problem;
-        if (_logged.Count == MostProblems || !_logged.Add(problem))
+        if (_logged.Count == MaxProblems || !_logged.Add(problem))
         {
             return false;
         }

@@ -19,7 +19,7 @@ namespace FlameEdge.Mqtt.Renewal;
 internal sealed partial class RenewalJson : JsonSerializerContext
 {
     // Room for our longest reason, and a note that quotes it stays a retained message of the usual size.
-    private const int MostTextLength = 400;
+    private const int MaxTextLength = 400;
 
     /// <summary>Reads a message; null if it is of another kind, malformed or too long.</summary>
     public static T? Read<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> kind)
@@ -37,5 +37,5 @@ internal sealed partial class RenewalJson : JsonSerializerContext
 
     /// <summary>A text from a message, cut and made safe for logs and terminals.</summary>
     public static string Plain(string text) =>
-        string.Concat(text.Take(MostTextLength).Select(static letter => letter is >= ' ' and <= '~' ? letter : '?'));
+        string.Concat(text.Take(MaxTextLength).Select(static letter => letter is >= ' ' and <= '~' ? letter : '?'));
 }

@@ -6,14 +6,14 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="control">The control connection.</param>
 /// <param name="topics">The topics of presence.</param>
 /// <param name="ownSign">The topic of this agent's heartbeat.</param>
-/// <param name="book">The retained messages that this agent has published.</param>
+/// <param name="originals">The retained messages that this agent has published.</param>
 /// <param name="options">How long the broker has to answer.</param>
 /// <param name="time">The clock.</param>
 internal sealed class FormerRuns(
     MqttLink control,
     TopicScheme topics,
     string ownSign,
-    RetainedOriginals book,
+    RetainedOriginals originals,
     MqttOptions options,
     TimeProvider time
 )
@@ -23,7 +23,7 @@ internal sealed class FormerRuns(
     private static readonly TimeSpan s_retainedBehind = TimeSpan.FromMilliseconds(500);
 
     private readonly Lock _gate = new();
-    private SeenPresence[] _looking = [];
+    private SeenPresence[] _queries = [];
 
     /// <summary>
     /// The newest incarnation on any of a worker's ends, read with one request. Returns 0 if there is none, or on timeout.
@@ -31,19 +31,19 @@ internal sealed class FormerRuns(
     public async Task<long> NewestAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken)
     {
         string[] notes = [.. ends.Select(end => topics.Here(end, end.Agent, end.Self))];
-        var look = new SeenPresence(notes);
+        var query = new SeenPresence(notes);
         lock (_gate)
         {
-            _looking = [.. _looking, look];
+            _queries = [.. _queries, query];
         }
 
         try
         {
             // Subscribe to the own heartbeat last.
             await control.SubscribeAsync([.. notes, ownSign], cancellationToken);
-            await control.PublishAsync(ownSign, book.Find(ownSign), retain: true, cancellationToken);
-            await look.Answered.WaitAsync(options.ConnectTimeout, time, cancellationToken);
-            await look.Read.WaitAsync(s_retainedBehind, time, cancellationToken);
+            await control.PublishAsync(ownSign, originals.Find(ownSign), retain: true, cancellationToken);
+            await query.Answered.WaitAsync(options.ConnectTimeout, time, cancellationToken);
+            await query.Read.WaitAsync(s_retainedBehind, time, cancellationToken);
         }
         catch (TimeoutException)
         {
@@ -53,30 +53,30 @@ internal sealed class FormerRuns(
         {
             lock (_gate)
             {
-                _looking = [.. _looking.Where(other => other != look)];
+                _queries = [.. _queries.Where(other => other != query)];
             }
 
             await control.UnsubscribeAsync([.. notes, ownSign], cancellationToken);
         }
 
-        return look.Incarnation;
+        return query.Incarnation;
     }
 
     /// <summary>A worker's note has come.</summary>
     public void Take(string topic, byte[] note)
     {
-        foreach (var look in _looking)
+        foreach (var query in _queries)
         {
-            look.Take(topic, note);
+            query.Take(topic, note);
         }
     }
 
     /// <summary>Handles the echo of this agent's heartbeat.</summary>
     public void Echo(bool isRetained)
     {
-        foreach (var look in _looking)
+        foreach (var query in _queries)
         {
-            look.Echo(isRetained);
+            query.Echo(isRetained);
         }
     }
 }

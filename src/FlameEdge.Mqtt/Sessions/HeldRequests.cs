@@ -10,7 +10,7 @@ namespace FlameEdge.Mqtt.Sessions;
 internal sealed partial class HeldRequests(ILogger logger)
 {
     /// <summary>As many as mosquitto keeps for a client by default.</summary>
-    public const int Most = 1000;
+    public const int MaxRequests = 1000;
 
     /// <summary>Monitors read at most this number of bytes of a request.</summary>
     public const int LongestBytes = 1024;
@@ -21,7 +21,7 @@ internal sealed partial class HeldRequests(ILogger logger)
     /// <summary>Holds a request, or drops and counts it if there is no room.</summary>
     public void Add(LiveMessage request)
     {
-        if (_held.Count < Most)
+        if (_held.Count < MaxRequests)
         {
             var payload = request.Payload[..Math.Min(request.Payload.Length, LongestBytes)].ToArray();
             _held.Add(request with { Payload = payload, IsLate = true });
@@ -32,7 +32,7 @@ internal sealed partial class HeldRequests(ILogger logger)
         if (!_hasWarned)
         {
             _hasWarned = true;
-            LogFull(Most);
+            LogFull(MaxRequests);
         }
     }
 

@@ -53,7 +53,7 @@ internal sealed class MessageRouter(
                 TakeSign(alive, message);
                 break;
             case NoticeTopic notice:
-                board.Tell(notice.Topic, message.Payload.ToArray());
+                board.Deliver(notice.Topic, message.Payload.ToArray());
                 break;
             case LiveDataTopic data:
                 live.Take(data.Topic, message);
@@ -97,7 +97,7 @@ internal sealed class MessageRouter(
             former.Echo(isRetained: message.Retain);
         }
 
-        board.Tell(new Bulletin(BulletinTopic.OfFleet(alive.Agent, BulletinKind.Alive), note));
+        board.Deliver(new Bulletin(BulletinTopic.OfFleet(alive.Agent, BulletinKind.Alive), note));
         if (sign is not null && runs.Concerns(alive.Agent, sign))
         {
             foreach (var channel in channels.All)

@@ -6,7 +6,7 @@ internal sealed class NamedSigns
     /// <summary>
     /// The limit for all channels together. A broker without <see cref="BrokerProfile.FewSubscriptions"/> allows a client 200.
     /// </summary>
-    public const int Most = 150;
+    public const int MaxSubscriptions = 150;
 
     private readonly Lock _gate = new();
     private readonly Dictionary<object, int> _held = [];
@@ -17,7 +17,7 @@ internal sealed class NamedSigns
         lock (_gate)
         {
             _held.Remove(channel);
-            return _held.Values.Sum() + count <= Most && _held.TryAdd(channel, count);
+            return _held.Values.Sum() + count <= MaxSubscriptions && _held.TryAdd(channel, count);
         }
     }
 

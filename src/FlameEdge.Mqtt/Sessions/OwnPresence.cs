@@ -15,7 +15,7 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="options">The run, and whether it is a visit.</param>
 /// <param name="name">Detects other clients with the agent's name.</param>
 /// <param name="runs">Recognizes the heartbeats of other runs.</param>
-/// <param name="book">The retained messages that this agent has published.</param>
+/// <param name="originals">The retained messages that this agent has published.</param>
 /// <param name="poster">Publishes them again.</param>
 /// <param name="logger">Where a newer run is logged.</param>
 internal sealed partial class OwnPresence(
@@ -24,7 +24,7 @@ internal sealed partial class OwnPresence(
     MqttOptions options,
     NameClaim name,
     RunSigns runs,
-    RetainedOriginals book,
+    RetainedOriginals originals,
     RetainedPoster poster,
     ILogger logger
 )
@@ -44,7 +44,7 @@ internal sealed partial class OwnPresence(
     /// <summary>Publishes all retained messages on a new connection, the heartbeat first.</summary>
     public Task AnnounceAsync(MqttConnection connection)
     {
-        book.Keep(topic, SignOf(connection.Number, AliveNote.Online));
+        originals.Keep(topic, SignOf(connection.Number, AliveNote.Online));
         return poster.AnnounceAsync(connection, first: topic);
     }
 
@@ -76,7 +76,7 @@ internal sealed partial class OwnPresence(
     public void FoundNote(string where, byte[] found)
     {
         if (
-            book.Find(where) is { } ours
+            originals.Find(where) is { } ours
             && PresenceJson.ReadHere(found) is { } other
             && PresenceJson.ReadHere(ours) is { } own
             && other.Incarnation > own.Incarnation
@@ -101,15 +101,15 @@ internal sealed partial class OwnPresence(
     }
 
     /// <summary>Publishes that this agent has left. After a short visit, it also deletes the retained heartbeat.</summary>
-    public async Task SayGoodByeAsync(MqttLink control, TimeProvider time)
+    public async Task PublishLeaveAsync(MqttLink control, TimeProvider time)
     {
-        if (book.Find(topic) is not { } sign || PresenceJson.ReadAlive(sign) is not { } last)
+        if (originals.Find(topic) is not { } sign || PresenceJson.ReadAlive(sign) is not { } last)
         {
             return;
         }
 
         using var bound = new CancellationTokenSource(options.ConnectTimeout, time);
-        book.Drop(topic);
+        originals.Drop(topic);
         try
         {
             await control.PublishAsync(topic, SignOf(last.Connection, AliveNote.Lost), retain: true, bound.Token);

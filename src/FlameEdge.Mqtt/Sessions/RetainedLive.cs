@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt.Sessions;
 internal static class RetainedLive
 {
     // 65 536 devices with four messages each.
-    private const int Most = 262_144;
+    private const int MaxMessages = 262_144;
     private static readonly LiveKind[] s_kinds = [LiveKind.Devices, LiveKind.Alarm, LiveKind.State, LiveKind.Question, LiveKind.Model];
 
     /// <summary>Reads the retained live messages that the broker allows. Only the list of devices keeps its payload.</summary>
@@ -34,7 +34,7 @@ internal static class RetainedLive
         void Take(TopicMessage message)
         {
             var read = TopicScheme.ReadDiscovery(message.Topic) ?? (session.Topics.Read(message.Topic) as LiveDataTopic)?.Topic;
-            if (read is not { } topic || found.Count >= Most)
+            if (read is not { } topic || found.Count >= MaxMessages)
             {
                 return;
             }

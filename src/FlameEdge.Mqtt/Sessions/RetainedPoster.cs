@@ -20,7 +20,7 @@ internal sealed partial class RetainedPoster
     private static readonly TimeSpan s_refusedAgain = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_refusedAtMost = TimeSpan.FromMinutes(5);
 
-    private readonly RetainedOriginals _book;
+    private readonly RetainedOriginals _originals;
     private readonly Func<string, byte[], CancellationToken, Task<bool>> _publish;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
@@ -28,20 +28,20 @@ internal sealed partial class RetainedPoster
     private readonly RetryLater _refused;
     private readonly TaskGroup _tasks;
 
-    /// <param name="book">The retained messages that this agent has published.</param>
+    /// <param name="originals">The retained messages that this agent has published.</param>
     /// <param name="publish">Publishes a retained message. Returns false if the broker refuses it temporarily.</param>
     /// <param name="time">The clock.</param>
     /// <param name="logger">Where refusals and repeats are logged.</param>
     /// <param name="tasks">Owns the repeats, and gets their failures.</param>
     public RetainedPoster(
-        RetainedOriginals book,
+        RetainedOriginals originals,
         Func<string, byte[], CancellationToken, Task<bool>> publish,
         TimeProvider time,
         ILogger logger,
         TaskGroup tasks
     )
     {
-        _book = book;
+        _originals = originals;
         _publish = publish;
         _time = time;
         _logger = logger;
@@ -55,7 +55,7 @@ internal sealed partial class RetainedPoster
     /// <summary>Posts a message and keeps it, to be repeated.</summary>
     public async Task PostAsync(string topic, byte[] payload, CancellationToken cancellationToken)
     {
-        _book.Keep(topic, payload);
+        _originals.Keep(topic, payload);
         if (!await _publish(topic, payload, cancellationToken))
         {
             PostLater(topic);
@@ -67,7 +67,7 @@ internal sealed partial class RetainedPoster
     /// <param name="first">The topic to publish first. If the broker refuses it permanently, the connection fails.</param>
     public async Task AnnounceAsync(MqttConnection connection, string first)
     {
-        foreach (var (topic, payload) in _book.All().OrderBy(entry => entry.Key == first ? 0 : 1))
+        foreach (var (topic, payload) in _originals.All().OrderBy(entry => entry.Key == first ? 0 : 1))
         {
             try
             {
@@ -97,7 +97,7 @@ internal sealed partial class RetainedPoster
     /// <param name="isOwn">True if it is an older message of this agent, such as its last will.</param>
     public void Correct(string topic, ReadOnlySpan<byte> found, bool isOwn = false)
     {
-        if (_book.Find(topic) is { } ours && !found.SequenceEqual(ours))
+        if (_originals.Find(topic) is { } ours && !found.SequenceEqual(ours))
         {
             _repeats.Writer.TryWrite((topic, isOwn));
         }
@@ -115,7 +115,7 @@ internal sealed partial class RetainedPoster
     {
         try
         {
-            return _book.Find(topic) is not { } ours || await _publish(topic, ours, cancellationToken);
+            return _originals.Find(topic) is not { } ours || await _publish(topic, ours, cancellationToken);
         }
         catch (ChannelException exception)
         {
@@ -128,7 +128,7 @@ internal sealed partial class RetainedPoster
     {
         await foreach (var (topic, isOwn) in _repeats.Reader.ReadAllAsync(stopping))
         {
-            if (_book.Find(topic) is { } ours)
+            if (_originals.Find(topic) is { } ours)
             {
                 // The group reports a failure, and the loop continues.
                 await _tasks.Start(token => RepeatAsync(topic, ours, isOwn, token));

@@ -5,10 +5,10 @@ namespace FlameEdge.Mqtt.Sessions;
 
 /// <summary>Posts all retained messages once more when a cluster has recovered from the loss of a node.</summary>
 /// <remarks>NATS may store a message of the former connection after those of the new one, and sends it only to later subscribers.</remarks>
-/// <param name="book">What the broker should retain.</param>
+/// <param name="originals">What the broker should retain.</param>
 /// <param name="publish">Publishes a retained message.</param>
 /// <param name="time">The clock.</param>
-internal sealed class RetainedRefresh(RetainedOriginals book, Func<string, byte[], CancellationToken, Task> publish, TimeProvider time)
+internal sealed class RetainedRefresh(RetainedOriginals originals, Func<string, byte[], CancellationToken, Task> publish, TimeProvider time)
 {
     /// <summary>The delay between a reconnect and the refresh.</summary>
     public static readonly TimeSpan After = TimeSpan.FromSeconds(10);
@@ -34,7 +34,7 @@ internal sealed class RetainedRefresh(RetainedOriginals book, Func<string, byte[
         {
             await _reconnected.WaitAsync(stopping);
             await Task.Delay(After, time, stopping);
-            foreach (var (topic, _) in book.All())
+            foreach (var (topic, _) in originals.All())
             {
                 await RefreshAsync(topic, stopping);
             }
@@ -46,7 +46,7 @@ internal sealed class RetainedRefresh(RetainedOriginals book, Func<string, byte[
     {
         try
         {
-            for (byte[]? sent = null; book.Find(topic) is var present && present != sent; sent = present)
+            for (byte[]? sent = null; originals.Find(topic) is var present && present != sent; sent = present)
             {
                 await publish(topic, present ?? [], stopping);
             }

@@ -35,15 +35,15 @@ internal sealed class ShortConnections(
     /// <param name="cancellationToken">Cancels the operation.</param>
     public Task ReadRetainedAsync(IReadOnlyList<string> filters, Action<TopicMessage> received, CancellationToken cancellationToken)
     {
-        var heard = new Wakeup();
-        return ListenAsync(filters, Take, token => UntilQuietAsync(heard, token), cancellationToken);
+        var arrived = new Wakeup();
+        return ListenAsync(filters, Take, token => UntilQuietAsync(arrived, token), cancellationToken);
 
         void Take(TopicMessage message)
         {
             if (message.IsRetained)
             {
                 received(message);
-                heard.Send();
+                arrived.Send();
             }
         }
     }
@@ -93,7 +93,7 @@ internal sealed class ShortConnections(
     /// <remarks>Sessions do not expire there, so old subscriptions would add up for ever.</remarks>
     public async Task EndFormerSessionAsync(Action<MqttApplicationMessage> received, CancellationToken cancellationToken)
     {
-        var heard = new Wakeup();
+        var arrived = new Wakeup();
         var hasSession = false;
         await UseAsync(() => connects.Resuming(controlId), Take, ReadAsync, s_longestAtStart, cancellationToken);
         if (hasSession)
@@ -110,19 +110,19 @@ internal sealed class ShortConnections(
         void Take(MqttApplicationMessage message)
         {
             received(message);
-            heard.Send();
+            arrived.Send();
         }
 
         Task ReadAsync(MqttConnection connection, CancellationToken token)
         {
             hasSession = connection.Answer?.IsSessionPresent == true;
-            return hasSession ? UntilQuietAsync(heard, token) : Task.CompletedTask;
+            return hasSession ? UntilQuietAsync(arrived, token) : Task.CompletedTask;
         }
     }
 
-    private static async Task UntilQuietAsync(Wakeup heard, CancellationToken cancellationToken)
+    private static async Task UntilQuietAsync(Wakeup arrived, CancellationToken cancellationToken)
     {
-        while (await heard.WaitAsync(s_quiet, TimeProvider.System, cancellationToken))
+        while (await arrived.WaitAsync(s_quiet, TimeProvider.System, cancellationToken))
         {
             // More may follow.
         }

@@ -47,7 +47,7 @@ internal sealed partial class StoredRequests(string folder, ILogger logger)
         lock (_gate)
         {
             _last++;
-            if (_numbers.Count < HeldRequests.Most)
+            if (_numbers.Count < HeldRequests.MaxRequests)
             {
                 Write(request, _last);
             }

@@ -14,7 +14,7 @@ namespace FlameEdge.Mqtt.Signing;
 internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider time, ILogger logger) : IDisposable
 {
     // The maximum number of different signature faults that are logged. More would add no information.
-    private const int MostReports = 100;
+    private const int MaxReports = 100;
     private readonly Lock _gate = new();
     private readonly HashSet<(string Place, string Fault)> _reported = [];
     private string? _stamp;
@@ -33,7 +33,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
             return json;
         }
 
-        if (topic.IsRetained && signed.Length > topic.MostBytes + (topic.Kind == BulletinKind.Config ? NoticeSignature.MostBytes : 0))
+        if (topic.IsRetained && signed.Length > topic.MaxBytes + (topic.Kind == BulletinKind.Config ? NoticeSignature.MostBytes : 0))
         {
             LogTooLong(place);
             return json;
@@ -153,7 +153,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
     {
         lock (_gate)
         {
-            if (_reported.Count < MostReports && _reported.Add((place, fault)))
+            if (_reported.Count < MaxReports && _reported.Add((place, fault)))
             {
                 LogFault(place, fault);
             }

@@ -8,7 +8,7 @@ namespace FlameEdge.Onnx.Declared;
 internal static class ClassifierHead
 {
     // Exporters write shorter chains. The limit is needed because the graph is not yet checked for cycles.
-    private const int MostSteps = 8;
+    private const int MaxSteps = 8;
 
     /// <summary>
     /// If the output of <paramref name="graph"/> is computed from logits, makes the logits the output and removes the unused nodes.
@@ -55,7 +55,7 @@ internal static class ClassifierHead
     // Returns null if the value is not a probability. Older operator sets wrap Softmax in changes of shape.
     private static string? LogitsOf(string value, Dictionary<string, NodeProto> makers)
     {
-        for (var step = 0; step < MostSteps && makers.GetValueOrDefault(value) is { Input: [var source, ..] } node; step++)
+        for (var step = 0; step < MaxSteps && makers.GetValueOrDefault(value) is { Input: [var source, ..] } node; step++)
         {
             switch (node.OpType)
             {

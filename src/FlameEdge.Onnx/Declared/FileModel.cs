@@ -120,7 +120,7 @@ internal static class FileModel
 
     private static string LogitsOf(ForwardGraph graph)
     {
-        var outputs = graph.Answers;
+        var outputs = graph.LossOutputs;
         return outputs.Count == 1 || outputs.Any(output => output.Name == "logits")
             ? outputs.FirstOrDefault(output => output.Name == "logits", outputs[0]).Name
             : throw new ModelMismatchException(

@@ -14,7 +14,7 @@ internal sealed class LayerGraph
     private const string LogitsName = "logits";
 
     // A protobuf message has less than 2 GiB, and the nodes need some of it.
-    private const int MostValues = 530_000_000;
+    private const int MaxValues = 530_000_000;
 
     private readonly DeclaredModel _model;
     private readonly ParameterSet _start;
@@ -31,10 +31,10 @@ internal sealed class LayerGraph
     /// <summary>Builds the graph of <paramref name="model"/>.</summary>
     /// <exception cref="ModelMismatchException">It is too large for an ONNX file.</exception>
     public static ClassifierModel Of(DeclaredModel model) =>
-        model.Tensors.Length <= MostValues
+        model.Tensors.Length <= MaxValues
             ? new LayerGraph(model).Build()
             : throw new ModelMismatchException(
-                $"the model has {model.Tensors.Length} parameters, and an ONNX file holds at most {MostValues}; make it smaller"
+                $"the model has {model.Tensors.Length} parameters, and an ONNX file holds at most {MaxValues}; make it smaller"
             );
 
     private ClassifierModel Build()

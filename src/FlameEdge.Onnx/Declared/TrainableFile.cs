@@ -21,6 +21,6 @@ internal static class TrainableFile
         MergedTensors.Separate(model.Graph, name);
         LiftedConstants.Restore(model.Graph);
         var graph = new ForwardGraph(model, name);
-        return graph.Answers.Count > 0 ? graph : throw ModelFile.Damaged(name, "its graph has no output");
+        return graph.LossOutputs.Count > 0 ? graph : throw ModelFile.Damaged(name, "its graph has no output");
     }
 }

@@ -10,7 +10,7 @@ namespace FlameEdge.Onnx.Graphs;
 internal static class ExternalData
 {
     // The runtime takes a model as one message, which cannot be larger than 2 GiB.
-    private const long MostBytes = 2_000_000_000;
+    private const long MaxBytes = 2_000_000_000;
 
     /// <summary>True if <paramref name="model"/> stores values in other files.</summary>
     public static bool IsIn(ModelProto model) => model.Graph?.Initializer.Any(IsOutside) == true;
@@ -23,7 +23,7 @@ internal static class ExternalData
     public static void Load(ModelProto model, DataFolder files, string folder, string where)
     {
         var locations = model.Graph?.Initializer.Where(IsOutside).GroupBy(LocationOf, StringComparer.Ordinal).ToList() ?? [];
-        var left = MostBytes;
+        var left = MaxBytes;
         foreach (var file in locations)
         {
             var tensors = file.Select(tensor => (Tensor: tensor, Range: RangeOf(tensor, where))).ToList();
@@ -103,7 +103,7 @@ internal static class ExternalData
         if (left < 0)
         {
             throw new ModelMismatchException(
-                $"{where}: a model can have {MostBytes / 1_000_000} MB of values at most; use a smaller model"
+                $"{where}: a model can have {MaxBytes / 1_000_000} MB of values at most; use a smaller model"
             );
         }
     }

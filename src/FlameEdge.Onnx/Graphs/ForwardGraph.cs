@@ -53,7 +53,7 @@ internal sealed class ForwardGraph
     /// The outputs that a loss may read. Excludes the running statistics that a file exported for training also outputs, which no gradient
     /// changes.
     /// </summary>
-    public IReadOnlyList<ValueInfoProto> Answers
+    public IReadOnlyList<ValueInfoProto> LossOutputs
     {
         get
         {

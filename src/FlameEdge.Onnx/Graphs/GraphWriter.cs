@@ -97,21 +97,21 @@ internal sealed class GraphWriter
     }
 
     /// <summary>Adds a graph input. Each dimension is a size, or a name if the size is not fixed.</summary>
-    public Value Input(string wish, DataType type, IEnumerable<object> dimensions)
+    public Value Input(string preferredName, DataType type, IEnumerable<object> dimensions)
     {
-        var name = Fresh(wish);
+        var name = Fresh(preferredName);
         _graph.Input.Add(ValueInfo(name, type, dimensions));
         return Existing(name);
     }
 
     /// <summary>
     /// Makes <paramref name="value"/> a graph output and returns the output's name. A value that no node produces, or that is an output
-    /// already, is copied to a name that starts with <paramref name="wish"/>.
+    /// already, is copied to a name that starts with <paramref name="preferredName"/>.
     /// </summary>
-    public string Output(Value value, string wish)
+    public string Output(Value value, string preferredName)
     {
         var isFree = MakerOf(value) is not null && _graph.Output.All(output => output.Name != value.Name);
-        var name = isFree ? value.Name : Copy(value, wish);
+        var name = isFree ? value.Name : Copy(value, preferredName);
         _graph.Output.Add(new ValueInfoProto { Name = name });
         return name;
     }
@@ -123,18 +123,18 @@ internal sealed class GraphWriter
     public bool IsRead(Value value) =>
         _graph.Node.Any(node => node.Input.Contains(value.Name)) || _graph.Output.Any(output => output.Name == value.Name);
 
-    /// <summary>Returns an unused name: <paramref name="wish"/>, with a number if that name is taken.</summary>
-    public string Fresh(string wish)
+    /// <summary>Returns an unused name: <paramref name="preferredName"/>, with a number if that name is taken.</summary>
+    public string Fresh(string preferredName)
     {
         // Continues from the last number, so that thousands of nodes of one kind do not each try all earlier numbers.
-        var number = _numbers.GetValueOrDefault(wish);
-        var name = number == 0 ? wish : $"{wish}_{number}";
+        var number = _numbers.GetValueOrDefault(preferredName);
+        var name = number == 0 ? preferredName : $"{preferredName}_{number}";
         while (!_names.Add(name))
         {
-            name = $"{wish}_{++number}";
+            name = $"{preferredName}_{++number}";
         }
 
-        _numbers[wish] = number;
+        _numbers[preferredName] = number;
         return name;
     }
 
@@ -159,9 +159,9 @@ internal sealed class GraphWriter
         };
     }
 
-    private string Copy(Value value, string wish)
+    private string Copy(Value value, string preferredName)
     {
-        var name = Fresh(wish);
+        var name = Fresh(preferredName);
         _graph.Node.Add(
             new NodeProto
             {

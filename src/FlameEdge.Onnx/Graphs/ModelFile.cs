@@ -32,7 +32,7 @@ internal static class ModelFile
         {
             var model = Decode(folder.ReadAllBytes(path), name);
             ExternalData.Load(model, folder, FolderOf(path), name);
-            return Understand(model, name);
+            return CheckAndUpgrade(model, name);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -68,13 +68,13 @@ internal static class ModelFile
 
     /// <summary>Reads a model from memory. <paramref name="where"/> names the model in errors.</summary>
     /// <exception cref="ModelMismatchException">The bytes are not a supported model.</exception>
-    public static ModelProto Parse(ReadOnlySpan<byte> bytes, string where) => Understand(Decode(bytes, where), where);
+    public static ModelProto Parse(ReadOnlySpan<byte> bytes, string where) => CheckAndUpgrade(Decode(bytes, where), where);
 
     /// <summary>Creates the exception for a damaged file. <paramref name="where"/> names the model.</summary>
     public static ModelMismatchException Damaged(string where, string fault) =>
         new($"{where}: {fault}; the file is damaged: copy or export it again");
 
-    private static ModelProto Understand(ModelProto model, string where)
+    private static ModelProto CheckAndUpgrade(ModelProto model, string where)
     {
         if (model.Graph is null || model.Graph.Node.Count == 0)
         {

@@ -6,7 +6,7 @@ namespace FlameEdge.Onnx.Graphs;
 /// <summary>Checks each node before the runtime loads it. Divisors must not be zero, and no tensor may refer to another file.</summary>
 internal static class NodeChecks
 {
-    private const int MostAxes = 16;
+    private const int MaxAxes = 16;
 
     // The runtime divides by these attributes.
     private static readonly HashSet<string> s_counts = new(StringComparer.Ordinal)
@@ -69,7 +69,7 @@ internal static class NodeChecks
 
     private static void CheckNumbers(AttributeProto attribute, NodeProto node, string where)
     {
-        if (s_lists.Contains(attribute.Name) && attribute.Ints.Count > MostAxes)
+        if (s_lists.Contains(attribute.Name) && attribute.Ints.Count > MaxAxes)
         {
             throw Damaged(node, where, $"{attribute.Name} has {attribute.Ints.Count} entries");
         }

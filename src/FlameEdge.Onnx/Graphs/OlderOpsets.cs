@@ -25,7 +25,7 @@ internal static class OlderOpsets
                     return Flattened(node, writer);
                 case "Dropout" when opset < 12:
                     // Before set 12, Dropout has a ratio but never drops a value.
-                    Forget(node, "ratio");
+                    RemoveAttribute(node, "ratio");
                     KeepOutputs(node, 1);
                     break;
                 case "Clip" when opset < 11:
@@ -47,7 +47,7 @@ internal static class OlderOpsets
                     break;
                 case "TopK" when opset < 10:
                     node.Input.Add(writer.Integers(node.Int("k", 1)).Name);
-                    Forget(node, "k");
+                    RemoveAttribute(node, "k");
                     break;
                 case "BatchNormalization" when opset < 14:
                     Normalize(node, where);
@@ -121,7 +121,7 @@ internal static class OlderOpsets
             throw Refusal(node, where, "statistics per place (spatial = 0) are not supported; export again with operator set 11 or later");
         }
 
-        Forget(node, "spatial");
+        RemoveAttribute(node, "spatial");
         if (node.Output.Skip(1).Any(output => output.Length > 0))
         {
             node.Attribute.Add(Attributes.Of("training_mode", 1L));
@@ -134,7 +134,7 @@ internal static class OlderOpsets
         foreach (var name in names)
         {
             node.Input.Add(node.Ints(name) is { } values ? writer.Integers(values).Name : "");
-            Forget(node, name);
+            RemoveAttribute(node, name);
         }
 
         Trim(node);
@@ -145,7 +145,7 @@ internal static class OlderOpsets
         foreach (var name in names)
         {
             node.Input.Add(node.Find(name) is { } number ? writer.Scalar(number.F).Name : "");
-            Forget(node, name);
+            RemoveAttribute(node, name);
         }
 
         Trim(node);
@@ -159,7 +159,7 @@ internal static class OlderOpsets
         }
     }
 
-    private static void Forget(NodeProto node, string name)
+    private static void RemoveAttribute(NodeProto node, string name)
     {
         if (node.Find(name) is { } attribute)
         {

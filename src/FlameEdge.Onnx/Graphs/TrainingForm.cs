@@ -53,7 +53,7 @@ internal sealed class TrainingForm
             }
             else
             {
-                form.Remember(node, forward, writer);
+                form.AddBuffers(node, forward, writer);
             }
         }
 
@@ -99,7 +99,7 @@ internal sealed class TrainingForm
         node.Attribute.Clear();
     }
 
-    private void Remember(NodeProto node, ForwardGraph forward, GraphWriter writer)
+    private void AddBuffers(NodeProto node, ForwardGraph forward, GraphWriter writer)
     {
         while (node.Output.Count < 3)
         {

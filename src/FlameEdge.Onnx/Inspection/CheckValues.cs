@@ -18,7 +18,7 @@ internal sealed class CheckValues(
 {
     private const long Rows = 4;
     private const long OpenSize = 8;
-    private const long MostValues = 1 << 26;
+    private const long MaxValues = 1 << 26;
     private readonly Dictionary<string, (DataType Type, long[] Shape, byte[] Bytes)> _drawn = new(StringComparer.Ordinal);
     private bool _isPositive;
 
@@ -84,7 +84,7 @@ internal sealed class CheckValues(
         var type = (DataType)(input.Type?.TensorType?.ElemType ?? 0);
         var shape = ShapeOf(input);
         var count = shape.Aggregate(1.0, (product, size) => product * size);
-        if (count is < 0 or > MostValues)
+        if (count is < 0 or > MaxValues)
         {
             throw new ModelMismatchException(
                 $"{graph.Name}: the input '{input.Name}' [{string.Join(", ", shape)}] is too large to be checked; give a smaller shape with --input"
@@ -128,7 +128,7 @@ internal sealed class CheckValues(
     private long[] ShapeOf(ValueInfoProto input)
     {
         var stated = input.Type?.TensorType?.Shape?.Dim.ToList() ?? [];
-        if (!shapes.TryGetValue(input.Name, out var wished))
+        if (!shapes.TryGetValue(input.Name, out var requested))
         {
             return
             [
@@ -142,12 +142,12 @@ internal sealed class CheckValues(
         }
 
         return
-            wished.Count == stated.Count && stated.Zip(wished, (size, wish) => !size.HasDimValue || size.DimValue == wish).All(fits => fits)
-            ? [.. wished]
+            requested.Count == stated.Count && stated.Zip(requested, (size, requestedSize) => !size.HasDimValue || size.DimValue == requestedSize).All(fits => fits)
+            ? [.. requested]
             : throw new ModelMismatchException(
                 $"{graph.Name}: the input '{input.Name}' takes "
                     + $"[{string.Join(", ", stated.Select(size => size.HasDimValue ? $"{size.DimValue}" : "?"))}], "
-                    + $"not [{string.Join(", ", wished)}]"
+                    + $"not [{string.Join(", ", requested)}]"
             );
     }
 

@@ -45,7 +45,7 @@ public sealed class GradientCheck : IDisposable
 
         _outputs =
         [
-            .. graph.Answers.Select(output => output.Name).Where(output => graph.Types.ElementsOf(output) == TensorElementType.Float),
+            .. graph.LossOutputs.Select(output => output.Name).Where(output => graph.Types.ElementsOf(output) == TensorElementType.Float),
         ];
         var seeds = _outputs.Select(output => (output, WeightOf(output))).ToList();
         var backward = new BackwardGraph(graph, _trainables, new ProjectionLoss(seeds));
@@ -170,16 +170,16 @@ public sealed class GradientCheck : IDisposable
     // Mixes the gradient and a random direction in equal parts, so that errors orthogonal to the gradient show too.
     private float[] Direction(float[] gradient)
     {
-        var chance = new float[gradient.Length];
-        foreach (ref var value in chance.AsSpan())
+        var randomDirection = new float[gradient.Length];
+        foreach (ref var value in randomDirection.AsSpan())
         {
             value = (float)_random.Normal();
         }
 
-        Normalize(chance);
+        Normalize(randomDirection);
         var direction = gradient.ToArray();
         Normalize(direction);
-        TensorPrimitives.Add(direction, chance, direction);
+        TensorPrimitives.Add(direction, randomDirection, direction);
         Normalize(direction);
         return direction;
     }

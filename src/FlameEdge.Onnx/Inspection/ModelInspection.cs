@@ -59,7 +59,7 @@ public static class ModelInspection
             _ = new BackwardGraph(
                 graph,
                 trainables,
-                new ProjectionLoss([.. graph.Answers.Select(output => (output.Name, output.Name + ".weight"))])
+                new ProjectionLoss([.. graph.LossOutputs.Select(output => (output.Name, output.Name + ".weight"))])
             );
             return null;
         }

@@ -11,7 +11,7 @@ internal sealed class CrossEntropyLoss(string logits, Target target) : ILoss
 {
     public IReadOnlyList<string> Outputs => [logits];
 
-    public LossTerms Append(GraphWriter graph, ValueTypes types)
+    public LossNodes Append(GraphWriter graph, ValueTypes types)
     {
         var wanted = target.Append(graph, types, logits);
         var logProbability = graph.Op("LogSoftmax", [graph.Existing(logits)], Attributes.Of("axis", 1));
@@ -21,6 +21,6 @@ internal sealed class CrossEntropyLoss(string logits, Target target) : ILoss
         var probability = logProbability.Exp();
         var expected = target.IsClass ? probability : probability * wanted.Sum([1], keep: true);
         var loss = -((logProbability * wanted).Total() / rows);
-        return new LossTerms(loss, [(logits, (expected - wanted) / rows)]);
+        return new LossNodes(loss, [(logits, (expected - wanted) / rows)]);
     }
 }

@@ -13,7 +13,7 @@ internal sealed class DistillationLoss(string logits, string labels, string teac
 {
     public IReadOnlyList<string> Outputs => [logits];
 
-    public LossTerms Append(GraphWriter graph, ValueTypes types)
+    public LossNodes Append(GraphWriter graph, ValueTypes types)
     {
         var (plain, seeds) = new CrossEntropyLoss(logits, Target.Classes(labels)).Append(graph, types);
         var z = graph.Existing(logits);
@@ -26,7 +26,7 @@ internal sealed class DistillationLoss(string logits, string labels, string teac
         // d(T² KL)/dz = T (p - q) / N.
         var divergence = (q * (logQ - logP)).Total() / rows;
         var pull = (logP.Exp() - q) / rows;
-        return new LossTerms(
+        return new LossNodes(
             (alpha * temperature * temperature * divergence) + ((1 - alpha) * plain),
             [(logits, (alpha * temperature * pull) + ((1 - alpha) * seeds[0].Gradient))]
         );

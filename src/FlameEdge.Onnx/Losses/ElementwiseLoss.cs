@@ -7,12 +7,12 @@ internal abstract class ElementwiseLoss(string output, Target target) : ILoss
 {
     public IReadOnlyList<string> Outputs => [output];
 
-    public LossTerms Append(GraphWriter graph, ValueTypes types)
+    public LossNodes Append(GraphWriter graph, ValueTypes types)
     {
         var z = graph.Existing(output);
         var (losses, gradients) = Compare(z, target.Append(graph, types, output));
         var count = graph.Op("Size", z).ToFloat();
-        return new LossTerms(losses.Total() / count, [(output, gradients / count)]);
+        return new LossNodes(losses.Total() / count, [(output, gradients / count)]);
     }
 
     /// <summary>Loss of every element and its derivative by the output, both of the output's shape.</summary>

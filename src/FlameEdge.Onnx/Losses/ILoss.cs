@@ -12,10 +12,10 @@ internal interface ILoss
 
     /// <summary>Appends the loss, the gradients of the values that it reads, and its own graph inputs, such as labels.</summary>
     /// <exception cref="Diagnostics.ModelMismatchException">A value that the loss reads has the wrong shape.</exception>
-    LossTerms Append(GraphWriter graph, ValueTypes types);
+    LossNodes Append(GraphWriter graph, ValueTypes types);
 }
 
 /// <summary>A loss within a graph.</summary>
 /// <param name="Loss">The loss, a float32 scalar.</param>
 /// <param name="Seeds">Values of the forward graph with the loss's gradient of each.</param>
-internal sealed record LossTerms(Value Loss, IReadOnlyList<(string Value, Value Gradient)> Seeds);
+internal sealed record LossNodes(Value Loss, IReadOnlyList<(string Value, Value Gradient)> Seeds);

@@ -11,7 +11,7 @@ internal sealed class ProjectionLoss(IReadOnlyList<(string Output, string Weight
 {
     public IReadOnlyList<string> Outputs => [.. terms.Select(term => term.Output)];
 
-    public LossTerms Append(GraphWriter graph, ValueTypes types)
+    public LossNodes Append(GraphWriter graph, ValueTypes types)
     {
         var seeds = terms
             .Select(term => (term.Output, graph.Input(term.Weight, DataType.Float, Dimensions(types.Of(term.Output)))))
@@ -19,7 +19,7 @@ internal sealed class ProjectionLoss(IReadOnlyList<(string Output, string Weight
         var loss = seeds
             .Select(seed => graph.Op("ReduceSum", [graph.Existing(seed.Output) * seed.Item2], Attributes.Of("keepdims", 0)))
             .Aggregate((left, right) => left + right);
-        return new LossTerms(loss, seeds);
+        return new LossNodes(loss, seeds);
     }
 
     private static IEnumerable<object> Dimensions(TensorInfo? type) =>

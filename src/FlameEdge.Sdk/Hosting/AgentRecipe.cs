@@ -23,10 +23,10 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
         var file = options.ConfigurationFile is { } path ? ConfigSources.LayersOf(path) : [];
         var host = parts.Configuration.ReadAgent();
         var code = OfCode([.. file, host]);
-        var terms = new HostTerms { Datasets = parts.Datasets };
+        var overrides = new HostOverrides { Datasets = parts.Datasets };
         ConfigLayer[] layers = [parts.Configuration.ReadAgentsBroker(parts.ReadMqtt()), .. file, host, code];
-        var named = new AgentConfiguration(layers, parts.Program.Roles.Kinds, terms);
-        return new AgentConfiguration([Defaults(named.Settings.Name), .. layers], parts.Program.Roles.Kinds, terms);
+        var named = new AgentConfiguration(layers, parts.Program.Roles.Kinds, overrides);
+        return new AgentConfiguration([Defaults(named.Settings.Name), .. layers], parts.Program.Roles.Kinds, overrides);
     }
 
     /// <inheritdoc/>

@@ -19,7 +19,7 @@ namespace FlameEdge.Hosting;
 /// </summary>
 internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions options, ILoggerFactory loggers, TimeProvider time)
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_connectTimeout = TimeSpan.FromSeconds(30);
 
     // The pause after the broker refuses renewals. Its access rules may be corrected meanwhile.
     private static readonly TimeSpan s_renewalsAgain = TimeSpan.FromMinutes(10);
@@ -79,7 +79,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         broker.IsConnected = () => session.IsConnected;
         await using var channels = new MqttChannelBackend(session);
         options.Session = session.SessionId;
-        var memory = new PatientStateStore(state, time, loggers.CreateLogger<PatientStateStore>());
+        var memory = new RetryingStateStore(state, time, loggers.CreateLogger<RetryingStateStore>());
         var controller = new Controller(session.Bulletin, channels, memory, options, time, loggers.CreateLogger<Controller>())
         {
             Senders = () => rules.Present,
@@ -124,7 +124,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     // Waits for an unreachable broker without a time limit.
     private async Task<MqttSession> ConnectAsync(Func<string, Task> wait, CancellationToken cancellationToken)
     {
-        mqtt.StartTimeout = s_patience;
+        mqtt.StartTimeout = s_connectTimeout;
         var retry = Retry.While<ChannelException>(
             static error => error.Fault == ChannelFault.BrokerUnreachable,
             mqtt.ReconnectAtMost,

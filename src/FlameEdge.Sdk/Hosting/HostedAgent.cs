@@ -38,9 +38,9 @@ internal sealed partial class HostedAgent : BackgroundService
                 LogCopied(copied);
             }
 
-            var signs = new HostedSigns($"agent '{settings.Name}'", _time);
-            _recipe.Parts.Running.Add(signs);
-            using var service = new AgentService(_recipe.Parts.Program, configuration, _loggers, setLogLevel: null, signs, _time);
+            var reporter = new HostedServiceStatus($"agent '{settings.Name}'", _time);
+            _recipe.Parts.Running.Add(reporter);
+            using var service = new AgentService(_recipe.Parts.Program, configuration, _loggers, setLogLevel: null, reporter, _time);
             await service.RunAsync(stoppingToken);
         }
         catch (Exception exception) when (!stoppingToken.IsCancellationRequested)

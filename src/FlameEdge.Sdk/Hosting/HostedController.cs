@@ -31,20 +31,20 @@ internal sealed partial class HostedController : BackgroundService
         {
             var options = _recipe.Read();
             PrivateFiles.KeepFolder(options.State);
-            var signs = new HostedSigns($"controller '{options.Name}'", _time);
-            _recipe.Parts.Running.Add(signs);
+            var reporter = new HostedServiceStatus($"controller '{options.Name}'", _time);
+            _recipe.Parts.Running.Add(reporter);
             await new ControllerService(_recipe.Parts.ReadMqtt(), options, _loggers, _time).RunAsync(
                 (controller, session) =>
                 {
-                    signs.Connected(() => session.IsConnected);
-                    signs.Status("at work");
+                    reporter.Connected(() => session.IsConnected);
+                    reporter.Status("at work");
                     LogStarted(options.Name, options.State);
-                    return Task.FromResult<IAsyncDisposable?>(new LoopWatch(controller, signs, _time));
+                    return Task.FromResult<IAsyncDisposable?>(new LoopWatch(controller, reporter, _time));
                 },
                 why =>
                 {
-                    signs.Alive();
-                    signs.Status($"waiting for the broker: {why}");
+                    reporter.Alive();
+                    reporter.Status($"waiting for the broker: {why}");
                     LogWaiting(why);
                     return Task.CompletedTask;
                 },

@@ -38,7 +38,7 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     public List<IStartChecked> Checked { get; } = [];
 
     /// <summary>The services that run, for the health checks.</summary>
-    public List<HostedSigns> Running { get; } = [];
+    public List<HostedServiceStatus> Running { get; } = [];
 
     /// <summary>The embedded broker's address; null if there is none.</summary>
     public Uri? EmbeddedBroker { get; set; }

@@ -10,15 +10,15 @@ internal sealed class LoopWatch : IAsyncDisposable
     private readonly TaskGroup _tasks;
 
     /// <param name="controller">The controller.</param>
-    /// <param name="signs">Receives a heartbeat after each successful check.</param>
+    /// <param name="reporter">Receives a heartbeat after each successful check.</param>
     /// <param name="time">The clock.</param>
-    public LoopWatch(Controller controller, IServiceSigns signs, TimeProvider time)
+    public LoopWatch(Controller controller, IServiceReporter reporter, TimeProvider time)
     {
-        _tasks = new(error => signs.Status($"the check of the controller has failed: {error.Message}"));
+        _tasks = new(error => reporter.Status($"the check of the controller has failed: {error.Message}"));
         _tasks.StartAndRestart(s_pause, time, async token =>
         {
             await controller.TurnAsync(token);
-            signs.Alive();
+            reporter.Alive();
         });
     }
 

@@ -12,7 +12,7 @@ internal sealed class ServiceHealth(HostedParts parts, bool isReady) : IHealthCh
     /// <inheritdoc/>
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        HostedSigns[] failing = [.. parts.Running.Where(service => isReady ? !service.IsReady : !service.IsLive)];
+        HostedServiceStatus[] failing = [.. parts.Running.Where(service => isReady ? !service.IsReady : !service.IsLive)];
         return Task.FromResult(
             failing.Length == 0
                 ? HealthCheckResult.Healthy()

@@ -87,9 +87,9 @@ internal static class FleetReading
                 .Select(birth => new AgentReading(
                     birth,
                     Find(birth, BulletinKind.State) is { } state
-                    && FleetJson.Read(state.Json.Span, FleetJson.Default.AgentState) is { } said
-                    && said.Agent == birth.Agent
-                        ? said
+                    && FleetJson.Read(state.Json.Span, FleetJson.Default.AgentState) is { } reported
+                    && reported.Agent == birth.Agent
+                        ? reported
                         : null,
                     Find(birth, BulletinKind.Alive) is { } alive ? PresenceJson.ReadAlive(alive.Json.Span) : null
                 )),

@@ -18,10 +18,10 @@ internal static class FormerNotices
     private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
 
     // An agent has only a few topics for each job. Any above this limit are cleared when it is retired again.
-    private const int Most = 10_000;
+    private const int MaxTopics = 10_000;
 
     // An agent has 32 monitors at most, and each may just have changed its prefix.
-    private const int MostPrefixes = 64;
+    private const int MaxPrefixes = 64;
 
     /// <summary>Clears all retained messages of the agent.</summary>
     /// <param name="session">A connection of a controller.</param>
@@ -78,7 +78,7 @@ internal static class FormerNotices
     )
     {
         var listed = Posted<LiveDeviceList>.Read(list, LiveJson.Default.LiveDeviceList)?.Value.Discovery ?? [];
-        var prefixes = listed.Where(static one => one is not null && DiscoveryPrefix.Problem(one) is null).Take(MostPrefixes);
+        var prefixes = listed.Where(static one => one is not null && DiscoveryPrefix.Problem(one) is null).Take(MaxPrefixes);
         var aliveTopic = Encoding.UTF8.GetBytes($"\"{session.Topics.Alive(agent)}\"");
         ChannelException? refusal = null;
         foreach (var discovery in prefixes.Union([LiveTopic.DefaultDiscoveryPrefix]))
@@ -113,7 +113,7 @@ internal static class FormerNotices
         {
             await foreach (var message in session.Own.WatchAsync(filters, silence.Token))
             {
-                if (message.IsRetained && found.Count < Most && isWanted(message) && found.Add(message.Topic))
+                if (message.IsRetained && found.Count < MaxTopics && isWanted(message) && found.Add(message.Topic))
                 {
                     silence.Restart(s_quiet);
                 }

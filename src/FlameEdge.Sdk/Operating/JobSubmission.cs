@@ -15,13 +15,13 @@ internal static class JobSubmission
         await using var backend = new MqttChannelBackend(session.Session);
         await using var serving =
             parcel.Files.Count == 0 ? null : await ServeAsync(parcel, session, backend, cancellationToken).ConfigureAwait(false);
-        var wish = new DesiredJob
+        var desired = new DesiredJob
         {
             State = "running",
             Text = parcel.Text,
             Files = parcel.Files.Count == 0 ? null : parcel.Files,
         };
-        return (await session.AskAsync(parcel.Job, wish, cancellationToken).ConfigureAwait(false))!; // not null: only a deleted job has none
+        return (await session.AskAsync(parcel.Job, desired, cancellationToken).ConfigureAwait(false))!; // not null: only a deleted job has none
     }
 
     private static async Task<ContentExchange> ServeAsync(

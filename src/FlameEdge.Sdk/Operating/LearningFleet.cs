@@ -9,7 +9,7 @@ namespace FlameEdge.Operating;
 /// <param name="dataset">The dataset's name.</param>
 internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string dataset)
 {
-    private const int MostNames = 20;
+    private const int MaxNames = 20;
 
     /// <summary>The number of gateways that a live job takes at once.</summary>
     public int SiteCount => Gateways.Count(HasClasses);
@@ -68,7 +68,7 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
     private static string NameOf(AgentReading agent) => agent.Birth.Agent;
 
     private static string List(IReadOnlyCollection<string> names) =>
-        string.Join(", ", names.Take(MostNames)) + (names.Count > MostNames ? $" and {names.Count - MostNames} more" : string.Empty);
+        string.Join(", ", names.Take(MaxNames)) + (names.Count > MaxNames ? $" and {names.Count - MaxNames} more" : string.Empty);
 
     private bool HasClasses(AgentReading agent) => agent.Birth.DatasetsFor(isLive: true).Any(one => one.Name == dataset);
 

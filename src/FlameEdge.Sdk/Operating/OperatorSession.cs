@@ -86,7 +86,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         using var deadline = new Deadline(timeout, TimeProvider.System, cancellationToken);
         using var silence = new Deadline(Timeout.InfiniteTimeSpan, TimeProvider.System, deadline.Token);
         var watch = new RetainedWatch(session.Bulletin, Self, Controller);
-        var patience = s_quiet + s_quiet; // The first wait is longer, in case the controller is busy.
+        var quietTime = s_quiet + s_quiet; // The first wait is longer, in case the controller is busy.
         try
         {
             await foreach (var notice in watch.RunAsync(topics, Listen, silence.Token))
@@ -105,8 +105,8 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
 
         void Listen()
         {
-            silence.Restart(watch.RoundTrip * 2 > patience ? watch.RoundTrip * 2 : patience);
-            patience = s_quiet;
+            silence.Restart(watch.RoundTrip * 2 > quietTime ? watch.RoundTrip * 2 : quietTime);
+            quietTime = s_quiet;
         }
     }
 
@@ -134,15 +134,15 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     /// </summary>
     /// <exception cref="JobFailedException">The controller did not answer in time.</exception>
     /// <exception cref="TopologyException">The controller rejected the request.</exception>
-    public async Task<JobStatus?> AskAsync(JobId job, DesiredJob wish, CancellationToken cancellationToken)
+    public async Task<JobStatus?> AskAsync(JobId job, DesiredJob desired, CancellationToken cancellationToken)
     {
         var request = $"{Self.Value}-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
-        var json = FleetJson.Write(wish with { Request = request }, FleetJson.Default.DesiredJob);
+        var json = FleetJson.Write(desired with { Request = request }, FleetJson.Default.DesiredJob);
         JobStatus? answer = null;
         bool IsAnswer(Bulletin notice)
         {
             answer = StatusReading.StatusOf(notice, Senders);
-            return answer?.Request == request || (notice.Json.IsEmpty && wish.State == "deleted");
+            return answer?.Request == request || (notice.Json.IsEmpty && desired.State == "deleted");
         }
 
         var question = BulletinTopic.OfJob(job, Self, BulletinKind.Desired);

@@ -16,8 +16,8 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
 {
     // Each name costs a subscription for a moment.
     private const int ReadAtOnce = 16;
-    private const int MostNames = 65_536;
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
+    private const int MaxNames = 65_536;
+    private static readonly TimeSpan s_readTimeout = TimeSpan.FromSeconds(2);
 
     // The subscriptions must be active before the answer arrives, and a controller may still be starting.
     private static readonly TimeSpan[] s_askAfter = [TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(2)];
@@ -25,7 +25,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     private readonly Channel<Bulletin> _merged = Channel.CreateBounded<Bulletin>(1024);
     private readonly Dictionary<BulletinTopic, Bulletin> _last = [];
     private readonly HashSet<BulletinTopic> _asked = [];
-    private readonly Channel<BulletinTopic> _names = Queues.DropNewest<BulletinTopic>(MostNames, "notices");
+    private readonly Channel<BulletinTopic> _names = Queues.DropNewest<BulletinTopic>(MaxNames, "notices");
     private volatile bool _isAnswered;
 
     /// <summary>How long the broker took to answer. After this time it has started to send the retained messages.</summary>
@@ -39,18 +39,18 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
 
     /// <summary>Streams messages until cancelled. A retained message is passed on only if it has changed.</summary>
     /// <param name="topics">The topics to watch.</param>
-    /// <param name="heard">
+    /// <param name="onActivity">
     /// Called when the broker has answered, then for the first message of each retained topic and for each answer of the controller.
     /// </param>
     /// <param name="cancellationToken">Ends the stream.</param>
     public async IAsyncEnumerable<Bulletin> RunAsync(
         IReadOnlyList<BulletinTopic> topics,
-        Action heard,
+        Action onActivity,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
         await using var tasks = new TaskGroup(error => _merged.Writer.TryComplete(error), cancellationToken);
-        var open = Start(tasks, topics, heard);
+        var open = Start(tasks, topics, onActivity);
         await foreach (var notice in _merged.Reader.ReadAllAsync(cancellationToken))
         {
             if (
@@ -58,12 +58,12 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
                 && FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is { } listing
             )
             {
-                Hear();
-                Look(listing, open);
+                ReportActivity();
+                TakeListing(listing, open);
             }
             else if (notice.Topic.IsRetained && !_last.ContainsKey(notice.Topic))
             {
-                Hear();
+                ReportActivity();
             }
 
             if (topics.Any(topic => topic.Covers(notice.Topic)) && IsNews(notice))
@@ -72,17 +72,17 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
             }
         }
 
-        void Hear()
+        void ReportActivity()
         {
             if (_isAnswered)
             {
-                heard();
+                onActivity();
             }
         }
     }
 
     // Returns the topics with wildcards, whose names the controller must list.
-    private List<BulletinTopic> Start(TaskGroup tasks, IReadOnlyList<BulletinTopic> topics, Action heard)
+    private List<BulletinTopic> Start(TaskGroup tasks, IReadOnlyList<BulletinTopic> topics, Action onActivity)
     {
         // A controller does not list which agent reports the rounds of a job.
         var open = topics
@@ -99,7 +99,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
             tasks.Add(ReadAsync);
         }
 
-        tasks.Add(token => AskAsync(open.Count > 0, heard, token));
+        tasks.Add(token => AskAsync(open.Count > 0, onActivity, token));
         return open;
     }
 
@@ -114,7 +114,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
         return true;
     }
 
-    private void Look(FleetListing listing, List<BulletinTopic> open)
+    private void TakeListing(FleetListing listing, List<BulletinTopic> open)
     {
         Lost.UnionWith(listing.Lost ?? []);
         Drained.UnionWith(listing.Drained ?? []);
@@ -131,7 +131,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     }
 
     // The broker acknowledges a message that follows the subscriptions, whether the message is allowed or not.
-    private async Task AskAsync(bool hasQuestion, Action heard, CancellationToken cancellationToken)
+    private async Task AskAsync(bool hasQuestion, Action onActivity, CancellationToken cancellationToken)
     {
         var message = hasQuestion
             ? FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion)
@@ -151,7 +151,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
             if (!_isAnswered && !cancellationToken.IsCancellationRequested)
             {
                 _isAnswered = true;
-                heard();
+                onActivity();
             }
         }
     }
@@ -174,7 +174,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
             {
                 await foreach (var name in _names.Reader.ReadAllAsync(cancellationToken))
                 {
-                    if (await bulletin.ReadAsync(name, s_patience, cancellationToken) is { } notice)
+                    if (await bulletin.ReadAsync(name, s_readTimeout, cancellationToken) is { } notice)
                     {
                         await _merged.Writer.WriteAsync(notice, cancellationToken);
                     }

@@ -180,10 +180,10 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
 
     private IEnumerable<(int First, int Count)> Batches(MeasuredFile rows)
     {
-        var most = Math.Clamp(BatchValues / Math.Max(1, predictor.Description.Width), 1, BatchRows);
-        for (var first = 0; first < rows.Count; first += most)
+        var maxRows = Math.Clamp(BatchValues / Math.Max(1, predictor.Description.Width), 1, BatchRows);
+        for (var first = 0; first < rows.Count; first += maxRows)
         {
-            yield return (first, Math.Min(most, rows.Count - first));
+            yield return (first, Math.Min(maxRows, rows.Count - first));
         }
     }
 }

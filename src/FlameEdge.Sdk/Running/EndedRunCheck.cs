@@ -32,9 +32,9 @@ internal static class EndedRunCheck
             }
 
             // Reads the history for each message, because new workers may have joined a run since the last one.
-            if (Read(notice.Json.Span) is { Run: { } run } said && (await RunHistory.RunsAsync(state, cancellationToken)).Contains(run))
+            if (Read(notice.Json.Span) is { Run: { } run } reported && (await RunHistory.RunsAsync(state, cancellationToken)).Contains(run))
             {
-                return said;
+                return reported;
             }
         }
 

@@ -16,7 +16,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Running;
 
 /// <summary>One run of a job: broker, workers and results, from start to end.</summary>
-internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, ILoggerFactory loggers, TextWriter talk)
+internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, ILoggerFactory loggers, TextWriter output)
 {
     // With more workers, most of a run's time goes to its broker and its disk.
     private const int FewWorkers = 64;
@@ -25,7 +25,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     private static readonly TimeSpan s_turnOfWorker = TimeSpan.FromMilliseconds(5);
 
     // Time for the aggregator's end message to arrive, and for its receivers to pass it on.
-    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_shutdownGrace = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_connectPause = TimeSpan.FromSeconds(5);
     private readonly List<WorkerId> _workers =
         request.Workers.Count == 0
@@ -56,7 +56,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         await show(progress => RunWorkersAsync(folder, fleet, memory, results, progress, cancellationToken));
         foreach (var note in results.Notes)
         {
-            talk.WriteLine(note);
+            output.WriteLine(note);
         }
 
         if (results.Results.All(static result => result.State == "completed"))
@@ -68,7 +68,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         {
             // Workers in other processes still need this broker to finish.
             await fleet.DisposeAsync();
-            await broker.WaitUntilUnusedAsync(s_farewell);
+            await broker.WaitUntilUnusedAsync(s_shutdownGrace);
         }
 
         return results;
@@ -125,7 +125,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             );
             if (end is not null)
             {
-                talk.WriteLine(
+                output.WriteLine(
                     $"the run of these workers is over, although they received no message about it: {end.State} after round {end.Round}"
                 );
             }
@@ -133,8 +133,8 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         finally
         {
             await Task.WhenAll([
-                .. events.Select(told => told.DisposeAsync().AsTask()),
-                .. notices.Select(told => told.DisposeAsync().AsTask()),
+                .. events.Select(observer => observer.DisposeAsync().AsTask()),
+                .. notices.Select(observer => observer.DisposeAsync().AsTask()),
             ]);
         }
     }
@@ -171,7 +171,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         var result = JobResult.Read(path);
         if (result.Job == plan.Job.Name.Value && result.Runtime != Runtime())
         {
-            talk.WriteLine(
+            output.WriteLine(
                 $"--replay {path}: it was made by {result.Runtime}, this is {Runtime()}: the same workers are counted, the bits may differ"
             );
         }
@@ -195,13 +195,13 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
                     .While<ChannelException>(static error => error.Fault == ChannelFault.BrokerUnreachable, s_connectPause, request.Time)
                     .ExecuteAsync(async token => await fleet.BulletinOfAsync(plan.Find(_workers[0])!.RunsOn, token), cancellationToken);
                 var end = await EndedRunCheck.WaitAsync(bulletin, plan, folder.State, cancellationToken);
-                await Task.Delay(s_farewell, request.Time, cancellationToken);
+                await Task.Delay(s_shutdownGrace, request.Time, cancellationToken);
                 return end;
             }
         }
         catch (FlameEdgeException error)
         {
-            talk.WriteLine($"the job's state cannot be read at the broker, so only its aggregator can end this run: {error.Message}");
+            output.WriteLine($"the job's state cannot be read at the broker, so only its aggregator can end this run: {error.Message}");
         }
 
         await Task.Delay(Timeout.InfiniteTimeSpan, request.Time, cancellationToken);
@@ -246,7 +246,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             await fleet.FeedOfAsync(plan.Find(_workers[0])!.RunsOn, cancellationToken),
             folder.State,
             request.Time,
-            talk.WriteLine
+            output.WriteLine
         ); // not null: they were checked
         await collector.ApplyAsync(settings, cancellationToken);
         return collector;
@@ -255,7 +255,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     private async Task<Dataset> LoadTelemetryAsync(TelemetryCollector telemetry, DatasetSpec spec, CancellationToken cancellationToken)
     {
         var rows = await telemetry.LoadAsync(spec, plan.Job.Rounds.Patience, cancellationToken);
-        talk.WriteLine($"dataset {spec.Id}: {rows.Count} rows of telemetry");
+        output.WriteLine($"dataset {spec.Id}: {rows.Count} rows of telemetry");
         return rows;
     }
 
@@ -266,10 +266,10 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         var isLarge = plan.Workers.Count > FewWorkers;
         var options = new EmbeddedBrokerOptions { Port = request.Port, IndexedTopics = isLarge ? $"{request.Mqtt.Prefix}/data/" : null };
         var broker = await EmbeddedBroker.StartAsync(options, loggers.CreateLogger<EmbeddedBroker>());
-        talk.WriteLine($"broker {broker.Uri}   watch: mosquitto_sub -V 5 -p {broker.Port} -t '{request.Mqtt.Prefix}/job/#' -v");
+        output.WriteLine($"broker {broker.Uri}   watch: mosquitto_sub -V 5 -p {broker.Port} -t '{request.Mqtt.Prefix}/job/#' -v");
         if (isLarge && _workers.Count == plan.Workers.Count && request.Telemetry is null)
         {
-            talk.WriteLine($"{_workers.Count} workers run faster with --simulate: it needs no broker, and gives the same model");
+            output.WriteLine($"{_workers.Count} workers run faster with --simulate: it needs no broker, and gives the same model");
         }
 
         return broker;

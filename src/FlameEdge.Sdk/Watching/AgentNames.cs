@@ -16,7 +16,7 @@ namespace FlameEdge.Watching;
 /// <param name="controller">The controller to ask.</param>
 internal sealed class AgentNames(MqttSession session, AgentId controller)
 {
-    private const int Most = 65_536;
+    private const int MaxNames = 65_536;
 
     // Agents post their metrics every 10 s.
     private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(12);
@@ -80,7 +80,7 @@ internal sealed class AgentNames(MqttSession session, AgentId controller)
 
     private void Add(IEnumerable<string> names)
     {
-        foreach (var name in names.Where(name => name is not null && SafeName.IsSafe(name) && _names.Count < Most))
+        foreach (var name in names.Where(name => name is not null && SafeName.IsSafe(name) && _names.Count < MaxNames))
         {
             _names[name] = true;
         }

@@ -15,8 +15,8 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
 {
     // AWS IoT Core allows a client 50 subscriptions, and eight in a request.
     private const int PerRequest = 8;
-    private const int MostRequestsHeld = 4;
-    private const int MostTopics = 200_000;
+    private const int MaxRequestsHeld = 4;
+    private const int MaxTopics = 200_000;
 
     // Retained messages follow their subscription within this time.
     private static readonly TimeSpan s_quiet = TimeSpan.FromMilliseconds(400);
@@ -44,7 +44,7 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
     public Task Found => _found.Task;
 
     /// <summary>Notes a device that has sent something. Its other messages, and the other devices of its agent, are read too.</summary>
-    public void Hear(DeviceId device)
+    public void Track(DeviceId device)
     {
         AddAgent(device.Agent);
         AddDevice(device);
@@ -65,7 +65,7 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
             var list = Posted<LiveDeviceList>.Read(message.Payload, LiveJson.Default.LiveDeviceList)?.Value;
             foreach (var (dataset, level) in list is not null && SafeName.IsSafe(message.Topic.Agent.Value) ? list.Devices() : [])
             {
-                Hear(new(message.Topic.Agent, dataset, level));
+                Track(new(message.Topic.Agent, dataset, level));
             }
         }
     }
@@ -99,7 +99,7 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
                 {
                     held.Enqueue(topics);
                     await session.Control.SubscribeAsync(topics, cancellationToken);
-                    if (held.Count > MostRequestsHeld)
+                    if (held.Count > MaxRequestsHeld)
                     {
                         await session.Control.UnsubscribeAsync(held.Dequeue(), cancellationToken);
                     }
@@ -130,7 +130,7 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
     {
         lock (_gate)
         {
-            if (_known.Count < MostTopics && _known.Add(topic))
+            if (_known.Count < MaxTopics && _known.Add(topic))
             {
                 _unread.Enqueue(topic);
                 _added.Send();

@@ -11,13 +11,13 @@ internal static class LearningWords
     /// <summary>The longer form of the word.</summary>
     public const string Activity = "learns what is usual";
 
-    private const int MostHours = 48;
+    private const int MaxHours = 48;
 
     /// <summary>Such as <c>learns what is usual, 23 h left</c>. A time that has passed is left out.</summary>
     public static string Text(DateTimeOffset until, DateTimeOffset now) =>
         (until - now) switch
         {
-            { TotalHours: >= MostHours } left => Left(left.TotalDays, "d"),
+            { TotalHours: >= MaxHours } left => Left(left.TotalDays, "d"),
             { TotalHours: >= 1 } left => Left(left.TotalHours, "h"),
             { TotalMinutes: >= 1 } left => Left(left.TotalMinutes, "min"),
             _ => Activity,

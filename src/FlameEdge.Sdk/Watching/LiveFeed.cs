@@ -45,9 +45,9 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
         if (!hasRetained && Finder is { } finder)
         {
             pumps.Add(finder.RunAsync);
-            foreach (var heard in _picture.Devices)
+            foreach (var seen in _picture.Devices)
             {
-                finder.Hear(heard.Id);
+                finder.Track(seen.Id);
             }
 
             await TaskGroup.RunAsync(cancellationToken, TakeAllAsync, finder.Found.WaitAsync);
@@ -111,7 +111,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     {
         if (Finder is { IsNeeded: true } finder && !message.Payload.IsEmpty && message.Topic.IsRetained)
         {
-            finder.Hear(DeviceId.Of(message.Topic));
+            finder.Track(DeviceId.Of(message.Topic));
         }
 
         return _picture.Take(message) is { } device ? [device] : [];

@@ -16,7 +16,7 @@ namespace FlameEdge.Watching;
 internal sealed class RequestDelivery(ILiveBoard live, TimeProvider time)
 {
     /// <summary>How long to wait for an agent that is reconnecting to another node.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan ReconnectTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>How long to wait for the reply after the request.</summary>
     public static readonly TimeSpan ReplyTime = TimeSpan.FromSeconds(4);
@@ -45,7 +45,7 @@ internal sealed class RequestDelivery(ILiveBoard live, TimeProvider time)
         var after = NewMark();
         var isThere = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var hasArrived = false;
-        using var deadline = new Deadline(Patience, time, cancellationToken);
+        using var deadline = new Deadline(ReconnectTimeout, time, cancellationToken);
         try
         {
             await TaskGroup.RunAsync(deadline.Token, ListenAsync, AskAsync).ConfigureAwait(false);

@@ -10,7 +10,7 @@ namespace FlameEdge.View.Agents;
 internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : BackgroundService
 {
     /// <summary>The maximum number of agents on the page.</summary>
-    public const int Most = 5000;
+    public const int MaxAgents = 5000;
 
     private static readonly BulletinTopic[] s_topics =
     [
@@ -46,7 +46,7 @@ internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : Ba
     {
         var known = _senders.GetValueOrDefault(name);
         var changed = (known ?? new(name)).With(notice, time.GetUtcNow());
-        if (ReferenceEquals(changed, known) || (known is null && _senders.Count >= Most))
+        if (ReferenceEquals(changed, known) || (known is null && _senders.Count >= MaxAgents))
         {
             return;
         }

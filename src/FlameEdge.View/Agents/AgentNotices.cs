@@ -11,7 +11,7 @@ namespace FlameEdge.View.Agents;
 internal sealed record AgentNotices(string Name)
 {
     /// <summary>The maximum number of log lines that the page shows for an agent.</summary>
-    public const int MostLines = 20;
+    public const int MaxLines = 20;
 
     private const int LongestLine = 500;
 
@@ -41,14 +41,14 @@ internal sealed record AgentNotices(string Name)
                 State = FleetJson.Read(json, FleetJson.Default.AgentState) is { } state && state.Agent == Name ? state : null,
             },
             BulletinKind.Alive => this with { Alive = PresenceJson.ReadAlive(json) },
-            _ => LineOf(notice, now) is { } line ? this with { Events = [.. Events.TakeLast(MostLines - 1), line] } : this,
+            _ => LineOf(notice, now) is { } line ? this with { Events = [.. Events.TakeLast(MaxLines - 1), line] } : this,
         };
     }
 
     private static LogRow? LineOf(Bulletin notice, DateTimeOffset now)
     {
-        var happened = FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentEvent);
-        var text = happened switch
+        var agentEvent = FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentEvent);
+        var text = agentEvent switch
         {
             { Event: "log" or "refused", Text: { } line } => line,
             { Event: "dropped", Count: { } count } => FormattableString.Invariant($"{count} lines were left out"),
@@ -60,7 +60,7 @@ internal sealed record AgentNotices(string Name)
         }
 
         var whole = notice.Topic.Job is { } job ? $"{job.Value}: {text}" : text;
-        var isProblem = happened is { Level: "warning" or "error" or "critical" };
+        var isProblem = agentEvent is { Level: "warning" or "error" or "critical" };
         return new(StatusReading.TimeOf(notice) ?? now, whole[..Math.Min(whole.Length, LongestLine)], isProblem);
     }
 }

@@ -55,7 +55,7 @@ internal sealed record AgentRow(string Name, string Condition)
             Work = state?.Work ?? [],
             Workers = state?.WorkCount?.Values.Sum() ?? state?.Work.Count ?? 0,
             Alerts = [.. AlertsOf(birth, state).OfType<string>()],
-            Log = [.. LinesOf(agent).OrderBy(static line => line.Time).TakeLast(AgentNotices.MostLines).Reverse()],
+            Log = [.. LinesOf(agent).OrderBy(static line => line.Time).TakeLast(AgentNotices.MaxLines).Reverse()],
         };
     }
 

@@ -11,11 +11,11 @@ namespace FlameEdge.View.Devices;
 internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimeProvider time) : BackgroundService
 {
     /// <summary>The maximum number of devices on the page.</summary>
-    public const int Most = 5000;
+    public const int MaxDevices = 5000;
 
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
     private readonly ConcurrentDictionary<string, LiveDevice> _devices = new(StringComparer.Ordinal);
-    private string? _said;
+    private string? _lastLogged;
     private long _version;
 
     /// <summary>A counter that increases with each change; 0 before the first one.</summary>
@@ -42,7 +42,7 @@ internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimePr
             catch (ChannelException error)
             {
                 // Tries again, because the broker may become reachable or grant access later.
-                Say(error.Message);
+                LogOnce(error.Message);
                 Clear();
             }
 
@@ -66,13 +66,13 @@ internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimePr
         {
             _devices.TryRemove(id, out _);
         }
-        else if (_devices.ContainsKey(id) || _devices.Count < Most)
+        else if (_devices.ContainsKey(id) || _devices.Count < MaxDevices)
         {
             _devices[id] = device;
         }
         else
         {
-            Say($"The page shows the first {Most} devices. There are more.");
+            LogOnce($"The page shows the first {MaxDevices} devices. There are more.");
             return;
         }
 
@@ -80,12 +80,12 @@ internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimePr
     }
 
     // Skips a repeated line, because every retry would log it again.
-    private void Say(string line)
+    private void LogOnce(string line)
     {
-        if (line != _said)
+        if (line != _lastLogged)
         {
             log.WriteLine(line);
-            _said = line;
+            _lastLogged = line;
         }
     }
 }

@@ -93,7 +93,7 @@ internal sealed record DeviceRow
     // An alarm's text begins with the device, which the row has already.
     private static string TextOf(LiveDevice device)
     {
-        var text = device.State.Text is { Length: > 0 } said ? said : device.Alarm?.Text ?? string.Empty;
+        var text = device.State.Text is { Length: > 0 } reported ? reported : device.Alarm?.Text ?? string.Empty;
         return text.StartsWith($"{device.Name}: ", StringComparison.Ordinal) ? text[(device.Name.Length + 2)..] : text;
     }
 }

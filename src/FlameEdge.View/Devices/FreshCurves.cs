@@ -6,7 +6,7 @@ namespace FlameEdge.View.Devices;
 internal sealed class FreshCurves(TimeProvider time)
 {
     /// <summary>The maximum number of curves requested from agents within <see cref="Fresh"/>. A large screen shows fifty rows.</summary>
-    public const int Most = 100;
+    public const int MaxCurves = 100;
 
     /// <summary>How long a curve stays in the cache.</summary>
     public static readonly TimeSpan Fresh = TimeSpan.FromSeconds(10);
@@ -24,7 +24,7 @@ internal sealed class FreshCurves(TimeProvider time)
         {
             _curves.RemoveAll(curve => time.GetElapsedTime(curve.Asked) >= Fresh);
             var known = _curves.FindLast(curve => curve.Id == id);
-            if (_curves.Count >= Most || (known?.State.Alarm == state.Alarm && known.State.Question == state.Question))
+            if (_curves.Count >= MaxCurves || (known?.State.Alarm == state.Alarm && known.State.Question == state.Question))
             {
                 return known?.Reply;
             }

@@ -4,12 +4,12 @@ namespace FlameEdge.View.Jobs;
 internal sealed class EventBook
 {
     /// <summary>The maximum number of events that are kept.</summary>
-    public const int Most = 100;
+    public const int MaxEvents = 100;
 
     private const int LongestText = 300;
 
     // Placements within this time are shown as one event, because a large job has many.
-    private static readonly TimeSpan s_oneGo = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_placementWindow = TimeSpan.FromSeconds(5);
 
     private readonly Queue<(EventRow Row, long Version)> _events = new();
     private (EventRow Row, int Count, long Version)? _placing;
@@ -37,7 +37,7 @@ internal sealed class EventBook
 
     private void Place(string worker, JobNews news, long version)
     {
-        if (_placing is { } placing && news.Time - placing.Row.Time < s_oneGo)
+        if (_placing is { } placing && news.Time - placing.Row.Time < s_placementWindow)
         {
             var count = placing.Count + 1;
             _placing = (placing.Row with { Text = $"{count} workers were given to agents." }, count, version);
@@ -61,7 +61,7 @@ internal sealed class EventBook
     private void Add(EventRow row, long version)
     {
         _events.Enqueue((row, version));
-        if (_events.Count > Most)
+        if (_events.Count > MaxEvents)
         {
             _events.Dequeue();
         }

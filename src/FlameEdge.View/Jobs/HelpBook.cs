@@ -6,7 +6,7 @@ namespace FlameEdge.View.Jobs;
 internal sealed class HelpBook
 {
     /// <summary>The maximum number of requests that are kept.</summary>
-    public const int Most = 100;
+    public const int MaxRequests = 100;
 
     private readonly List<(HelpRow Row, long Version)> _rows = [];
 
@@ -144,7 +144,7 @@ internal sealed class HelpBook
     private void Add(HelpRow row, long version)
     {
         _rows.Add((row, version));
-        if (_rows.Count > Most)
+        if (_rows.Count > MaxRequests)
         {
             _rows.RemoveAt(0);
         }

@@ -8,7 +8,7 @@ namespace FlameEdge.View.Jobs;
 internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : BackgroundService
 {
     /// <summary>The maximum number of jobs on the page.</summary>
-    public const int Most = 1000;
+    public const int MaxJobs = 1000;
 
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
     private readonly ConcurrentDictionary<string, FleetJob> _jobs = new(StringComparer.Ordinal);
@@ -65,7 +65,7 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
             _jobs.TryRemove(job.Name, out _);
             _histories.TryRemove(job.Name, out _);
         }
-        else if (_jobs.ContainsKey(job.Name) || _jobs.Count < Most)
+        else if (_jobs.ContainsKey(job.Name) || _jobs.Count < MaxJobs)
         {
             _jobs[job.Name] = job;
             History(job.Name)?.Take(job);
@@ -79,6 +79,6 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
     // News may come before the job's state.
     private JobHistory? History(string job) =>
         _histories.TryGetValue(job, out var known) ? known
-        : _histories.Count < Most ? _histories.GetOrAdd(job, static _ => new())
+        : _histories.Count < MaxJobs ? _histories.GetOrAdd(job, static _ => new())
         : null;
 }

@@ -5,7 +5,7 @@ namespace FlameEdge.View.Jobs;
 /// <summary>The graph of a job as the page gets it.</summary>
 /// <param name="Roles">Its roles, in the order of the job file.</param>
 /// <param name="Channels">The channels between the roles.</param>
-/// <param name="Workers">All workers, or the first <see cref="MostWorkers"/>.</param>
+/// <param name="Workers">All workers, or the first <see cref="MaxWorkers"/>.</param>
 /// <param name="WorkerCount">Number of all workers.</param>
 /// <param name="IsCanoe">True if its sites help each other.</param>
 internal sealed record PlanRow(
@@ -17,7 +17,7 @@ internal sealed record PlanRow(
 )
 {
     /// <summary>The maximum number of workers that a page receives.</summary>
-    public const int MostWorkers = 5000;
+    public const int MaxWorkers = 5000;
 
     private static readonly string[] s_upperTags =
     [
@@ -40,7 +40,7 @@ internal sealed record PlanRow(
             channels,
             [
                 .. plan
-                    .Workers.Take(MostWorkers)
+                    .Workers.Take(MaxWorkers)
                     .Select(static worker => new PlacedRow(
                         worker.Id.Value,
                         worker.Role.Value,

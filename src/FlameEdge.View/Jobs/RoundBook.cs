@@ -7,7 +7,7 @@ namespace FlameEdge.View.Jobs;
 internal sealed class RoundBook
 {
     /// <summary>The maximum number of rounds that are kept.</summary>
-    public const int Most = 600;
+    public const int MaxRounds = 600;
 
     /// <summary>The number of newest rounds that keep their lists of workers.</summary>
     public const int Detailed = 30;
@@ -111,11 +111,11 @@ internal sealed class RoundBook
 
     private void Thin(long version)
     {
-        if (_rounds.Count > Most)
+        if (_rounds.Count > MaxRounds)
         {
             Begun = version;
             KeepEvery(_step);
-            while (_rounds.Count > Most * 2 / 3)
+            while (_rounds.Count > MaxRounds * 2 / 3)
             {
                 KeepEvery(_step *= 2);
             }

@@ -7,7 +7,7 @@ namespace FlameEdge.View.Jobs;
 internal sealed record RoundRow
 {
     /// <summary>The maximum number of workers in each list. The page only counts the rest.</summary>
-    public const int MostNamed = 100;
+    public const int MaxNamed = 100;
 
     public required int Round { get; init; }
 
@@ -67,7 +67,7 @@ internal sealed record RoundRow
     /// <summary>The round with more verdicts.</summary>
     public RoundRow With(IReadOnlyList<WorkerVerdict> verdicts)
     {
-        var told = verdicts.Select(static verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
+        var reported = verdicts.Select(static verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
         string[] counted =
         [
             .. CountedNames ?? [],
@@ -76,12 +76,12 @@ internal sealed record RoundRow
         IEnumerable<WorkerVerdict> others =
         [
             .. verdicts.Where(static verdict => verdict.Verdict != Verdict.Counted),
-            .. (Others ?? []).Where(other => !told.Contains(other.Worker)),
+            .. (Others ?? []).Where(other => !reported.Contains(other.Worker)),
         ];
         return this with
         {
-            CountedNames = [.. counted.Distinct(StringComparer.Ordinal).Take(MostNamed)],
-            Others = [.. others.Take(MostNamed)],
+            CountedNames = [.. counted.Distinct(StringComparer.Ordinal).Take(MaxNamed)],
+            Others = [.. others.Take(MaxNamed)],
         };
     }
 

@@ -8,8 +8,8 @@ namespace FlameEdge.View.Serving;
 /// <summary>Watches the fleet's certificates and the page's own, and provides a warning if some expire soon.</summary>
 internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider time) : BackgroundService
 {
-    private const int MostNames = 5;
-    private static readonly TimeSpan s_betweenLooks = TimeSpan.FromSeconds(5);
+    private const int MaxNames = 5;
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(5);
 
     private volatile string? _text;
 
@@ -25,8 +25,8 @@ internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider ti
             return null;
         }
 
-        var names = string.Join(", ", ending.Take(MostNames).Select(member => member.Name));
-        var more = ending.Count > MostNames ? $" and {ending.Count - MostNames} more" : string.Empty;
+        var names = string.Join(", ", ending.Take(MaxNames).Select(member => member.Name));
+        var more = ending.Count > MaxNames ? $" and {ending.Count - MaxNames} more" : string.Empty;
         var verb = first.Life.Until < now ? "ended" : "ends";
         return $"Certificates need renewing: {names}{more}. The first {verb} at {first.Life.Until.UtcDateTime:u}. "
             + "flame-edge doctor shows what to do.";
@@ -35,14 +35,14 @@ internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider ti
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         // Retries silently, because the page already reports an unreachable broker.
-        var retry = Retry.While<ChannelException>(static _ => true, s_betweenLooks, time, static _ => Task.CompletedTask);
+        var retry = Retry.While<ChannelException>(static _ => true, s_checkInterval, time, static _ => Task.CompletedTask);
         var session = await retry.ExecuteAsync(async token => await client.OpenSessionAsync(token), stoppingToken);
         var board = new CertificateBoard(session);
-        await TaskGroup.RunAsync(stoppingToken, token => WatchAsync(board, token), LookAsync);
+        await TaskGroup.RunAsync(stoppingToken, token => WatchAsync(board, token), CheckAsync);
 
-        async Task LookAsync(CancellationToken token)
+        async Task CheckAsync(CancellationToken token)
         {
-            using var timer = new PeriodicTimer(s_betweenLooks, time);
+            using var timer = new PeriodicTimer(s_checkInterval, time);
             do
             {
                 MemberCertificate[] own = session.Connects.Credentials.Life() is { } life ? [new(session.Agent.Value, life)] : [];

@@ -8,7 +8,7 @@ namespace FlameEdge.View.Serving;
 internal sealed class EventStreams(IHostApplicationLifetime lifetime)
 {
     /// <summary>The maximum number of pages that can be open at once.</summary>
-    public const int Most = 16;
+    public const int MaxPages = 16;
 
     private int _open;
 
@@ -17,10 +17,10 @@ internal sealed class EventStreams(IHostApplicationLifetime lifetime)
     /// <param name="sendAsync">Sends events until it is cancelled.</param>
     public async Task ServeAsync(HttpContext context, Func<EventStream, CancellationToken, Task> sendAsync)
     {
-        if (Interlocked.Increment(ref _open) > Most)
+        if (Interlocked.Increment(ref _open) > MaxPages)
         {
             Interlocked.Decrement(ref _open);
-            await Refusal.SendAsync(context, StatusCodes.Status503ServiceUnavailable, $"{Most} pages are open already. Close one of them.");
+            await Refusal.SendAsync(context, StatusCodes.Status503ServiceUnavailable, $"{MaxPages} pages are open already. Close one of them.");
             return;
         }
 

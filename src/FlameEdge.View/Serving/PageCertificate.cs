@@ -13,7 +13,7 @@ internal sealed class PageCertificate
     private readonly Lock _gate = new();
     private X509Certificate2 _current;
     private string _stamp;
-    private long _looked;
+    private long _checkedAt;
 
     /// <param name="files">Certificate and key.</param>
     /// <param name="log">Gets a line if new files cannot be used.</param>
@@ -24,7 +24,7 @@ internal sealed class PageCertificate
         _files = files;
         _log = log;
         _time = time;
-        (_stamp, _current, _looked) = (files.Stamp(), files.Certificate()!, time.GetTimestamp()); // Not null: both files are named.
+        (_stamp, _current, _checkedAt) = (files.Stamp(), files.Certificate()!, time.GetTimestamp()); // Not null: both files are named.
     }
 
     /// <summary>The certificate for the next connection.</summary>
@@ -34,9 +34,9 @@ internal sealed class PageCertificate
         {
             lock (_gate)
             {
-                if (_time.GetElapsedTime(_looked) >= s_pause)
+                if (_time.GetElapsedTime(_checkedAt) >= s_pause)
                 {
-                    _looked = _time.GetTimestamp();
+                    _checkedAt = _time.GetTimestamp();
                     Renew();
                 }
 

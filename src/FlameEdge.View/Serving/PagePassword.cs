@@ -13,7 +13,7 @@ internal sealed class PagePassword
     public const int Shortest = 10;
 
     /// <summary>The limit on wrong passwords per minute, for all browsers together. Browsers that are signed in are not affected.</summary>
-    public const int MostWrong = 10;
+    public const int MaxWrong = 10;
 
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
     private readonly byte[] _hash;
@@ -60,7 +60,7 @@ internal sealed class PagePassword
                 _wrong = 0;
             }
 
-            isBlocked = _wrong >= MostWrong;
+            isBlocked = _wrong >= MaxWrong;
             if (!isBlocked && CryptographicOperations.FixedTimeEquals(Hash(password), _hash))
             {
                 return true;

@@ -11,7 +11,7 @@ namespace FlameEdge.View.Serving;
 /// <param name="time">Clock and timers.</param>
 internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
 
     /// <summary>Reads a request's JSON. If it is invalid, sends an error response and returns null.</summary>
     public static async Task<T?> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type)
@@ -52,7 +52,7 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
             return;
         }
 
-        using var deadline = new Deadline(s_patience, time, context.RequestAborted);
+        using var deadline = new Deadline(s_timeout, time, context.RequestAborted);
         try
         {
             context.Response.StatusCode = StatusCodes.Status204NoContent;
@@ -76,7 +76,7 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
             await Refusal.SendAsync(
                 context,
                 StatusCodes.Status502BadGateway,
-                $"The request did not finish within {s_patience.TotalSeconds:0} s."
+                $"The request did not finish within {s_timeout.TotalSeconds:0} s."
             );
         }
     }

@@ -20,15 +20,15 @@ internal sealed class StatusBeat(FlameEdgeClient client, string broker, Certific
     public async Task RunAsync(EventStream page, Func<CancellationToken, Task> sendChangesAsync, CancellationToken cancellationToken)
     {
         bool? wasConnected = null;
-        var told = 0L;
+        var sentAt = 0L;
         using var beat = new PeriodicTimer(s_beat, time);
         do
         {
             var isConnected = client.IsConnected;
-            if (isConnected != wasConnected || time.GetElapsedTime(told) >= s_longestSilence)
+            if (isConnected != wasConnected || time.GetElapsedTime(sentAt) >= s_longestSilence)
             {
                 wasConnected = isConnected;
-                told = time.GetTimestamp();
+                sentAt = time.GetTimestamp();
                 var status = new StatusNote(isConnected, broker, time.GetUtcNow(), certificates?.Text);
                 await page.SendAsync("status", status, ViewJson.Default.StatusNote, cancellationToken);
             }

@@ -87,13 +87,13 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     public const int MaximumRetainedBytes = 4096;
 
     /// <summary>The size limit for the writer of a retained notice. It leaves room for the time, which is added on publishing.</summary>
-    internal const int MaximumWrittenBytes = MaximumRetainedBytes - NoticeTime.MostBytes;
+    internal const int MaximumWrittenBytes = MaximumRetainedBytes - NoticeTime.MaxBytes;
 
     /// <summary>The size limit of an agent's configuration, which is the only retained notice that is not a summary.</summary>
     public const int MaximumConfigBytes = 64 << 10;
 
     /// <summary>The maximum number of agents that a controller accepts.</summary>
-    internal const int MostAgents = 20_000;
+    internal const int MaxAgents = 20_000;
 
     private const int FewNotices = 4096;
     private static readonly JobId s_anyJobName = new("+");
@@ -123,10 +123,10 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     /// <summary>
     /// The capacity of a watcher's queue, which drops the oldest notice when full. The retained notices of all agents arrive at once.
     /// </summary>
-    internal int MostWaiting => Agent is null ? 2 * MostAgents : FewNotices;
+    internal int MaxWaiting => Agent is null ? 2 * MaxAgents : FewNotices;
 
     /// <summary>The size limit of a retained notice on this topic.</summary>
-    internal int MostBytes => Kind == BulletinKind.Config ? MaximumConfigBytes : MaximumRetainedBytes;
+    internal int MaxBytes => Kind == BulletinKind.Config ? MaximumConfigBytes : MaximumRetainedBytes;
 
     internal void RequirePostable(ReadOnlyMemory<byte> json)
     {
@@ -137,10 +137,10 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
             );
         }
 
-        if (IsRetained && json.Length > MostBytes)
+        if (IsRetained && json.Length > MaxBytes)
         {
             throw new ArgumentException(
-                $"a retained notice holds at most {MostBytes} bytes, this {Kind} has {json.Length}"
+                $"a retained notice holds at most {MaxBytes} bytes, this {Kind} has {json.Length}"
                     + $"{(Kind == BulletinKind.Config ? string.Empty : "; post a summary with a hash of the rest")}",
                 nameof(json)
             );

@@ -99,11 +99,11 @@ public readonly record struct LiveTopic(AgentId Agent, string Dataset, string De
 
     internal void RequirePostable(ReadOnlyMemory<byte> payload)
     {
-        var most = Kind is LiveKind.Discovery or LiveKind.Devices ? LongestListBytes : BulletinTopic.MaximumRetainedBytes;
-        if (IsRetained && payload.Length > most)
+        var maxBytes = Kind is LiveKind.Discovery or LiveKind.Devices ? LongestListBytes : BulletinTopic.MaximumRetainedBytes;
+        if (IsRetained && payload.Length > maxBytes)
         {
             throw new ArgumentException(
-                $"a retained message holds at most {most} bytes, this {Kind} has {payload.Length}",
+                $"a retained message holds at most {maxBytes} bytes, this {Kind} has {payload.Length}",
                 nameof(payload)
             );
         }

@@ -8,7 +8,7 @@ namespace FlameEdge.Channels;
 internal static class NoticeTime
 {
     /// <summary>The maximum number of bytes that the time adds.</summary>
-    public const int MostBytes = 40;
+    public const int MaxBytes = 40;
 
     private const string Key = "time";
 
@@ -20,7 +20,7 @@ internal static class NoticeTime
         // Agents report each unknown key of a configuration, and a request may be a whole job file.
         if (
             topic.Kind is BulletinKind.Config or BulletinKind.Desired
-            || (topic.IsRetained && json.Length > topic.MostBytes - MostBytes)
+            || (topic.IsRetained && json.Length > topic.MaxBytes - MaxBytes)
             || EndOf(json.Span) is not var (end, isEmpty)
         )
         {

@@ -22,7 +22,7 @@ public sealed class Intake(
     TimeProvider clock
 ) : IRemembered
 {
-    private const int MostPerClass = 3;
+    private const int MaxPerClass = 3;
     private const double EvictBelow = -3;
     private const int RedundantBatches = 30;
     private const int SettledBatches = 20;
@@ -271,7 +271,7 @@ public sealed class Intake(
         ensemble.Add(stage);
         Stage[] stages = [.. ensemble.Of(stage.Label)];
         LineSearch.Fit(stages, Scores(stages, positives), Scores(stages, negatives));
-        if (stages.Length > MostPerClass)
+        if (stages.Length > MaxPerClass)
         {
             ensemble.Remove(stages.MinBy(other => other.Slope * Spread(other, negatives))!); // There are several.
         }

@@ -14,8 +14,8 @@ internal sealed class KnowledgeProvider : IRemembered
 {
     // The extracted knowledge of a class is reused for all requests until this many more rows are learned.
     private const int CacheRows = 320;
-    private const int MostSent = 256;
-    private const int MostCached = 64;
+    private const int MaxSent = 256;
+    private const int MaxCached = 64;
     private readonly SiteSetup _setup;
     private readonly CanoeSettings _settings;
     private readonly Ensemble _ensemble;
@@ -180,7 +180,7 @@ internal sealed class KnowledgeProvider : IRemembered
         {
             _sent.Remove((target, knowledge.LabelId));
             _sent.Add((target, knowledge.LabelId), new SentKnowledge(knowledge));
-            if (_sent.Count > MostSent)
+            if (_sent.Count > MaxSent)
             {
                 _sent.RemoveAt(0);
             }
@@ -250,7 +250,7 @@ internal sealed class KnowledgeProvider : IRemembered
         if (knowledge is not null)
         {
             // The requester chooses factor and budget, so the cache needs a limit.
-            if (_cache.Count >= MostCached)
+            if (_cache.Count >= MaxCached)
             {
                 _cache.Clear();
             }

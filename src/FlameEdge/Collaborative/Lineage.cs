@@ -11,7 +11,7 @@ namespace FlameEdge.Collaborative.Boosting;
 /// </summary>
 public sealed class Lineage
 {
-    private const double MostRise = 0.05;
+    private const double MaxRise = 0.05;
     private readonly float[] _ancestor;
     private readonly Dictionary<Stage, (int[] Places, float[] Values)> _overwritten = [];
 
@@ -50,7 +50,7 @@ public sealed class Lineage
         var base0 = BaseLoss(model, stage.Label, replay, isBase);
         var class0 = Loss(model, positives, stage.Label);
         model.Load(changed);
-        if (BaseLoss(model, stage.Label, replay, isBase) > base0 + MostRise || Loss(model, positives, stage.Label) >= class0)
+        if (BaseLoss(model, stage.Label, replay, isBase) > base0 + MaxRise || Loss(model, positives, stage.Label) >= class0)
         {
             model.Load(before);
             return false;

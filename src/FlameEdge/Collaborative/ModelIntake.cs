@@ -49,9 +49,9 @@ internal sealed class ModelIntake(SiteSetup setup, Ensemble ensemble, RecentBatc
     {
         var (samples, labels) = recent.Rows();
         var before = _model.Parameters.ToArray();
-        var mostLoss = hasTwin ? Math.Log(_model.ClassCount) : MeanLoss(samples, labels) - LeastGain;
+        var maxLoss = hasTwin ? Math.Log(_model.ClassCount) : MeanLoss(samples, labels) - LeastGain;
         _model.Load(packet.Restore());
-        var isGood = MeanLoss(samples, labels) <= mostLoss; // False for NaN.
+        var isGood = MeanLoss(samples, labels) <= maxLoss; // False for NaN.
         if (!isGood)
         {
             _model.Load(before);

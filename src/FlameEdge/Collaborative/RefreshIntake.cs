@@ -16,7 +16,7 @@ internal sealed class RefreshIntake(
     TimeProvider clock
 )
 {
-    private const int MostWaiting = 16;
+    private const int MaxWaiting = 16;
     private readonly ulong[] _labelIds = setup.LabelIds;
     private readonly Queue<(RefreshPacket Packet, string Helper, ulong Content)> _waiting = [];
 
@@ -24,7 +24,7 @@ internal sealed class RefreshIntake(
     public void Deliver(RefreshPacket packet, string helper, ulong content)
     {
         _waiting.Enqueue((packet, helper, content));
-        if (_waiting.Count > MostWaiting)
+        if (_waiting.Count > MaxWaiting)
         {
             _waiting.Dequeue();
             Queues.CountDrop("Canoe packets");

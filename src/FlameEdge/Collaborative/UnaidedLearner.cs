@@ -26,8 +26,8 @@ internal sealed class UnaidedLearner : IRemembered
     private const double Temper = 0.1;
 
     // The initial lead, in nats, for a specialist that has just passed the gate.
-    private const double Head = 15;
-    private const double MostWeight = 3;
+    private const double InitialLead = 15;
+    private const double MaxWeight = 3;
     private readonly DenseNetwork _network;
     private readonly Ensemble _alone;
     private readonly CanoeSettings _settings;
@@ -94,15 +94,15 @@ internal sealed class UnaidedLearner : IRemembered
             var logits = row * classes;
             var gain =
                 Logits.LogLikelihood(combined.Slice(logits, classes), label) - Logits.LogLikelihood(own.AsSpan(logits, classes), label);
-            _lead += Math.Min(MostWeight, share / _seen[label]) * gain;
+            _lead += Math.Min(MaxWeight, share / _seen[label]) * gain;
         }
     }
 
     /// <summary>Favours the helped model, after a specialist was accepted or reactivated.</summary>
-    public void Credit() => _lead = Math.Max(_lead, Head);
+    public void Credit() => _lead = Math.Max(_lead, InitialLead);
 
     /// <summary>Favours the twin, after a specialist was evicted.</summary>
-    public void Discredit() => _lead = Math.Min(_lead, -Head);
+    public void Discredit() => _lead = Math.Min(_lead, -InitialLead);
 
     /// <summary>Learns a batch with as many replayed rows as the site.</summary>
     public void Learn(ReadOnlySpan<float> samples, ReadOnlySpan<int> labels, ExampleStore replay)
@@ -124,13 +124,13 @@ internal sealed class UnaidedLearner : IRemembered
         var helped = (float)HelpedShare;
         for (var i = 0; i < combined.Length; i += classes)
         {
-            var said = combined.Slice(i, classes);
+            var mixed = combined.Slice(i, classes);
             var alone = own.AsSpan(i, classes);
-            Logits.Softmax(said, said);
+            Logits.Softmax(mixed, mixed);
             Logits.Softmax(alone, alone);
-            TensorPrimitives.Multiply(said, helped, said);
-            TensorPrimitives.MultiplyAdd(alone, 1 - helped, said, said);
-            foreach (ref var value in said)
+            TensorPrimitives.Multiply(mixed, helped, mixed);
+            TensorPrimitives.MultiplyAdd(alone, 1 - helped, mixed, mixed);
+            foreach (ref var value in mixed)
             {
                 value = MathF.Log(Math.Max(value, float.Epsilon)); // The logarithm of 0 would be infinite.
             }

@@ -11,7 +11,7 @@ internal sealed class PlainWriter(TextWriter inner) : TextWriter(inner.FormatPro
 
     // Control codes except tab and line feed, line separators, and text direction marks. Joiners are kept, because several scripts need
     // them.
-    private static readonly SearchValues<char> s_obeyed = SearchValues.Create([
+    private static readonly SearchValues<char> s_controlCharacters = SearchValues.Create([
         .. Enumerable
             .Range(0, '\u00a0')
             .Select(static code => (char)code)
@@ -28,7 +28,7 @@ internal sealed class PlainWriter(TextWriter inner) : TextWriter(inner.FormatPro
     public static TextWriter Unwrapped(TextWriter writer) => writer is PlainWriter plain ? plain.Inner : writer;
 
     /// <summary>Replaces each terminal control character with a dot. Tabs and line ends are kept.</summary>
-    public static string Plain(string text) => !text.AsSpan().ContainsAny(s_obeyed) ? text : string.Create(text.Length, text, Replace);
+    public static string Plain(string text) => !text.AsSpan().ContainsAny(s_controlCharacters) ? text : string.Create(text.Length, text, Replace);
 
     /// <inheritdoc/>
     public override void Write(char value) => Write(value.ToString());
@@ -61,7 +61,7 @@ internal sealed class PlainWriter(TextWriter inner) : TextWriter(inner.FormatPro
     {
         for (var at = 0; at < text.Length; at++)
         {
-            plain[at] = s_obeyed.Contains(text[at]) && text.AsSpan(at) is not ['\r', '\n', ..] ? Shown : text[at];
+            plain[at] = s_controlCharacters.Contains(text[at]) && text.AsSpan(at) is not ['\r', '\n', ..] ? Shown : text[at];
         }
     }
 }

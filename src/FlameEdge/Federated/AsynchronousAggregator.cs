@@ -70,7 +70,7 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
     private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) =>
         _collector!.EndAsync(end, cancellationToken);
 
-    private protected override void Know(RoundResult round) => _collector!.Intake.Know(round.Round, round.Base);
+    private protected override void AddEarlierRound(RoundResult round) => _collector!.Intake.RecordBase(round.Round, round.Base);
 
     private protected override async Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(
         RoundTerms terms,

@@ -32,7 +32,7 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
     private FedBuff? _buffer;
     private string _run = string.Empty;
 
-    private protected override int HearerCount => Inbox.Present.Count;
+    private protected override int EndReceiverCount => Inbox.Present.Count;
 
     private IReadOnlyList<WorkerId> Cohort => [.. Context.CohortOf(Lower).Select(worker => worker.Id)];
 
@@ -108,7 +108,7 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
         }
 
         _buffer.Restore(round - 1, _buffer.Count);
-        _collector!.Intake.Know(round, head.Base);
+        _collector!.Intake.RecordBase(round, head.Base);
         await Context.State.CommitAsync([Change(_collector.Intake.Consumed)], cancellationToken);
     }
 

@@ -72,7 +72,7 @@ internal static class Features
         CoordinatedPlan.For(context)
         ?? ReplicaMembers.For(context, inbox)
         ?? SelectedClients.For(context, inbox.Source)
-        ?? (Participation)new Everybody();
+        ?? (Participation)new FullParticipation();
 
     /// <summary>What sets the pace of an aggregator's rounds; null if only the deadline counts.</summary>
     public static IRoundPace? PaceOf(RoleContext context, IChannel channel) => SamplerPace.For(context, channel);

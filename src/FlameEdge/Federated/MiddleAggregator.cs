@@ -23,7 +23,7 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
     private IRoundCollector? _rounds;
     private IReadOnlyList<WorkerId> _cohort = [];
 
-    private protected override int HearerCount => _cohort.Count;
+    private protected override int EndReceiverCount => _cohort.Count;
 
     // A robust rule may need more than the job's quorum.
     private int QuorumOf(CollectedRound collected) => Math.Max(MinimumAfter(collected.Hostile), Rounds.QuorumOf(collected.Expected));
@@ -48,7 +48,7 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
 
     private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => _collector!.OpenAsync(cancellationToken);
 
-    private protected override void Hear(int round, VerdictHead verdict) => _collector!.PassOn(round, verdict);
+    private protected override void OnVerdict(int round, VerdictHead verdict) => _collector!.PassOn(round, verdict);
 
     private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(
         ModelRequest request,

@@ -17,7 +17,7 @@ internal sealed class RoundHistory(Checkpoints checkpoints)
     public int Completed { get; private set; }
 
     /// <summary>True if rounds have ended, and none with a new model.</summary>
-    public bool IsInVain => Count > 0 && Completed == 0;
+    public bool HasOnlyFailedRounds => Count > 0 && Completed == 0;
 
     /// <summary>One of the newest records.</summary>
     public RoundResult this[int index]

@@ -16,7 +16,7 @@ namespace FlameEdge.Federated;
 public partial class SynchronousTrainer(RoleContext context) : IRole
 {
     private readonly List<TrainerPart> _parts = [];
-    private Outbox? _outbox;
+    private LastUpdateStore? _outbox;
     private LocalModel? _local;
     private CarriedVectors? _carried;
     private AggregatorChoice? _aggregator;
@@ -73,10 +73,10 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
 
         _carried = new CarriedVectors([.. _local.Step.State, .. _parts.SelectMany(part => part.Carried)]);
         Change = new ParameterSet(_local.Update);
-        _feed = new ModelFeed(channel, Context.Time, LogVerdict, message => _parts.ForEach(part => part.Hear(message)), _aggregator.Review);
+        _feed = new ModelFeed(channel, Context.Time, LogVerdict, message => _parts.ForEach(part => part.OnMessage(message)), _aggregator.Review);
         _reader = new ModelReader(Context.DownCodecOf(channel));
         var state = StateOfUpdates(Context.UpCodecOf(channel).KeepsError || !_carried.IsEmpty);
-        _outbox = new Outbox(state, Context.Worker.Id);
+        _outbox = new LastUpdateStore(state, Context.Worker.Id);
         _writer = new UpdateWriter(Context.UpCodecOf(channel), state, Context.Worker.Id);
         _sender = new UpdateSender(Context, channel);
         await _aggregator.JoinAsync(new PeerCard(_local.WeightOf(_local.Rows.Count)), cancellationToken);

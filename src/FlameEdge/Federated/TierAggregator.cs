@@ -33,12 +33,12 @@ public abstract class TierAggregator : IRole
     private protected TierAggregator(RoleContext context)
     {
         _context = context;
-        Outbox = new Outbox(context.State, context.Worker.Id);
+        Outbox = new LastUpdateStore(context.State, context.Worker.Id);
     }
 
     private protected RoleContext Context => _context;
 
-    private protected Outbox Outbox { get; }
+    private protected LastUpdateStore Outbox { get; }
 
     // All of these are opened by the first step, before any other is run.
     private protected IChannel Lower => _lower!;
@@ -99,7 +99,7 @@ public abstract class TierAggregator : IRole
     private protected abstract Task OpenGroupAsync(CancellationToken cancellationToken);
 
     /// <summary>Handles the verdict on an update that this aggregator sent.</summary>
-    private protected virtual void Hear(int round, VerdictHead verdict)
+    private protected virtual void OnVerdict(int round, VerdictHead verdict)
     {
         // Most aggregators continue with the next model, whatever the verdict is.
     }
@@ -111,7 +111,7 @@ public abstract class TierAggregator : IRole
     );
 
     /// <summary>The number of workers below that must receive the end of the job before this aggregator leaves.</summary>
-    private protected abstract int HearerCount { get; }
+    private protected abstract int EndReceiverCount { get; }
 
     private Task InitializeAsync(CancellationToken cancellationToken)
     {
@@ -120,7 +120,7 @@ public abstract class TierAggregator : IRole
         _scores = HeldScores.For(_context, _lower);
         _inbox = new ChannelInbox(_lower, _context.Time, _scores);
         Open(cancellationToken);
-        _feed = new ModelFeed(_upper, _context.Time, (_, round, verdict) => Hear(round, verdict));
+        _feed = new ModelFeed(_upper, _context.Time, (_, round, verdict) => OnVerdict(round, verdict));
         _reader = new ModelReader(_context.DownCodecOf(_upper));
         _writer = new UpdateWriter(_context.UpCodecOf(_upper), _context.State, _context.Worker.Id);
         _sender = new UpdateSender(_context, _upper);
@@ -257,7 +257,7 @@ public abstract class TierAggregator : IRole
             _context.Time,
             async token =>
             {
-                await Lower.BroadcastAsync(new Message { Kind = MessageKind.End, Head = head }, HearerCount, token);
+                await Lower.BroadcastAsync(new Message { Kind = MessageKind.End, Head = head }, EndReceiverCount, token);
                 await Lower.LeaveAsync(token);
                 await Upper.LeaveAsync(token);
             },

@@ -76,7 +76,7 @@ public abstract class TopAggregator : IRole
     private bool IsGivenUp => _failures >= Rounds.MaxFailures;
 
     // A job whose model never changed has failed, however few rounds it has.
-    private bool HasFailed => IsGivenUp || _rounds.IsInVain;
+    private bool HasFailed => IsGivenUp || _rounds.HasOnlyFailedRounds;
 
     /// <inheritdoc/>
     public Step Compose() =>
@@ -129,7 +129,7 @@ public abstract class TopAggregator : IRole
     private protected abstract Task WaitForCohortAsync(CancellationToken cancellationToken);
 
     /// <summary>Receives a round that ended before this process began.</summary>
-    private protected virtual void Know(RoundResult round)
+    private protected virtual void AddEarlierRound(RoundResult round)
     {
         // Most aggregators do not need earlier rounds.
     }
@@ -215,7 +215,7 @@ public abstract class TopAggregator : IRole
                 Taken?.Add(worker, order);
             }
 
-            stored.Rounds.ForEach(Know);
+            stored.Rounds.ForEach(AddEarlierRound);
 
             _context.Observer.Say(_context.Worker.Id, $"resuming after round {_rounds.Count} of {Rounds.Count}");
             return;
@@ -243,12 +243,12 @@ public abstract class TopAggregator : IRole
         return first;
     }
 
-    private static bool IsInVain(List<RoundResult> rounds) =>
+    private static bool HasOnlyFailedRounds(List<RoundResult> rounds) =>
         rounds.Count > 0 && rounds.TrueForAll(round => round.Outcome == RoundOutcome.NoQuorum);
 
     // A resumed job that used up its rounds without any quorum starts again, because there is no model to lose. This excludes jobs with
     // privacy, whose spent budget stays spent.
-    private bool MustBeginAnew(List<RoundResult> former) => _budget is null && former.Count >= Rounds.Count && IsInVain(former);
+    private bool MustBeginAnew(List<RoundResult> former) => _budget is null && former.Count >= Rounds.Count && HasOnlyFailedRounds(former);
 
     private async Task<ITrainer> OpenModelAsync(CancellationToken cancellationToken)
     {
@@ -506,7 +506,7 @@ public abstract class TopAggregator : IRole
         };
         _context.Observer.JobEnded(_context.Worker.Id, ended);
         CrashPoint.Reach("job-ended");
-        await SayGoodbyeAsync(new EndHead(_run, state, reason), cancellationToken);
+        await BroadcastEndAsync(new EndHead(_run, state, reason), cancellationToken);
         if (HasFailed)
         {
             throw new JobFailedException(
@@ -517,7 +517,7 @@ public abstract class TopAggregator : IRole
     }
 
     // Offline workers learn of the end from the job's retained state.
-    private Task SayGoodbyeAsync(EndHead end, CancellationToken cancellationToken)
+    private Task BroadcastEndAsync(EndHead end, CancellationToken cancellationToken)
     {
         var head = FederatedJson.Write(end, FederatedJson.Default.EndHead);
         var message = new Message

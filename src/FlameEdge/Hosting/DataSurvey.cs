@@ -35,8 +35,8 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
                 var ruled = dataset with { HasFormerRules = rules == DataRules.Former };
                 if (await datasets.SurveyAsync(ruled, cancellationToken) is { } report)
                 {
-                    var told = HeldScores.IsSecret(plan.Job) && !dataset.IsScored ? LabelMerge.WithoutSums(report) : report;
-                    reports.Add(new SourceReport(dataset.Id.Value, CanoeClasses.AddTo(told, plan.Job)));
+                    var shared = HeldScores.IsSecret(plan.Job) && !dataset.IsScored ? LabelMerge.WithoutSums(report) : report;
+                    reports.Add(new SourceReport(dataset.Id.Value, CanoeClasses.AddTo(shared, plan.Job)));
                 }
             }
             catch (DatasetException error)

@@ -75,7 +75,7 @@ internal sealed class JobData(JobSetup setup)
             await store.WriteAsync(DescriptionText.Write(Description), cancellationToken);
         }
 
-        Tell(survey, merged);
+        ReportSurvey(survey, merged);
     }
 
     /// <summary>Loads a dataset by the common description.</summary>
@@ -109,7 +109,7 @@ internal sealed class JobData(JobSetup setup)
         }
     }
 
-    private void Tell(DataSurvey survey, MergedData merged)
+    private void ReportSurvey(DataSurvey survey, MergedData merged)
     {
         var lines = survey.Reports.Select(report => DataLine.Of(report, Description!)).ToList(); // It was set just before.
         if (!(lines.Count <= LinesShown))

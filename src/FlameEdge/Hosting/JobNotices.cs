@@ -20,7 +20,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
 
     // Each round has its own notice, so the state "running" is published at most this often.
     private const double SecondsBetweenStates = 1;
-    private double _unsaidSeconds = SecondsBetweenStates;
+    private double _secondsSinceState = SecondsBetweenStates;
     private readonly NoticeQueue _queue;
     private readonly JobPlan _plan;
 
@@ -62,7 +62,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     /// <inheritdoc/>
     public void RoundEnded(WorkerId worker, RoundResult round)
     {
-        if (!IsTold(worker))
+        if (!IsPublished(worker))
         {
             return;
         }
@@ -79,10 +79,10 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
             );
         }
 
-        _unsaidSeconds += round.Seconds;
-        if (_unsaidSeconds >= SecondsBetweenStates)
+        _secondsSinceState += round.Seconds;
+        if (_secondsSinceState >= SecondsBetweenStates)
         {
-            _unsaidSeconds = 0;
+            _secondsSinceState = 0;
             State(new StateNotice("running", round.Round, _plan.Job.Rounds.Count, null, null));
         }
     }
@@ -90,7 +90,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     /// <inheritdoc/>
     public void RoundScored(WorkerId worker, RoundResult round)
     {
-        if (IsTold(worker))
+        if (IsPublished(worker))
         {
             Post(round);
         }
@@ -105,14 +105,14 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     /// <inheritdoc/>
     public void JobEnded(WorkerId worker, JobEnd end)
     {
-        if (!IsTold(worker))
+        if (!IsPublished(worker))
         {
             return;
         }
 
         var reason = RetainedForm.Cut(end.Reason, LongestReason);
         var bare = new StateNotice(end.State, end.Rounds.Count, _plan.Job.Rounds.Count, end.Run, reason);
-        var whole = bare with { Importance = end.Importance?.Take(FeatureShare.MostPosted).Select(Short).ToList() };
+        var whole = bare with { Importance = end.Importance?.Take(FeatureShare.MaxPosted).Select(Short).ToList() };
         Post(BulletinKind.State, RetainedForm.FirstThatFits([() => Json(whole), () => Json(bare)]));
     }
 
@@ -130,7 +130,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
 
     private static FeatureShare Short(FeatureShare feature) => feature with { Share = Math.Round(feature.Share, ShareDecimals) };
 
-    private bool IsTold(WorkerId worker) => Only is null || worker == Only;
+    private bool IsPublished(WorkerId worker) => Only is null || worker == Only;
 
     private void Post(RoundResult round)
     {

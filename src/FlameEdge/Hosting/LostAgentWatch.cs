@@ -23,18 +23,18 @@ internal sealed class LostAgentWatch(Controller controller, Notifier notifier, F
     {
         while (true)
         {
-            await LookAsync(cancellationToken);
+            await CheckAsync(cancellationToken);
             await Task.Delay(Pause, time, cancellationToken);
         }
     }
 
     /// <summary>Checks the fleet once, and gives the controller the webhook's status for its birth message.</summary>
-    public async Task LookAsync(CancellationToken cancellationToken)
+    public async Task CheckAsync(CancellationToken cancellationToken)
     {
         var reports = WebhookReports.Of(notifier);
-        notifier.Take(await controller.AskAsync(Look, cancellationToken));
+        notifier.Take(await controller.AskAsync(Check, cancellationToken));
 
-        List<AlarmChange> Look(ControllerCore core, Moment now)
+        List<AlarmChange> Check(ControllerCore core, Moment now)
         {
             if (!WebhookReports.AreSame(core.Webhooks, reports))
             {

@@ -32,11 +32,11 @@ public sealed class ObserverGroup(params IReadOnlyList<IJobObserver> observers) 
     /// <inheritdoc/>
     public void JobEnded(WorkerId worker, JobEnd end) => Each(observer => observer.JobEnded(worker, end));
 
-    private void Each(Action<IJobObserver> tell)
+    private void Each(Action<IJobObserver> notify)
     {
         foreach (var observer in observers)
         {
-            tell(observer);
+            notify(observer);
         }
     }
 }

@@ -168,7 +168,7 @@ public sealed record LiveQuestion(
 /// <summary>The model that names the classes of a dataset's devices, or predicts their measured values.</summary>
 public sealed record LiveModel
 {
-    private const int MostClasses = 30;
+    private const int MaxClasses = 30;
     private const int LongestReason = 1000;
 
     /// <summary>A file in the data folder, or a job's model with its version, such as <c>machines@3fa1c0de</c>.</summary>
@@ -214,8 +214,8 @@ public sealed record LiveModel
     internal LiveModel Shortened() =>
         this with
         {
-            Classes = Classes?.Take(MostClasses).ToList(),
-            Alarms = Alarms?.Take(MostClasses).ToList(),
+            Classes = Classes?.Take(MaxClasses).ToList(),
+            Alarms = Alarms?.Take(MaxClasses).ToList(),
             Refused = Refused?[..Math.Min(Refused.Length, LongestReason)],
         };
 }

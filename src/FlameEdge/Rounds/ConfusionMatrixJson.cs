@@ -9,7 +9,7 @@ namespace FlameEdge.Rounds;
 public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
 {
     // As many as a job may have classes.
-    private const int MostClasses = 1 << 16;
+    private const int MaxClasses = 1 << 16;
 
     // Enough for people; the counts beside them are exact.
     private const int Decimals = 4;
@@ -21,7 +21,7 @@ public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
         try
         {
             var classes = json.GetProperty("classes");
-            return classes.GetArrayLength() > MostClasses ? throw new JsonException($"a matrix has at most {MostClasses} classes.")
+            return classes.GetArrayLength() > MaxClasses ? throw new JsonException($"a matrix has at most {MaxClasses} classes.")
                 : json.TryGetProperty("counts", out var counts) ? CountsOf(counts, [.. classes.EnumerateArray().Select(NameOf)])
                 : ConfusionMatrix.Of([
                     .. classes

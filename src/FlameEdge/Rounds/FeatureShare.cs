@@ -6,5 +6,5 @@ namespace FlameEdge.Rounds;
 public sealed record FeatureShare(string Feature, double Share)
 {
     /// <summary>Most features in a retained message.</summary>
-    internal const int MostPosted = 10;
+    internal const int MaxPosted = 10;
 }

@@ -13,7 +13,7 @@ internal sealed class AddedClasses
     /// <summary>The collection of added classes, by dataset. Each document is also a file beside the database.</summary>
     public const string Collection = "live_classes";
 
-    private const int Most = 8;
+    private const int MaxCount = 8;
 
     // All of them fit into an alarm's message, also if JSON escapes each character.
     private const int LongestName = 40;
@@ -58,9 +58,9 @@ internal sealed class AddedClasses
                 + $"begin with a letter or a digit, and use none of {string.Join(", ", s_reserved)}";
         }
 
-        return After(named).Count - named.Count < Most
+        return After(named).Count - named.Count < MaxCount
             ? null
-            : $"the dataset has {Most} added classes already; write some of them into its 'classes' to make room";
+            : $"the dataset has {MaxCount} added classes already; write some of them into its 'classes' to make room";
     }
 
     /// <summary>Adds a class unless the dataset has it; durable on completion. Returns why it is refused, or null.</summary>

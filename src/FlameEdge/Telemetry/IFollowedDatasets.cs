@@ -12,7 +12,7 @@ internal interface IFollowedDatasets
     Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken);
 
     /// <summary>Passes the answers that are new since the last call to the learner.</summary>
-    Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken);
+    Task PassAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken);
 
     /// <summary>Makes a neighbour's class one of the dataset, unless it is one. Returns why it is refused, or null.</summary>
     /// <exception cref="StateException">The state cannot be written.</exception>

@@ -13,7 +13,7 @@ internal interface IWindowObserver
     bool KnowsAny => false;
 
     /// <summary>A device has sent a message, with values or without.</summary>
-    void Hear(string device, FieldSigns fields);
+    void NoteMessage(string device, FieldSigns fields);
 
     /// <summary>
     /// Receives the newest reading of a field of a known device. Returns false once no more readings of this device are needed.
@@ -21,7 +21,7 @@ internal interface IWindowObserver
     bool Preview(string device, int field, double value) => false;
 
     /// <summary>A device, or the broker for it, reports that it is offline.</summary>
-    void HearOffline(string device) { }
+    void NoteOffline(string device) { }
 
     /// <summary>Why the dataset as a whole is not seen, such as "200 of 210 messages are dropped"; null when it is seen again.</summary>
     void Impair(string? why) { }

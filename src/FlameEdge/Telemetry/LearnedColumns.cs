@@ -15,7 +15,7 @@ internal sealed class LearnedColumns
     private LearnedColumns(TelemetrySettings settings)
     {
         string[] names = [.. WindowFeatures.NamesOf(settings)];
-        var terms = NumberTerms.Of(settings);
+        var terms = NumberLabelRules.Of(settings);
         var each = names.Length / Math.Max(1, settings.Fields.Count); // The checks call this before they reject settings without fields.
         bool IsLabel(string field) => terms?.Labels.Any(label => label.Column == field) == true;
         _ofWindow = [.. Enumerable.Range(0, names.Length).Where(at => terms?.Ahead is not null || !IsLabel(settings.Fields[at / each]))];

@@ -15,7 +15,7 @@ internal static class TelemetryChecks
     /// <summary>Characters of the name of a field or class.</summary>
     public const int LongestName = 100;
 
-    private const int MostNameParts = 4;
+    private const int MaxNameParts = 4;
     private const long MaximumReservoirBytes = 64L << 20;
 
     /// <summary>Everything that is wrong: the key below the item, and why.</summary>
@@ -48,8 +48,8 @@ internal static class TelemetryChecks
         }
 
         var labels = settings.LearnsNumbers
-            ? NumberTermsChecks.Of(settings)
-            : Labels(settings).Concat(NumberTermsChecks.OfClasses(settings));
+            ? NumberLabelChecks.Of(settings)
+            : Labels(settings).Concat(NumberLabelChecks.OfClasses(settings));
         var messages = General(settings).Concat(Topics(settings)).Concat(Devices(settings));
         foreach (var (key, isSound, why) in messages.Concat(WindowChecks.Of(settings)).Concat(labels).Concat(Bounds(settings)))
         {
@@ -150,8 +150,8 @@ internal static class TelemetryChecks
         var filters = settings.Topics.Values.Append(settings.Filter).Where(static filter => filter.Length > 0);
         var count = filters.Select(static filter => filter.EndsWith('#') ? int.MaxValue : filter.Split('/').Length).DefaultIfEmpty().Min();
         yield return ("deviceLevel", levels.TrueForAll(level => level >= 0 && level < count), "it counts the levels of the topics from 0");
-        yield return ("deviceLevel", AreFew(levels), $"name at most {MostNameParts} different levels");
-        yield return ("deviceField", AreFew(fields) && fields.TrueForAll(IsName), $"name at most {MostNameParts} different fields");
+        yield return ("deviceLevel", AreFew(levels), $"name at most {MaxNameParts} different levels");
+        yield return ("deviceField", AreFew(fields) && fields.TrueForAll(IsName), $"name at most {MaxNameParts} different fields");
         yield return ("deviceField", settings.Format != "csv" || fields.TrueForAll(settings.Columns.Contains), "name one of the columns");
         yield return ("deviceField", settings.Format != "sparkplug" || fields.Count == 0, "the topic names the device; remove this key");
         yield return (
@@ -161,7 +161,7 @@ internal static class TelemetryChecks
         );
     }
 
-    private static bool AreFew<T>(List<T> parts) => parts.Count <= MostNameParts && parts.Distinct().Count() == parts.Count;
+    private static bool AreFew<T>(List<T> parts) => parts.Count <= MaxNameParts && parts.Distinct().Count() == parts.Count;
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> Labels(TelemetrySettings settings)
     {

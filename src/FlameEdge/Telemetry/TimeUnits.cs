@@ -9,7 +9,7 @@ internal sealed class TimeUnits(TelemetrySettings settings)
 {
     // As seconds, the years 1998 to 2052. Clocks that were never set often start in 2000.
     private const double LeastSeconds = 9e8;
-    private const double MostSeconds = 2.6e9;
+    private const double MaxSeconds = 2.6e9;
 
     // In the next larger unit, these would be times after the year 5000.
     private const double LeastMicroseconds = 1e14;
@@ -26,7 +26,7 @@ internal sealed class TimeUnits(TelemetrySettings settings)
             _ when settings.GivenTimeUnitSeconds is { } unit => time.Value * unit,
             { Value: >= LeastNanoseconds } => time.Value / 1e9,
             { Value: >= LeastMicroseconds } => time.Value / 1e6,
-            { Value: >= LeastSeconds and < MostSeconds } => time.Value,
+            { Value: >= LeastSeconds and < MaxSeconds } => time.Value,
             _ => Milliseconds(time.Value),
         };
 
@@ -37,7 +37,7 @@ internal sealed class TimeUnits(TelemetrySettings settings)
     public double? SecondsOf(ReadingTime time, string device, int count)
     {
         if (
-            time is not { Kind: ReadingTime.Kinds.Number, Value: >= LeastSeconds - DayMilliseconds and < MostSeconds }
+            time is not { Kind: ReadingTime.Kinds.Number, Value: >= LeastSeconds - DayMilliseconds and < MaxSeconds }
             || settings.GivenTimeUnitSeconds is not null
         )
         {

@@ -9,5 +9,5 @@ internal readonly record struct UsualWindow(float[] Values, bool IsOld)
     public const int Fewest = 25;
 
     /// <summary>A device needs no more of them.</summary>
-    public const int Most = 240;
+    public const int MaxCount = 240;
 }

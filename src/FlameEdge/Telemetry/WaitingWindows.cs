@@ -10,17 +10,17 @@ namespace FlameEdge.Telemetry;
 internal sealed class WaitingWindows
 {
     /// <summary>Windows of one device that are remembered.</summary>
-    public const int MostOfDevice = 4096;
+    public const int MaxPerDevice = 4096;
 
     /// <summary>Memory for the windows of all devices.</summary>
-    public const long MostBytes = 16L << 20;
+    public const long MaxBytes = 16L << 20;
 
     // What lists and objects take beside the numbers.
     private const int Overhead = 96;
 
     // The minimum number of windows for judging the share that finds no matching value.
     private const int EnoughToAdvise = 20;
-    private readonly NumberTerms _terms;
+    private readonly NumberLabelRules _terms;
     private readonly LearnedColumns _columns;
     private readonly Action<DropReason, string, long> _drop;
     private readonly Dictionary<string, Device> _devices = new(StringComparer.Ordinal);
@@ -35,7 +35,7 @@ internal sealed class WaitingWindows
     /// <param name="drop">Takes what becomes no row: the reason, what to do, and how many windows.</param>
     public WaitingWindows(TelemetrySettings settings, Action<DropReason, string, long> drop)
     {
-        (_terms, _columns, _drop) = (NumberTerms.Of(settings)!, LearnedColumns.Of(settings), drop); // The caller knows the labels.
+        (_terms, _columns, _drop) = (NumberLabelRules.Of(settings)!, LearnedColumns.Of(settings), drop); // The caller knows the labels.
         _rowBytes = BytesOf(settings);
         _valueBytes = Overhead + (_terms.Labels.Count * sizeof(double));
     }
@@ -120,7 +120,7 @@ internal sealed class WaitingWindows
     {
         var line = device.Line;
         var count = device.Line.Count;
-        var most = (int)Math.Clamp(((MostBytes - _bytes) / _valueBytes) + count, 2, MostOfDevice);
+        var most = (int)Math.Clamp(((MaxBytes - _bytes) / _valueBytes) + count, 2, MaxPerDevice);
         if (isLate)
         {
             line.Insert(seconds, values, most);
@@ -211,11 +211,11 @@ internal sealed class WaitingWindows
     private void Wait(Device device, Waiting window)
     {
         // The newest window is dropped. The oldest stay, so that they get their labels and then make room.
-        if (device.Waiting.Count == MostOfDevice || _bytes + _rowBytes > MostBytes)
+        if (device.Waiting.Count == MaxPerDevice || _bytes + _rowBytes > MaxBytes)
         {
             _drop(
                 DropReason.TooFarAhead,
-                $"{MostOfDevice} windows of a device, or {MostBytes >> 20} MB of all devices, wait for the value "
+                $"{MaxPerDevice} windows of a device, or {MaxBytes >> 20} MB of all devices, wait for the value "
                     + $"{Durations.Text(_terms.Ahead.GetValueOrDefault())} later; write a shorter 'ahead', or make windows longer",
                 1
             );

@@ -7,13 +7,13 @@ namespace FlameEdge.Telemetry;
 internal static class WindowChecks
 {
     /// <summary>Samples of one window.</summary>
-    public const int MaximumSamples = WindowSpec.MostSamples;
+    public const int MaximumSamples = WindowSpec.MaxSamples;
 
     private const double LongestSeconds = 7 * 86_400;
     private const double ShortestSeconds = 0.01;
 
     // Each window by time is computed from all its samples.
-    private const int MostOverlapping = 100;
+    private const int MaxOverlapping = 100;
 
     /// <summary>Each check: the key below the item, whether it is right, and what it must be.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> Of(TelemetrySettings settings) =>
@@ -36,7 +36,7 @@ internal static class WindowChecks
             );
             yield return (
                 "window.step",
-                window.Step is not { } step || (step <= window.Seconds && step * MostOverlapping >= window.Seconds),
+                window.Step is not { } step || (step <= window.Seconds && step * MaxOverlapping >= window.Seconds),
                 "it must be at least a hundredth of the window and at most the window"
             );
         }
@@ -66,8 +66,8 @@ internal static class WindowChecks
         yield return (
             "features",
             !features.Exists(WindowSpec.Spectra.Contains)
-                || (!WindowBuffer.IsByTime(settings) && WindowBuffer.LengthsOf(settings).Samples >= WindowSpec.LeastForSpectra),
-            $"spectrum and envelope need a window of at least {WindowSpec.LeastForSpectra} samples; give window.samples, or rateHz"
+                || (!WindowBuffer.IsByTime(settings) && WindowBuffer.LengthsOf(settings).Samples >= WindowSpec.MinForSpectra),
+            $"spectrum and envelope need a window of at least {WindowSpec.MinForSpectra} samples; give window.samples, or rateHz"
         );
         if (bands.Count == 0)
         {
@@ -93,7 +93,7 @@ internal static class WindowChecks
     {
         yield return (
             "hold",
-            settings.Hold is null || NumberTerms.TimeOf(settings.Hold) is not null,
+            settings.Hold is null || NumberLabelRules.TimeOf(settings.Hold) is not null,
             "it must be a time such as 30m or 12h, up to 366d"
         );
         yield return (

@@ -67,7 +67,7 @@ internal sealed class Fields
     }
 
     /// <summary>True if the key's value is this word, ignoring case.</summary>
-    public bool Is(string key, string word) => this[key] is SpecScalar scalar && Settle(scalar, [word]).Text == word;
+    public bool Is(string key, string word) => this[key] is SpecScalar scalar && NormalizeCase(scalar, [word]).Text == word;
 
     public bool Flag(string key)
     {
@@ -183,7 +183,7 @@ internal sealed class Fields
     /// </summary>
     public string? OneOf(string key, IReadOnlyCollection<string> known)
     {
-        if (Scalar(key) is not { } scalar || known.Contains(Settle(scalar, known).Text))
+        if (Scalar(key) is not { } scalar || known.Contains(NormalizeCase(scalar, known).Text))
         {
             return Scalar(key)?.Text;
         }
@@ -210,7 +210,7 @@ internal sealed class Fields
     /// <summary>
     /// Gives the scalar the upper and lower case of the known word. The text is sent to agents, and all versions can read that spelling.
     /// </summary>
-    public static SpecScalar Settle(SpecScalar scalar, IEnumerable<string> known)
+    public static SpecScalar NormalizeCase(SpecScalar scalar, IEnumerable<string> known)
     {
         scalar.Text = known.FirstOrDefault(word => word.Equals(scalar.Text, StringComparison.OrdinalIgnoreCase)) ?? scalar.Text;
         return scalar;

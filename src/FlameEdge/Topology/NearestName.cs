@@ -3,7 +3,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Finds the known name that is closest to a misspelled one.</summary>
 public static class NearestName
 {
-    private const int MostCandidates = 10_000;
+    private const int MaxCandidates = 10_000;
     private const int LongestName = 64;
 
     /// <summary>The candidate with the fewest edits (insert, delete, replace, swap), ignoring case; null if none is close.</summary>
@@ -17,7 +17,7 @@ public static class NearestName
         // A third of the letters may be wrong; beyond that a suggestion is a guess.
         var limit = Math.Max(1, (name.Length + 1) / 3);
         string? nearest = null;
-        foreach (var candidate in candidates.Take(MostCandidates))
+        foreach (var candidate in candidates.Take(MaxCandidates))
         {
             if (
                 candidate.Length <= LongestName

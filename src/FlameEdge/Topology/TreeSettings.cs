@@ -4,10 +4,10 @@ namespace FlameEdge.Topology;
 internal static class TreeSettings
 {
     public const int UsualTrees = 195;
-    public const int MostTrees = 2000;
+    public const int MaxTrees = 2000;
     public const int UsualDepth = 5;
-    public const int LeastDepth = 2;
-    public const int MostDepth = 8;
+    public const int MinDepth = 2;
+    public const int MaxDepth = 8;
 
     /// <summary>Features that a round tries at each level.</summary>
     public const int PlannedFeatures = 8;

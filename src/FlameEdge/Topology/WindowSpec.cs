@@ -4,13 +4,13 @@ namespace FlameEdge.Topology;
 public sealed record WindowSpec
 {
     /// <summary>The maximum number of samples in a window, in files and in telemetry.</summary>
-    internal const int MostSamples = 65_536;
+    internal const int MaxSamples = 65_536;
 
     /// <summary>The number of values that each of <see cref="Spectra"/> produces.</summary>
     internal const int SpectrumBands = 16;
 
     /// <summary>The minimum number of samples for a spectrum. With fewer, some bands would contain no frequency.</summary>
-    internal const int LeastForSpectra = 2 * SpectrumBands;
+    internal const int MinForSpectra = 2 * SpectrumBands;
 
     /// <summary>The features that are one number each.</summary>
     internal static readonly IReadOnlyList<string> Statistics = ["mean", "std", "min", "max", "rms", "peakToPeak", "kurtosis"];
@@ -36,7 +36,7 @@ public sealed record WindowSpec
     /// <summary><see cref="Features"/>, or the default features if it is empty.</summary>
     internal IReadOnlyList<string> UsedFeatures =>
         Features.Count > 0 ? Features
-        : Samples < LeastForSpectra ? Statistics
+        : Samples < MinForSpectra ? Statistics
         : Known;
 
     /// <summary>A text that is equal for equal windows.</summary>
@@ -44,10 +44,10 @@ public sealed record WindowSpec
 
     /// <summary>The first key that is wrong, and what it must be; null if all are right.</summary>
     internal (string Key, string Wanted)? Problem =>
-        Samples is < 1 or > MostSamples ? ("samples", $"a whole number from 1 to {MostSamples}")
+        Samples is < 1 or > MaxSamples ? ("samples", $"a whole number from 1 to {MaxSamples}")
         : Step < 1 || Step > Samples ? ("step", $"a whole number from 1 to {Samples}, the samples of a window")
         : Features.Intersect(Known).Count() < Features.Count ? ("features", $"some of {string.Join(", ", Known)}, each once")
-        : Samples < LeastForSpectra && Features.Any(Spectra.Contains)
-            ? ("features", $"without spectrum and envelope, which need at least {LeastForSpectra} samples")
+        : Samples < MinForSpectra && Features.Any(Spectra.Contains)
+            ? ("features", $"without spectrum and envelope, which need at least {MinForSpectra} samples")
         : null;
 }

@@ -49,7 +49,7 @@ internal sealed class ExchangingMonitor
             Alarm = new() { RaiseAfter = "365d" },
         };
         _run = new(
-            new(MonitorTerms.Of(settings, Dataset), _time),
+            new(MonitorRules.Of(settings, Dataset), _time),
             new()
             {
                 Agent = new("line"),
@@ -126,7 +126,7 @@ internal sealed class ExchangingMonitor
 
         // The second value grows day by day: people are asked only about windows that look new.
         float[] window = [(float)((isFaulty ? 7 : 3) + _random.NextDouble()), (float)(shownAt - DateTimeOffset.UnixEpoch).TotalDays];
-        _run.Monitor.Hear(Device);
+        _run.Monitor.NoteMessage(Device);
         _run.Monitor.Take(Device, window);
         await PassAsync(s_minute, cancellationToken);
 

@@ -119,7 +119,7 @@ internal sealed class ModelExchanges
     private async Task CheckAsync()
     {
         await using var state = LiteDbStateStore.Open(_folder, NullLogger.Instance);
-        var rows = new PeoplesRows(state, ExchangingMonitor.Dataset.Name, RowForm.Of(ExchangingMonitor.Dataset));
+        var rows = new AnswerRows(state, ExchangingMonitor.Dataset.Name, RowForm.Of(ExchangingMonitor.Dataset));
         var kept = (await rows.LearnedAsync(CancellationToken.None))
             .Concat(await rows.HeldAsideAsync(CancellationToken.None))
             .Select(static row => ExchangingMonitor.TextOf(row.Class, row.Values))
@@ -128,7 +128,7 @@ internal sealed class ModelExchanges
         // The oldest answers of a full class give way, also to answers that came to disk just before a kill and that nobody saw acknowledged. So only a gap is a loss.
         foreach (var one in _answers.GroupBy(static answer => answer.Split(' ')[0]).ToList())
         {
-            var isFull = kept.Count(answer => answer.Split(' ')[0] == one.Key) >= PeoplesRows.MostOfClass;
+            var isFull = kept.Count(answer => answer.Split(' ')[0] == one.Key) >= AnswerRows.MaxPerClass;
             var due = isFull ? one.SkipWhile(answer => !kept.Contains(answer)).ToList() : [.. one];
             _lost += due.Count(answer => !kept.Contains(answer));
             _answers.RemoveAll(answer => answer.Split(' ')[0] == one.Key && !kept.Contains(answer));

@@ -90,7 +90,7 @@ internal static class ManyDevices
         var time = new TestClock();
         var random = new PortableRandom(1);
         var before = GC.GetTotalMemory(forceFullCollection: true);
-        var monitor = new DatasetMonitor(MonitorTerms.Of(new() { Dataset = "rooms" }, Dataset(fields)), time);
+        var monitor = new DatasetMonitor(MonitorRules.Of(new() { Dataset = "rooms" }, Dataset(fields)), time);
         List<HistoryRow> history = [];
         for (var passed = TimeSpan.Zero; passed < TimeSpan.FromDays(7); passed += s_step)
         {
@@ -98,7 +98,7 @@ internal static class ManyDevices
             history.Add(new(time.GetUtcNow(), [.. Enumerable.Range(0, fields).Select(_ => (float)random.Normal())], false));
             for (var device = 0; device < AgedDevices; device++)
             {
-                monitor.Hear($"r{device}");
+                monitor.NoteMessage($"r{device}");
                 monitor.Take($"r{device}", [.. history[^1].Values]);
             }
 

@@ -54,7 +54,7 @@ public sealed class RequestDeliveryTests
 
         var sending = SendAsync(agent, s_atCluster);
         await Eventually.HoldsAsync(() => agent.Sent.Count > 2 * replies);
-        _clock.Advance(RequestDelivery.Patience);
+        _clock.Advance(RequestDelivery.ReconnectTimeout);
         var error = await Assert.ThrowsAsync<ChannelException>(() => sending);
 
         Assert.StartsWith(message, error.Message, StringComparison.Ordinal);

@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Tests.Searching;
 public sealed class ProposalTextTests
 {
     private readonly TestClock _clock = new();
-    private readonly HeardSensors _heard;
+    private readonly CollectedSensors _heard;
 
     public ProposalTextTests() => _heard = new("flameedge", ["#"], "gw", _clock);
 

@@ -160,10 +160,10 @@ internal static class NoticeParsers
     {
         var clock = new TestClock();
         var dataset = PayloadParsers.Timed.Settings;
-        var terms = MonitorTerms.Of(new() { Dataset = dataset.Name }, dataset);
+        var terms = MonitorRules.Of(new() { Dataset = dataset.Name }, dataset);
         var monitor = new DatasetMonitor(terms, clock);
         monitor.Restore([]);
-        monitor.Hear("a");
+        monitor.NoteMessage("a");
         monitor.Take("a", new float[terms.Values.Count]);
         clock.Advance(TimeSpan.FromSeconds(1));
         monitor.Requests.Answer("a", text);

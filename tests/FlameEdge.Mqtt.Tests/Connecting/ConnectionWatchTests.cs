@@ -12,8 +12,8 @@ public sealed class ConnectionWatchTests
     {
         var looks = Looks(until: fault => fault is not null);
 
-        Assert.InRange(looks.FindIndex(look => look.MustAsk) + 1, 1, 10 / _watch.LookEvery.TotalSeconds);
-        Assert.Equal(20, looks.Count * _watch.LookEvery.TotalSeconds);
+        Assert.InRange(looks.FindIndex(look => look.MustAsk) + 1, 1, 10 / _watch.CheckInterval.TotalSeconds);
+        Assert.Equal(20, looks.Count * _watch.CheckInterval.TotalSeconds);
         Assert.Equal("nothing came from the broker for 20 s", looks[^1].Fault);
     }
 
@@ -22,8 +22,8 @@ public sealed class ConnectionWatchTests
     {
         for (var look = 0; look < 1000; look++)
         {
-            _watch.Heard();
-            Assert.Null(_watch.Look(out _));
+            _watch.RecordReceived();
+            Assert.Null(_watch.Check(out _));
         }
     }
 
@@ -31,10 +31,10 @@ public sealed class ConnectionWatchTests
     public void Who_only_listens_still_gives_signs_of_life()
     {
         var asked = 0;
-        for (var look = 0; look * _watch.LookEvery < TimeSpan.FromMinutes(1); look++)
+        for (var look = 0; look * _watch.CheckInterval < TimeSpan.FromMinutes(1); look++)
         {
-            _watch.Heard();
-            _watch.Look(out var mustAsk);
+            _watch.RecordReceived();
+            _watch.Check(out var mustAsk);
             if (mustAsk)
             {
                 asked++;
@@ -51,8 +51,8 @@ public sealed class ConnectionWatchTests
         _watch.Writes(7);
         for (var look = 0; look < 1000; look++)
         {
-            _watch.Heard();
-            Assert.Null(_watch.Look(out _));
+            _watch.RecordReceived();
+            Assert.Null(_watch.Check(out _));
         }
 
         _watch.Wrote(7);
@@ -60,13 +60,13 @@ public sealed class ConnectionWatchTests
         string? fault;
         do
         {
-            _watch.Heard();
-            fault = _watch.Look(out _);
+            _watch.RecordReceived();
+            fault = _watch.Check(out _);
             looks++;
         } while (fault is null && looks < 1000);
 
         Assert.Equal("the broker has not acknowledged a packet for 60 s", fault);
-        Assert.InRange(looks * _watch.LookEvery.TotalSeconds, 60, 62);
+        Assert.InRange(looks * _watch.CheckInterval.TotalSeconds, 60, 62);
     }
 
     [Fact]
@@ -78,8 +78,8 @@ public sealed class ConnectionWatchTests
 
         for (var look = 0; look < 1000; look++)
         {
-            _watch.Heard();
-            Assert.Null(_watch.Look(out _));
+            _watch.RecordReceived();
+            Assert.Null(_watch.Check(out _));
         }
     }
 
@@ -88,7 +88,7 @@ public sealed class ConnectionWatchTests
         List<(string? Fault, bool MustAsk)> looks = [];
         do
         {
-            looks.Add((_watch.Look(out var mustAsk), mustAsk));
+            looks.Add((_watch.Check(out var mustAsk), mustAsk));
         } while (!until(looks[^1].Fault) && looks.Count < 1000);
 
         return looks;

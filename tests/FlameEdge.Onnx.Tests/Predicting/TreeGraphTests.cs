@@ -327,7 +327,7 @@ public sealed class TreeGraphTests
     {
         var data = new Dataset("rows", [shape.Features], shape.Outputs, rows, new int[rows.Length / shape.Features]);
         var outputs = new List<float>();
-        for (var first = 0; first < data.Count; first += RowBlock.MostRows)
+        for (var first = 0; first < data.Count; first += RowBlock.MaxRows)
         {
             var block = new RowBlock(data, first, shape.Outputs);
             block.AddNewTrees(new(shape, model));

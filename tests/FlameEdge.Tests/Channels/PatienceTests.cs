@@ -12,10 +12,10 @@ public sealed class PatienceTests
     private readonly FakeTimeProvider _time = new();
     private readonly List<Outbound> _posted = [];
     private readonly Fleet _fleet = new(10);
-    private readonly Outbox _outbox;
+    private readonly OutgoingTransfers _outbox;
     private ulong _count;
 
-    public PatienceTests() => _outbox = new Outbox(_fleet.AggregatorEnd(), s_options, _time, _posted.Add, static () => { });
+    public PatienceTests() => _outbox = new OutgoingTransfers(_fleet.AggregatorEnd(), s_options, _time, _posted.Add, static () => { });
 
     [Fact]
     public void Answers_that_came_after_a_reminder_teach_patience_too()

@@ -95,7 +95,7 @@ public sealed class AddedClassRowsTests
         {
             var time = DateTimeOffset.UnixEpoch.AddHours(value);
             Assert.Null(await ((IFollowedDatasets)DatasetsOf(collector)).AddClassAsync(s_saws, name, Token));
-            await new PeoplesRows(state, "saws", RowForm.Of(Settings())).PutAsync(
+            await new AnswerRows(state, "saws", RowForm.Of(Settings())).PutAsync(
                 new("all", time, time, []) { Class = name },
                 [new(time, [value], false)],
                 Token

@@ -68,7 +68,7 @@ public sealed class TelemetryCollectorTests
 
         public bool Knows(string device) => All.Contains(device);
 
-        public void Hear(string device, FieldSigns fields) => All.Add(device);
+        public void NoteMessage(string device, FieldSigns fields) => All.Add(device);
 
         public void Take(string device, float[] features) => All.Add($"{device} {features[0]}");
     }
@@ -120,9 +120,9 @@ public sealed class TelemetryCollectorTests
     }
 
     // Five answers; the last one is held aside.
-    private async Task<PeoplesRows> AnswerAsync(TelemetrySettings settings)
+    private async Task<AnswerRows> AnswerAsync(TelemetrySettings settings)
     {
-        var people = new PeoplesRows(_state, "rows", RowForm.Of(settings));
+        var people = new AnswerRows(_state, "rows", RowForm.Of(settings));
         for (var value = 3; value < 8; value++)
         {
             var at = DateTimeOffset.UnixEpoch.AddHours(value);

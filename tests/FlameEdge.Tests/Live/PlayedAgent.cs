@@ -124,7 +124,7 @@ internal sealed class PlayedAgent
 
     private (TelemetryIntake Intake, MonitorRun Run) Begin(IReadOnlyList<DeviceMemory> memories)
     {
-        var monitor = new DatasetMonitor(MonitorTerms.Of(_settings, _dataset), Time);
+        var monitor = new DatasetMonitor(MonitorRules.Of(_settings, _dataset), Time);
         monitor.Restore(memories);
         monitor.Model.Use(Model?.Invoke());
         var host = new MonitorHost

@@ -79,7 +79,7 @@ internal sealed class PlayedRun
             await _run.TurnAsync(CancellationToken.None);
             foreach (var (device, window) in windows)
             {
-                Monitor.Hear(device);
+                Monitor.NoteMessage(device);
                 Monitor.Take(device, window());
             }
 
@@ -89,7 +89,7 @@ internal sealed class PlayedRun
 
     private MonitorRun Start() =>
         new(
-            new(MonitorTerms.Of(_settings, Dataset) with { Added = _added }, Time),
+            new(MonitorRules.Of(_settings, Dataset) with { Added = _added }, Time),
             new()
             {
                 Models = Models = new(State),

@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Canoe.Broker;
 internal static class WireWindow
 {
     // A fifth of a batch at the pace of a counted run, so that neither end is off by one.
-    private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(10);
 
     /// <summary>Measures from the end of a site's warm-up until it has learned the given batches; null if the job ended earlier.</summary>
     /// <param name="relay">The relay in front of the broker.</param>
@@ -29,14 +29,14 @@ internal static class WireWindow
         while (!cancellationToken.IsCancellationRequested)
         {
             var before = relay.Bytes;
-            var told = Read(events);
-            if (told.Any(happened => happened.Event == "score" && happened.Batch == batches - 1))
+            var recorded = Read(events);
+            if (recorded.Any(entry => entry.Event == "score" && entry.Batch == batches - 1))
             {
                 return BrokerBytes.Of(Between(start, relay.Bytes));
             }
 
             // On a busy machine a poll may be late. The previous poll is used as the start, so that the whole first batch is counted.
-            isWarm |= told.Any(happened => happened.Event == "warm");
+            isWarm |= recorded.Any(entry => entry.Event == "warm");
             if (!isWarm)
             {
                 start = before;
@@ -75,7 +75,7 @@ internal static class WireWindow
         end.ToDictionary(pair => pair.Key, pair => pair.Value - start.GetValueOrDefault(pair.Key));
 
     private static Task PauseAsync(CancellationToken cancellationToken) =>
-        Task.Delay(s_glance, TimeProvider.System, cancellationToken).IgnoreCancellationAsync();
+        Task.Delay(s_pollInterval, TimeProvider.System, cancellationToken).IgnoreCancellationAsync();
 
     // The last line may be incomplete. The next poll reads it whole.
     private static CanoeEvent[] Read(string events)

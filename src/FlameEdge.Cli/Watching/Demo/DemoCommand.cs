@@ -12,7 +12,7 @@ namespace FlameEdge.Cli.Watching.Demo;
 /// <param name="time">The clock.</param>
 internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvider time)
 {
-    private bool _hasComeTrue;
+    private bool _hasSucceeded;
 
     /// <summary>The scenario's timeout. It takes about a minute; with the shutdown, the demo ends within 90 s.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(85);
@@ -32,16 +32,16 @@ internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvi
             await using var session = await Gateway.VisitAsync(mqtt, time, cancellationToken);
             var plant = new DemoPlant(parts, folder.FullName, mqtt, screen, time);
             var watcher = new DemoWatcher(session, screen, time);
-            var story = new DemoStory(plant.Machines, session, watcher, screen, time);
+            var scenario = new DemoScenario(plant.Machines, session, watcher, screen, time);
             await TaskGroup.RunAsync(
                 cancellationToken,
                 token => watcher.RunAsync(plant.Machines[1], token),
                 plant.RunAsync,
-                token => PlayAsync(story, mqtt, token)
+                token => PlayAsync(scenario, mqtt, token)
             );
             cancellationToken.ThrowIfCancellationRequested();
         }
-        catch (OperationCanceledException) when (_hasComeTrue)
+        catch (OperationCanceledException) when (_hasSucceeded)
         {
             // Ctrl+C is the normal end of a demo with --stay.
         }
@@ -51,19 +51,19 @@ internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvi
         }
     }
 
-    private async Task PlayAsync(DemoStory story, MqttOptions mqtt, CancellationToken cancellationToken)
+    private async Task PlayAsync(DemoScenario scenario, MqttOptions mqtt, CancellationToken cancellationToken)
     {
-        if (!await Deadline.TryAsync(Patience, time, story.PlayAsync, cancellationToken))
+        if (!await Deadline.TryAsync(Patience, time, scenario.PlayAsync, cancellationToken))
         {
             throw new JobFailedException(
-                $"the demo has waited in vain for {story.Awaited}, and ends after {Patience.TotalSeconds:0} s; is this computer very busy?"
+                $"the demo has waited in vain for {scenario.Awaited}, and ends after {Patience.TotalSeconds:0} s; is this computer very busy?"
             )
             {
                 IsTimeout = true,
             };
         }
 
-        _hasComeTrue = true;
+        _hasSucceeded = true;
         if (Page is null)
         {
             screen.Line("--stay keeps the demo running, with its page. For your own sensors: flame-edge watch --broker mqtt://HOST");

@@ -7,12 +7,12 @@ namespace FlameEdge.Agent.Configuration;
 internal sealed class AgentConfiguration
 {
     private readonly IReadOnlyList<ConfigLayer> _layers;
-    private readonly HostTerms? _host;
+    private readonly HostOverrides? _host;
 
     /// <param name="layers">The layers, the lowest first.</param>
     /// <param name="kinds">The kinds that the program adds, for its datasets.</param>
     /// <param name="host">The settings that the hosting program controls; null if the agent runs as its own program.</param>
-    public AgentConfiguration(IReadOnlyList<ConfigLayer> layers, KindCatalog kinds, HostTerms? host = null)
+    public AgentConfiguration(IReadOnlyList<ConfigLayer> layers, KindCatalog kinds, HostOverrides? host = null)
     {
         _layers = layers;
         _host = host;
@@ -33,8 +33,8 @@ internal sealed class AgentConfiguration
         {
             problems.AddRange(
                 Values
-                    .Keys.Where(path => HostTerms.RefusalOf(path) is not null)
-                    .Select(path => new ConfigProblem(path, $"{Values[path].Place}: {HostTerms.RefusalOf(path)}"))
+                    .Keys.Where(path => HostOverrides.RefusalOf(path) is not null)
+                    .Select(path => new ConfigProblem(path, $"{Values[path].Place}: {HostOverrides.RefusalOf(path)}"))
             );
             Settings.Datasets = Settings
                 .Datasets.Concat(DatasetDeclarations.Read(host.Datasets, Settings.DataFolder, new(), kinds))
@@ -69,5 +69,5 @@ internal sealed class AgentConfiguration
     public AgentConfiguration With(ConfigLayer above) => new([.. _layers, above], Settings.Kinds, _host);
 
     /// <summary>The reason why the hosting program does not let others set a key; null if it does.</summary>
-    public string? RefusalOfHost(string path) => _host is null ? null : HostTerms.RefusalOf(path);
+    public string? RefusalOfHost(string path) => _host is null ? null : HostOverrides.RefusalOf(path);
 }

@@ -10,7 +10,7 @@ namespace FlameEdge.Agent.Configuration;
 internal sealed record ConfigKey(string Path, string Default, string Meaning, Func<string, SpecNode, AgentSettings, string?> Apply)
 {
     /// <summary>True if the retained <c>config</c> topic may set the key.</summary>
-    public bool IsFromAfar { get; init; }
+    public bool IsRemote { get; init; }
 
     /// <summary>True if a change takes effect only at the next start.</summary>
     public bool NeedsRestart { get; init; }

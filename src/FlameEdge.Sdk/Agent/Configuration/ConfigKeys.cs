@@ -96,49 +96,49 @@ internal static class ConfigKeys
         new("data", "the folder data in the state folder", "folder that jobs may read; they may read no other", (_, node, to) =>
             File(node, value => to.Data = value)
         ),
-        new("labels.*", "none", "labels that jobs can ask for, such as labels.site", Label) { IsFromAfar = true },
+        new("labels.*", "none", "labels that jobs can ask for, such as labels.site", Label) { IsRemote = true },
         new("datasets", "none", "datasets on this device, written as in a job file", (_, node, to) => Datasets(node, to))
         {
-            IsFromAfar = true,
+            IsRemote = true,
             IsTree = true,
         },
         new("limits.memoryBytes", "the device's", "memory for the agent with all its workers", (_, node, to) =>
             Whole(node, 1 << 20, 1L << 50, value => to.Limits = to.Limits with { MemoryBytes = value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new("limits.storageBytes", "the device's", "disk space for state and data", (_, node, to) =>
             Whole(node, 1 << 20, 1L << 50, value => to.Limits = to.Limits with { StorageBytes = value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new("limits.threads", "the device's cores", "processor threads for training", (_, node, to) =>
             Whole(node, 1, 1024, value => to.Limits = to.Limits with { Threads = (int)value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
             NeedsRestart = true,
         },
         new("limits.largestBatch", "none", "most rows in a training step", (_, node, to) =>
             Whole(node, 1, 1 << 20, value => to.Limits = to.Limits with { LargestBatch = (int)value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new("limits.largestPacketBytes", "the broker's", "largest MQTT packet", (_, node, to) =>
             Whole(node, 4096, 1 << 28, value => to.Limits = to.Limits with { LargestPacketBytes = (int)value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
             NeedsRestart = true,
         },
         new("limits.windowBytes", "none", "most bytes of a transfer that are on their way at the same time", (_, node, to) =>
             Whole(node, 4096, 1 << 30, value => to.Limits = to.Limits with { WindowBytes = (int)value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
             NeedsRestart = true,
         },
         new(
@@ -148,7 +148,7 @@ internal static class ConfigKeys
             (_, node, to) => Whole(node, 1, 1L << 50, value => to.Limits = to.Limits with { DailyBytes = value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new(
             "limits.isMetered",
@@ -157,38 +157,38 @@ internal static class ConfigKeys
             (_, node, to) => Word(node, ["true", "false"], value => to.Limits = to.Limits with { IsMetered = value == "true" })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new("limits.power", "none", "power supply of the device", (_, node, to) =>
             Word(node, ["mains", "battery", "solar"], value => to.Limits = to.Limits with { Power = value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new("limits.leastBatteryPercent", "none", "charge below which training waits while the device runs on its battery", (_, node, to) =>
             Whole(node, 1, 100, value => to.Limits = to.Limits with { LeastBatteryPercent = (int)value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new("limits.trainingWindows", "always", "times of day at which training is allowed, by the device's clock", (_, node, to) =>
             Windows(node, to)
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
             IsTree = true,
         },
         new("limits.temperatureLimitCelsius", "none", "temperature of the processor above which training waits", (_, node, to) =>
             Whole(node, 20, 150, value => to.Limits = to.Limits with { TemperatureLimitCelsius = (int)value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new("limits.workers", "none", "most workers at the same time", (_, node, to) =>
             Whole(node, 1, 100_000, value => to.Limits = to.Limits with { Workers = (int)value })
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new(
             "transfer.windowBytes",
@@ -197,26 +197,26 @@ internal static class ConfigKeys
             (_, node, to) => Whole(node, 4096, 1 << 30, value => to.Transfer.WindowBytes = (int)value)
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
             NeedsRestart = true,
         },
         new("transfer.chunkBytes", "the transport's", "bytes in one piece of a transfer", (_, node, to) =>
             Whole(node, 512, 1 << 24, value => to.Transfer.ChunkBytes = (int)value)
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
             NeedsRestart = true,
         },
         new("telemetry", "none", "sensor topics that the agent collects, and the rows that it makes of them", (_, node, to) =>
             Telemetry(node, to)
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
             IsTree = true,
         },
         new("monitors", "none", "sensors that the agent watches, and what raises an alarm", (_, node, to) => Monitors(node, to))
         {
-            IsFromAfar = true,
+            IsRemote = true,
             IsTree = true,
         },
         new(NotifyKey.Name, "none", "webhooks that get a message when an alarm begins or ends", NotifyKey.Apply) { IsTree = true },
@@ -224,7 +224,7 @@ internal static class ConfigKeys
             Word(node, ["debug", "information", "warning", "error"], value => to.LogLevel = Enum.Parse<LogLevel>(value, ignoreCase: true))
         )
         {
-            IsFromAfar = true,
+            IsRemote = true,
         },
         new("policy", "none", "policy file of the device's owner, which can only restrict", (_, node, to) =>
             File(node, value => to.Policy = value)
@@ -268,17 +268,17 @@ internal static class ConfigKeys
             value => set(HomeFolder.Resolve(value))
         );
 
-    private static string? Whole(SpecNode node, long least, long most, Action<long> set)
+    private static string? Whole(SpecNode node, long min, long max, Action<long> set)
     {
         if (
             node is not SpecScalar scalar
             || !decimal.TryParse(scalar.Text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var value)
             || !decimal.IsInteger(value)
-            || value < least
-            || value > most
+            || value < min
+            || value > max
         )
         {
-            return Wrong(node, string.Create(CultureInfo.InvariantCulture, $"a whole number from {least} to {most}"));
+            return Wrong(node, string.Create(CultureInfo.InvariantCulture, $"a whole number from {min} to {max}"));
         }
 
         set((long)value);

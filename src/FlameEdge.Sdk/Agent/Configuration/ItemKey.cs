@@ -10,7 +10,7 @@ namespace FlameEdge.Agent.Configuration;
 internal sealed record ItemKey(string List, string Name, IReadOnlyList<string> Inner)
 {
     // No valid item is nested deeper. The limit bounds the recursion, which has one call per step.
-    private const int MostSteps = 8;
+    private const int MaxSteps = 8;
 
     /// <summary>The lists whose items have names.</summary>
     public static IReadOnlyList<string> Lists { get; } = ["datasets", "telemetry", "monitors"];
@@ -21,7 +21,7 @@ internal sealed record ItemKey(string List, string Name, IReadOnlyList<string> I
     /// <summary>Reads a path. Returns null if it is not in one of these lists.</summary>
     public static ItemKey? Of(string path) =>
         path.Split('.') is [var list, var name, .. var inner] steps
-        && steps.Length <= MostSteps
+        && steps.Length <= MaxSteps
         && Lists.Contains(list)
         && !steps.Contains("")
             ? new(list, name, inner)

@@ -6,7 +6,7 @@ namespace FlameEdge.Agent.Configuration;
 /// <summary>A list of a configuration whose items are changed by their names.</summary>
 internal sealed class NamedItems
 {
-    private const int MostNames = 10;
+    private const int MaxNames = 10;
     private readonly string _list;
     private readonly List<SpecNode> _items;
 
@@ -45,7 +45,7 @@ internal sealed class NamedItems
 
         if (at < 0)
         {
-            var known = Names.Any() ? $"it has {string.Join(", ", Names.Take(MostNames))}" : "it is empty";
+            var known = Names.Any() ? $"it has {string.Join(", ", Names.Take(MaxNames))}" : "it is empty";
             return $"{_list} has no item '{key.Name}'; {known}";
         }
 

@@ -11,7 +11,7 @@ internal static class NotifyKey
     public const string Name = "notify";
 
     // The status of every webhook must fit into the agent's birth message.
-    private const int Most = 4;
+    private const int MaxWebhooks = 4;
     private const string UrlFile = "urlFile";
     private const string Format = "format";
     private const string Example = """such as [{ "urlFile": "notify-url" }]""";
@@ -19,9 +19,9 @@ internal static class NotifyKey
     /// <summary>Puts the webhooks into the settings. Returns the fault, or null.</summary>
     public static string? Apply(string _, SpecNode node, AgentSettings to)
     {
-        if (node is not SpecSequence list || list.Items.Count > Most)
+        if (node is not SpecSequence list || list.Items.Count > MaxWebhooks)
         {
-            return $"is not valid, but must be a list of at most {Most} webhooks; write one {Example}";
+            return $"is not valid, but must be a list of at most {MaxWebhooks} webhooks; write one {Example}";
         }
 
         var webhooks = new List<WebhookSettings>();

@@ -17,7 +17,7 @@ internal sealed partial class PolicyWatch
     private readonly Lock _gate = new();
     private SenderRules _present;
     private DateTime _changed;
-    private long _looked;
+    private long _checkedAt;
 
     /// <param name="path">The policy file; null for none.</param>
     /// <param name="policy">The policy as it was read at the start.</param>
@@ -26,7 +26,7 @@ internal sealed partial class PolicyWatch
     public PolicyWatch(string? path, AgentPolicy policy, TimeProvider time, ILogger logger)
     {
         (_path, _time, _logger, _present) = (path, time, logger, policy.Senders);
-        _looked = time.GetTimestamp();
+        _checkedAt = time.GetTimestamp();
         _changed = path is null ? default : File.GetLastWriteTimeUtc(path);
     }
 
@@ -37,10 +37,10 @@ internal sealed partial class PolicyWatch
         {
             lock (_gate)
             {
-                if (_path is not null && _time.GetElapsedTime(_looked) >= s_pause)
+                if (_path is not null && _time.GetElapsedTime(_checkedAt) >= s_pause)
                 {
-                    _looked = _time.GetTimestamp();
-                    Look(_path);
+                    _checkedAt = _time.GetTimestamp();
+                    ReloadIfChanged(_path);
                 }
 
                 return _present;
@@ -48,7 +48,7 @@ internal sealed partial class PolicyWatch
         }
     }
 
-    private void Look(string file)
+    private void ReloadIfChanged(string file)
     {
         var last = File.GetLastWriteTimeUtc(file);
         if (last == _changed)

@@ -91,14 +91,14 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
     private static string HashOf(ReadOnlyMemory<byte> json) => Convert.ToHexStringLower(SHA256.HashData(json.Span))[..HashDigits];
 
     private static string? RefusalOf(string path, AgentPolicy policy) =>
-        ConfigKeys.Find(path) is not { IsFromAfar: true } ? "only the device itself sets this"
+        ConfigKeys.Find(path) is not { IsRemote: true } ? "only the device itself sets this"
         : !AgentPolicy.Allows(policy.ConfigKeys, path) ? "the device's policy does not allow this key to be set through the broker"
         : null;
 
     private static IEnumerable<RefusedKey> FilesOutside(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)
     {
         var faults =
-            from dataset in DatasetsFromAfar(layer, whole)
+            from dataset in RemoteDatasets(layer, whole)
             from file in dataset.Files
             let why = folder.Refusal(file)
             where why is not null
@@ -109,7 +109,7 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
     // A file may later be replaced by a link, so the files are checked again whenever they are opened.
     private static void Confine(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)
     {
-        var confined = DatasetsFromAfar(layer, whole).ToDictionary(dataset => dataset.Id, dataset => dataset.In(folder));
+        var confined = RemoteDatasets(layer, whole).ToDictionary(dataset => dataset.Id, dataset => dataset.In(folder));
         whole.Settings.Datasets = whole.Settings.Datasets.ToDictionary(
             one => one.Key,
             one => confined.GetValueOrDefault(one.Key, one.Value)
@@ -120,7 +120,7 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         layer.Values.Keys.Where(path => (ItemKey.Of(path)?.List ?? path) == Datasets);
 
     // Only local datasets that the topic does not change may name files outside the data folder.
-    private static IEnumerable<DatasetSpec> DatasetsFromAfar(ConfigLayer layer, AgentConfiguration whole)
+    private static IEnumerable<DatasetSpec> RemoteDatasets(ConfigLayer layer, AgentConfiguration whole)
     {
         var changed = DatasetKeys(layer).Select(path => ItemKey.Of(path)?.Name).ToHashSet(StringComparer.Ordinal);
         var own = new NamedItems(Datasets, layer.Values.ContainsKey(Datasets) ? null : whole.Values.GetValueOrDefault(Datasets)?.Node)

@@ -3,22 +3,22 @@ using System.Collections.Concurrent;
 namespace FlameEdge.Agent.Output;
 
 /// <summary>Reports each distinct line once, so that a recurring error does not flood the log. Thread-safe.</summary>
-internal sealed class OnceEach(Action<string> tell)
+internal sealed class OnceEach(Action<string> log)
 {
-    private const int MostRemembered = 1000;
-    private readonly ConcurrentDictionary<string, bool> _told = new(StringComparer.Ordinal);
+    private const int MaxRemembered = 1000;
+    private readonly ConcurrentDictionary<string, bool> _reported = new(StringComparer.Ordinal);
 
     /// <summary>Reports a line, unless it was reported before.</summary>
-    public void Say(string line)
+    public void Report(string line)
     {
-        if (_told.Count >= MostRemembered)
+        if (_reported.Count >= MaxRemembered)
         {
-            _told.Clear();
+            _reported.Clear();
         }
 
-        if (_told.TryAdd(line, true))
+        if (_reported.TryAdd(line, true))
         {
-            tell(line);
+            log(line);
         }
     }
 }

@@ -25,9 +25,9 @@ namespace FlameEdge.Agent.Serving;
 internal sealed class AgentDatasets : IAsyncDisposable
 {
     // How long a worker waits for the first rows of new sensors. Meanwhile, its job continues with the workers that have rows.
-    private static readonly TimeSpan s_patience = TimeSpan.FromHours(1);
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(2);
-    private const int MostNames = 20;
+    private static readonly TimeSpan s_firstRowsTimeout = TimeSpan.FromHours(1);
+    private static readonly TimeSpan s_countInterval = TimeSpan.FromSeconds(2);
+    private const int MaxNames = 20;
     private readonly DatasetLoader _loader = new();
     private readonly TelemetryCollector _collector;
     private readonly LiveMonitors _monitors;
@@ -40,7 +40,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="state">The store for rows.</param>
     /// <param name="dataFolder">The folder with the model files.</param>
     /// <param name="time">The clock.</param>
-    /// <param name="tell">Logs each distinct line about rejected or lost data once.</param>
+    /// <param name="log">Logs each distinct line about rejected or lost data once.</param>
     /// <param name="lastActive">When the agent's previous run last wrote its state; null for never.</param>
     /// <param name="sendsHistory">False if the owner's policy turns the command <c>history</c> off.</param>
     /// <param name="notifier">Reports alarms to webhooks.</param>
@@ -49,7 +49,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         IStateStore state,
         string dataFolder,
         TimeProvider time,
-        Action<string> tell,
+        Action<string> log,
         DateTimeOffset? lastActive = null,
         bool sendsHistory = true,
         Notifier? notifier = null
@@ -59,7 +59,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         _notifier = notifier;
         Models = new(state);
         _reporter = new(time);
-        _collector = new TelemetryCollector(session.Feed, state, time, tell);
+        _collector = new TelemetryCollector(session.Feed, state, time, log);
         var events = BulletinTopic.OfFleet(session.Agent, BulletinKind.Event);
         _monitors = new LiveMonitors(
             _collector,
@@ -80,11 +80,11 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 SendsHistory = sendsHistory,
                 IsCluster = session.Options.IsCluster,
                 Notifier = notifier,
-                Tell = new OnceEach(tell).Say,
+                Tell = new OnceEach(log).Report,
                 Time = time,
             }
         );
-        Datasets = new TelemetryDatasets(_collector, s_patience, new FileDatasets(_loader));
+        Datasets = new TelemetryDatasets(_collector, s_firstRowsTimeout, new FileDatasets(_loader));
     }
 
     /// <summary>The datasets, behind the interface that describes and loads them by a common description.</summary>
@@ -135,7 +135,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     {
         while (true)
         {
-            await Task.Delay(s_look, _time, cancellationToken);
+            await Task.Delay(s_countInterval, _time, cancellationToken);
             var before = _alert;
             if (_reporter.Update(await CountAsync(cancellationToken)) || _alert != before)
             {
@@ -147,7 +147,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <summary>A dataset's rows, from a file or as collected so far.</summary>
     public Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         dataset.Source is null
-            ? _collector.LoadAsync(dataset, s_patience, cancellationToken)
+            ? _collector.LoadAsync(dataset, s_firstRowsTimeout, cancellationToken)
             : _loader.ReadAsync(dataset, ready => ready.Load(dataset), cancellationToken);
 
     /// <inheritdoc/>
@@ -177,26 +177,26 @@ internal sealed class AgentDatasets : IAsyncDisposable
         {
             Messages = status.Messages,
             Windows = status.IsLearnable ? null : status.Windows,
-            Rows = Most(status.RowsByClass),
-            Dropped = Most(status.DroppedByField),
+            Rows = Largest(status.RowsByClass),
+            Dropped = Largest(status.DroppedByField),
             Fault = status.Fault,
             DroppedPercent = status.DroppedPercent,
             Waiting = status.Waiting,
         };
 
     // Limits the number of names, because a thousand classes would fill the message.
-    private static IReadOnlyDictionary<string, T> Most<T>(IReadOnlyDictionary<string, T> counts)
+    private static IReadOnlyDictionary<string, T> Largest<T>(IReadOnlyDictionary<string, T> counts)
         where T : INumber<T>
     {
-        if (counts.Count <= MostNames)
+        if (counts.Count <= MaxNames)
         {
             return counts;
         }
 
         var ordered = counts.OrderByDescending(count => count.Value).ToList();
-        var most = ordered.Take(MostNames - 1).ToDictionary(StringComparer.Ordinal);
-        most["others"] =
-            most.GetValueOrDefault("others", T.Zero) + ordered.Skip(MostNames - 1).Aggregate(T.Zero, (sum, count) => sum + count.Value);
-        return most;
+        var largest = ordered.Take(MaxNames - 1).ToDictionary(StringComparer.Ordinal);
+        largest["others"] =
+            largest.GetValueOrDefault("others", T.Zero) + ordered.Skip(MaxNames - 1).Aggregate(T.Zero, (sum, count) => sum + count.Value);
+        return largest;
     }
 }

@@ -32,12 +32,12 @@ internal sealed partial class AgentService(
     AgentConfiguration local,
     ILoggerFactory loggers,
     Action<LogLevel>? setLogLevel,
-    IServiceSigns notifier,
+    IServiceReporter notifier,
     TimeProvider time
 ) : BackgroundService
 {
     // Well below the service manager's watchdog timeout.
-    private static readonly TimeSpan s_betweenSigns = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_heartbeatInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(30);
     private readonly ILogger _logger = loggers.CreateLogger<AgentService>();
     private readonly RecentLog _recent = new(time);
@@ -111,8 +111,8 @@ internal sealed partial class AgentService(
                 time
             );
             gates.Keep(parts.LimitsOf(present));
-            var patient = PatientOf(state, session, hasJoined: () => agent?.Incarnation > 0);
-            agent = new FleetAgent(SetupOf(parts, rules, config, session, patient, datasets, gates, budget, stoppingToken));
+            var retryingStore = RetryingStoreOf(state, session, hasJoined: () => agent?.Incarnation > 0);
+            agent = new FleetAgent(SetupOf(parts, rules, config, session, retryingStore, datasets, gates, budget, stoppingToken));
             using (agent)
             {
                 await RunAsync(agent, session, config, parts, datasets, gates, stoppingToken);
@@ -146,13 +146,13 @@ internal sealed partial class AgentService(
             agent.RunAsync,
             token => config.RunAsync(session.Bulletin, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => config.FollowAsync(_locals.Reader, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
-            token => datasets.RunAsync(() => Tell(agent, parts, config.Present, datasets), token),
-            token => ReportFaultsAsync(parts, () => Tell(agent, parts, config.Present, datasets), token),
+            token => datasets.RunAsync(() => UpdateFacts(agent, parts, config.Present, datasets), token),
+            token => ReportFaultsAsync(parts, () => UpdateFacts(agent, parts, config.Present, datasets), token),
             token => WatchAsync(agent, session, watch, token)
         );
     }
 
-    private PatientStateStore PatientOf(WatchedStateStore state, MqttSession session, Func<bool> hasJoined)
+    private RetryingStateStore RetryingStoreOf(WatchedStateStore state, MqttSession session, Func<bool> hasJoined)
     {
         var alert = new StartAlert(session, time);
         return new(state, time, _logger, notifier.Alive)
@@ -177,7 +177,7 @@ internal sealed partial class AgentService(
         IReadOnlyList<WebhookReport>? webhooks = null;
         while (true)
         {
-            await Task.Delay(s_betweenSigns, time, cancellationToken);
+            await Task.Delay(s_heartbeatInterval, time, cancellationToken);
             var fault = parts.StateFault();
             var reports = parts.Webhooks();
             if (_recent.TryRenew() || fault != reported || !WebhookReports.AreSame(reports, webhooks))
@@ -225,9 +225,9 @@ internal sealed partial class AgentService(
         }
 
         gates.Keep(parts.LimitsOf(settings));
-        Tell(agent, parts, present, datasets);
+        UpdateFacts(agent, parts, present, datasets);
         await ApplyAsync(datasets, settings, parts.LimitsOf(settings), cancellationToken);
-        Tell(agent, parts, present, datasets);
+        UpdateFacts(agent, parts, present, datasets);
     }
 
     // Applying reads the stored rows first. It retries, because a full disk may have space later.
@@ -243,7 +243,7 @@ internal sealed partial class AgentService(
         }
     }
 
-    private static void Tell(FleetAgent agent, AgentParts parts, TopicConfiguration present, AgentDatasets datasets) =>
+    private static void UpdateFacts(FleetAgent agent, AgentParts parts, TopicConfiguration present, AgentDatasets datasets) =>
         agent.Change(FactsOf(parts, present, datasets));
 
     private static AgentFacts FactsOf(AgentParts parts, TopicConfiguration present, AgentDatasets datasets)
@@ -262,7 +262,7 @@ internal sealed partial class AgentService(
     // Retries forever. An unreachable or refusing broker may recover, and an unattended gateway would not be restarted by hand.
     private async Task<MqttSession> ConnectAsync(MqttOptions options, AgentId agent, CancellationToken cancellationToken)
     {
-        var said = string.Empty;
+        var lastError = string.Empty;
         var pause = new ConnectPause();
         while (true)
         {
@@ -274,21 +274,21 @@ internal sealed partial class AgentService(
             }
             catch (ChannelException exception)
             {
-                if (exception.Message != said)
+                if (exception.Message != lastError)
                 {
-                    said = exception.Message;
-                    LogWaiting(said);
+                    lastError = exception.Message;
+                    LogWaiting(lastError);
                 }
 
-                notifier.Status($"waiting for the broker: {said}");
+                notifier.Status($"waiting for the broker: {lastError}");
                 for (
                     var left = pause.After(isRefused: exception.InnerException is MqttRefusedException);
                     left > TimeSpan.Zero;
-                    left -= s_betweenSigns
+                    left -= s_heartbeatInterval
                 )
                 {
                     notifier.Alive(); // The main loop has not started yet, so this loop sends the heartbeat.
-                    await Task.Delay(s_betweenSigns, time, cancellationToken);
+                    await Task.Delay(s_heartbeatInterval, time, cancellationToken);
                 }
             }
         }
@@ -299,7 +299,7 @@ internal sealed partial class AgentService(
         PolicyWatch rules,
         RemoteConfiguration config,
         MqttSession session,
-        PatientStateStore state,
+        RetryingStateStore state,
         AgentDatasets datasets,
         AgentGates gates,
         ByteBudget budget,

@@ -6,7 +6,7 @@ namespace FlameEdge.Agent.Serving;
 /// <summary>The last log lines, which an agent reports in its birth message. Thread-safe.</summary>
 internal sealed class RecentLog(TimeProvider time)
 {
-    private const int MostLines = 10;
+    private const int MaxLines = 10;
 
     // Each renewal costs a birth message of up to 4 KiB.
     private static readonly TimeSpan s_betweenRenewals = TimeSpan.FromSeconds(30);
@@ -23,7 +23,7 @@ internal sealed class RecentLog(TimeProvider time)
         var text = NoticeSize.Short(line.ReplaceLineEndings(" "))!; // not null: the argument is not null
         lock (_gate)
         {
-            _newest = [.. (_newest ?? []).Where(known => known.Text != text).TakeLast(MostLines - 1), new(time.GetUtcNow(), text)];
+            _newest = [.. (_newest ?? []).Where(known => known.Text != text).TakeLast(MaxLines - 1), new(time.GetUtcNow(), text)];
         }
     }
 

@@ -10,7 +10,7 @@ namespace FlameEdge.Agent.Serving;
 /// <param name="time">The clock.</param>
 internal sealed class RefusalEvents(Func<byte[], CancellationToken, Task> post, TimeProvider time)
 {
-    private const int MostPerSecond = 20;
+    private const int MaxPerSecond = 20;
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
     private readonly Queue<long> _sentAt = new();
     private int _leftOut;
@@ -22,14 +22,14 @@ internal sealed class RefusalEvents(Func<byte[], CancellationToken, Task> post, 
             _sentAt.Dequeue();
         }
 
-        if (_sentAt.Count == MostPerSecond)
+        if (_sentAt.Count == MaxPerSecond)
         {
             _leftOut++;
             Queues.CountDrop("refusal events");
             return;
         }
 
-        var happened = new JsonObject
+        var refusalEvent = new JsonObject
         {
             ["event"] = "refused",
             ["topic"] = topic,
@@ -37,11 +37,11 @@ internal sealed class RefusalEvents(Func<byte[], CancellationToken, Task> post, 
         };
         if (_leftOut > 0)
         {
-            happened["count"] = _leftOut;
+            refusalEvent["count"] = _leftOut;
         }
 
         _leftOut = 0;
         _sentAt.Enqueue(time.GetTimestamp());
-        await post(Encoding.UTF8.GetBytes(happened.ToJsonString()), cancellationToken);
+        await post(Encoding.UTF8.GetBytes(refusalEvent.ToJsonString()), cancellationToken);
     }
 }

@@ -18,7 +18,7 @@ namespace FlameEdge.Agent.Serving;
 internal sealed class RemoteConfiguration
 {
     // The names of removed items must fit into the agent's state message.
-    private const int MostRemoved = 32;
+    private const int MaxRemoved = 32;
 
     private readonly AsyncLock _changing = new();
     private readonly AgentConfiguration _started;
@@ -102,7 +102,7 @@ internal sealed class RemoteConfiguration
         else
         {
             var next = TopicConfiguration.Of(_local, _started, _policy, notice.Json, Present.Text);
-            string[] removed = [.. Present.Configuration.Items.Except(next.Configuration.Items).Take(MostRemoved)];
+            string[] removed = [.. Present.Configuration.Items.Except(next.Configuration.Items).Take(MaxRemoved)];
             Present = next with { Report = next.Report with { Removed = removed.Length > 0 ? removed : null } };
             KeepOnDisk(notice.Signature);
         }

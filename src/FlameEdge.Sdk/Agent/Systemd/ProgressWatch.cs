@@ -12,7 +12,7 @@ namespace FlameEdge.Agent.Systemd;
 /// <param name="status">Returns a readable status line.</param>
 /// <param name="time">The clock.</param>
 internal sealed class ProgressWatch(
-    IServiceSigns notifier,
+    IServiceReporter notifier,
     Func<TimeSpan> sinceTurn,
     Func<TimeSpan?> silence,
     Func<string> status,
@@ -27,12 +27,12 @@ internal sealed class ProgressWatch(
     /// <summary>Checks the progress and reports it until cancelled, three times in each watchdog timeout.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var said = string.Empty;
+        var lastStatus = string.Empty;
         while (true)
         {
-            if (status() is var line && line != said)
+            if (status() is var line && line != lastStatus)
             {
-                notifier.Status(said = line);
+                notifier.Status(lastStatus = line);
             }
 
             if (HasProgress)

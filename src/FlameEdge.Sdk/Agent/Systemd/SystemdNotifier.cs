@@ -8,7 +8,7 @@ namespace FlameEdge.Agent.Systemd;
 
 /// <summary>Reports the service's state to systemd through its notification socket. Does nothing if there is no socket.</summary>
 /// <seealso href="https://www.freedesktop.org/software/systemd/man/latest/sd_notify.html">sd_notify(3)</seealso>
-internal sealed class SystemdNotifier : IServiceSigns, IDisposable
+internal sealed class SystemdNotifier : IServiceReporter, IDisposable
 {
     private readonly Socket? _socket;
     private readonly EndPoint? _manager;

@@ -41,7 +41,7 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
                 _retained[topic] = notice;
             }
 
-            Tell(notice);
+            Publish(notice);
         }
 
         return Task.CompletedTask;
@@ -53,7 +53,7 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
         var topic = BulletinTopic.OfFleet(agent, BulletinKind.Alive);
         lock (_gate)
         {
-            Tell(_retained[topic] = new Bulletin(topic, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.AliveNote)));
+            Publish(_retained[topic] = new Bulletin(topic, JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.AliveNote)));
         }
     }
 
@@ -64,7 +64,7 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
         {
             if (_retained.Remove(topic))
             {
-                Tell(new Bulletin(topic, default));
+                Publish(new Bulletin(topic, default));
             }
         }
 
@@ -74,7 +74,7 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
     /// <inheritdoc/>
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var notices = Queues.DropOldest<Bulletin>(topic.MostWaiting, "notices");
+        var notices = Queues.DropOldest<Bulletin>(topic.MaxWaiting, "notices");
         lock (_gate)
         {
             foreach (var notice in _retained.Values.Where(notice => topic.Covers(notice.Topic)))
@@ -105,7 +105,7 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
     public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
         this.FirstAsync(topic, bound, timeProvider ?? TimeProvider.System, cancellationToken);
 
-    private void Tell(Bulletin notice)
+    private void Publish(Bulletin notice)
     {
         if (isRecording)
         {

@@ -63,7 +63,7 @@ public sealed partial class PresenceJson : JsonSerializerContext
     private const int MaximumBytes = 1024;
 
     // The rows of a million workers must add up within 64 bits. No real worker has so many.
-    private const long MostSamples = 1L << 43;
+    private const long MaxSamples = 1L << 43;
 
     /// <summary>Parses an agent's connection status from <paramref name="json"/>. Returns null if it is invalid.</summary>
     public static AliveNote? ReadAlive(ReadOnlySpan<byte> json) =>
@@ -71,7 +71,7 @@ public sealed partial class PresenceJson : JsonSerializerContext
 
     /// <summary>Parses a worker's presence note from <paramref name="json"/>. Returns null if it is invalid.</summary>
     public static HereNote? ReadHere(ReadOnlySpan<byte> json) =>
-        Read(json, Default.HereNote) is { Session: not null, Incarnation: > 0, Samples: >= 0 and <= MostSamples } note
+        Read(json, Default.HereNote) is { Session: not null, Incarnation: > 0, Samples: >= 0 and <= MaxSamples } note
             ? note with
             {
                 Peer = note.Peer is { IsUsable: true } peer ? peer : null,

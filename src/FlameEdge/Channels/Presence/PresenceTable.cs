@@ -103,7 +103,7 @@ public sealed class PresenceTable(
                     continue;
                 }
 
-                entry.EndDoubt();
+                entry.CancelGrace();
                 if (entry.Present is not null)
                 {
                     departed(worker);
@@ -143,7 +143,7 @@ public sealed class PresenceTable(
         {
             foreach (var entry in _workers.Values)
             {
-                entry.EndDoubt();
+                entry.CancelGrace();
             }
 
             _workers.Clear();
@@ -184,7 +184,7 @@ public sealed class PresenceTable(
         {
             if (entry is { IsHereConfirmed: true, IsAliveConfirmed: true })
             {
-                entry.EndDoubt();
+                entry.CancelGrace();
             }
 
             var peer = new Peer(worker, note.Incarnation, new PeerCard(note.Samples) { Replica = note.Replica, Data = note.Data });
@@ -209,8 +209,8 @@ public sealed class PresenceTable(
 
     private void Doubt(WorkerId worker, Entry entry, TimeSpan grace)
     {
-        entry.EndDoubt();
-        var doubt = entry.DoubtCount;
+        entry.CancelGrace();
+        var doubt = entry.GraceNumber;
         entry.Begin(time.CreateTimer(_ => EndOfGrace(worker, entry, doubt), null, grace, Timeout.InfiniteTimeSpan));
     }
 
@@ -218,12 +218,12 @@ public sealed class PresenceTable(
     {
         lock (_gate)
         {
-            if (entry.DoubtCount != doubt)
+            if (entry.GraceNumber != doubt)
             {
                 return;
             }
 
-            entry.EndDoubt();
+            entry.CancelGrace();
             if (entry.Present is not null && !(entry is { IsHereConfirmed: true, IsAliveConfirmed: true } && IsUp(entry)))
             {
                 Depart(worker, entry);
@@ -233,7 +233,7 @@ public sealed class PresenceTable(
 
     private void Depart(WorkerId worker, Entry entry)
     {
-        entry.EndDoubt();
+        entry.CancelGrace();
         entry.Present = null;
         departed(worker);
     }
@@ -257,13 +257,13 @@ public sealed class PresenceTable(
         public void Begin(ITimer timer) => Doubt = timer;
 
         /// <summary>Identifies the current grace period, because a timer may fire while it is being cancelled.</summary>
-        public int DoubtCount { get; private set; }
+        public int GraceNumber { get; private set; }
 
-        public void EndDoubt()
+        public void CancelGrace()
         {
             Doubt?.Dispose();
             Doubt = null;
-            DoubtCount++;
+            GraceNumber++;
         }
     }
 }

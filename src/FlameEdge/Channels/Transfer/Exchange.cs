@@ -31,11 +31,11 @@ public sealed partial class Exchange : IAsyncDisposable
     private readonly ILogger _logger;
     private readonly Func<ulong> _nextMessageId;
     private readonly Mailbox _mailbox;
-    private readonly Outbox _outbox;
+    private readonly OutgoingTransfers _outbox;
     private readonly Inbox _inbox;
     private readonly PacketPump _pump;
     private readonly ITimer _timer;
-    private readonly HashSet<string> _complainedAbout = [];
+    private readonly HashSet<string> _loggedReasons = [];
     private ChannelDrops _drops;
     private uint _answerCount;
     private long _sent;
@@ -67,7 +67,7 @@ public sealed partial class Exchange : IAsyncDisposable
         _time = time;
         _logger = logger;
         _mailbox = new Mailbox(options.MailboxCapacity, OnTaken);
-        _outbox = new Outbox(endpoint, options, time, Post, Wake);
+        _outbox = new OutgoingTransfers(endpoint, options, time, Post, Wake);
         _inbox = new Inbox(
             endpoint,
             port,
@@ -264,7 +264,7 @@ public sealed partial class Exchange : IAsyncDisposable
             }
 
             FlameEdgeMeter.Drop("unknown sender");
-            Disbelieve(drops => drops with { Strangers = drops.Strangers + 1 }, from, $"the plan does not put it on device {agent}");
+            CountDrop(drops => drops with { Strangers = drops.Strangers + 1 }, from, $"the plan does not put it on device {agent}");
             return;
         }
 
@@ -285,7 +285,7 @@ public sealed partial class Exchange : IAsyncDisposable
         catch (PayloadException exception)
         {
             FlameEdgeMeter.Drop("malformed");
-            Disbelieve(drops => drops with { Malformed = drops.Malformed + 1 }, from, exception.Message);
+            CountDrop(drops => drops with { Malformed = drops.Malformed + 1 }, from, exception.Message);
         }
     }
 
@@ -312,7 +312,7 @@ public sealed partial class Exchange : IAsyncDisposable
 
     private Outgoing Begin(Message message, UInt128 hash, IEnumerable<Peer> targets, bool isBroadcast, int quorum, Outgoing? former = null)
     {
-        var chunkBytes = Math.Min(MostChunkBytes, Math.Max(_port.QuickPacketBytes, message.Head.Length));
+        var chunkBytes = Math.Min(MaxChunkBytes, Math.Max(_port.QuickPacketBytes, message.Head.Length));
         if (message.Head.Length > chunkBytes || PacketHeader.CountOf(message.Body.Length, chunkBytes) > PacketHeader.MaximumChunkCount)
         {
             throw new ChannelException(
@@ -363,12 +363,12 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    private int MostChunkBytes =>
+    private int MaxChunkBytes =>
         Math.Clamp(_options.ChunkBytes, 1, Math.Min(PacketHeader.MaximumChunkBytes, _port.MaximumPacketBytes - PacketHeader.Size));
 
     // A message of one packet has no last chunk to hold back, so the whole message waits.
     private Task ReadyAsync(Message message, CancellationToken cancellationToken) =>
-        message.Until is { } until && message.Head.Length + message.Body.Length <= MostChunkBytes
+        message.Until is { } until && message.Head.Length + message.Body.Length <= MaxChunkBytes
             ? until.WaitAsync(cancellationToken)
             : Task.CompletedTask;
 
@@ -503,13 +503,13 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    private void Disbelieve(Func<ChannelDrops, ChannelDrops> count, WorkerId from, string why)
+    private void CountDrop(Func<ChannelDrops, ChannelDrops> count, WorkerId from, string why)
     {
         bool isNews;
         lock (_gate)
         {
             _drops = count(_drops);
-            isNews = _complainedAbout.Count < 64 && _complainedAbout.Add(why);
+            isNews = _loggedReasons.Count < 64 && _loggedReasons.Add(why);
         }
 
         if (isNews)

@@ -17,7 +17,7 @@ namespace FlameEdge.Channels.Transfer;
 internal sealed class FileAssembly : AssemblyBuffer
 {
     // At most 16 partial bodies wait for their senders, each for at most an hour.
-    private const int MostKept = 16;
+    private const int MaxKept = 16;
     private const string BodyEnding = ".body";
     private const string JournalEnding = ".journal";
     private static readonly TimeSpan s_keptFor = TimeSpan.FromHours(1);
@@ -151,7 +151,7 @@ internal sealed class FileAssembly : AssemblyBuffer
             .ToDictionary(files => files.Key, files => files.Max());
         foreach (var (index, (partial, touched)) in partials.OrderByDescending(entry => entry.Value).Index())
         {
-            if (partial != kept && (index >= MostKept || now - touched > s_keptFor))
+            if (partial != kept && (index >= MaxKept || now - touched > s_keptFor))
             {
                 Delete(partial);
             }

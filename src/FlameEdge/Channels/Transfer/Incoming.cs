@@ -15,7 +15,7 @@ internal sealed class Incoming : IDisposable
     public const int FirstWindow = 4;
 
     // With a window of one chunk, a slow link would be idle during each request.
-    private const int LeastWindow = 2;
+    private const int MinWindow = 2;
     private const int MaximumStallFactor = 10;
 
     // A line that loses packets pauses for several times as long as it usually needs for a chunk.
@@ -154,7 +154,7 @@ internal sealed class Incoming : IDisposable
         ProgressAt = _time.GetTimestamp();
         _stallAfter = _options.StallAfter;
         Measure();
-        _window = Math.Min(windowLimit, Math.Max(LeastWindow, Math.Min(_window + 1, _carriedInSecond)));
+        _window = Math.Min(windowLimit, Math.Max(MinWindow, Math.Min(_window + 1, _carriedInSecond)));
         return true;
     }
 

@@ -156,7 +156,7 @@ internal sealed class Outgoing
     public List<Target> Due(long now) =>
         [
             .. Targets.Values.Where(target =>
-                target.IsOpen && _time.GetElapsedTime(Math.Max(target.HeardAt, target.ToldAt), now) >= target.Pause
+                target.IsOpen && _time.GetElapsedTime(Math.Max(target.AnsweredAt, target.SentAt), now) >= target.Pause
             ),
         ];
 
@@ -217,7 +217,7 @@ internal sealed class Outgoing
         [
             .. Targets
                 .Values.Where(target =>
-                    target.IsHeld || (target.IsOpen && (target.Credit > 0 || _time.GetElapsedTime(target.HeardAt) < silence))
+                    target.IsHeld || (target.IsOpen && (target.Credit > 0 || _time.GetElapsedTime(target.AnsweredAt) < silence))
                 )
                 .Select(target => target.IsHeld ? int.MaxValue : target.Credit)
                 .OrderDescending(),

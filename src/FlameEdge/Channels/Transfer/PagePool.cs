@@ -11,7 +11,7 @@ internal static class PagePool
     public const int PageBytes = 1024 * 1024;
 
     // As many as the shared pool keeps of a size with two cores.
-    private const int MostFree = 64;
+    private const int MaxFree = 64;
     private static readonly ConcurrentBag<byte[]> s_free = [];
 
     /// <summary>The number of unused pages in the pool.</summary>
@@ -23,7 +23,7 @@ internal static class PagePool
     /// <summary>Takes back a page that is no longer referenced.</summary>
     public static void Return(byte[] page)
     {
-        if (s_free.Count < MostFree)
+        if (s_free.Count < MaxFree)
         {
             s_free.Add(page);
         }

@@ -31,13 +31,13 @@ internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
     public uint Sequence { get; set; }
 
     /// <summary>The time of the receiver's last answer about this message.</summary>
-    public long HeardAt { get; private set; } = now;
+    public long AnsweredAt { get; private set; } = now;
 
     /// <summary>The time of the receiver's last progress. The answer Hold is no progress.</summary>
     public long AdvancedAt { get; private set; } = now;
 
     /// <summary>The time when the message was last sent or offered to the receiver.</summary>
-    public long ToldAt { get; private set; } = now;
+    public long SentAt { get; private set; } = now;
 
     /// <summary>The time when the message began, or when the receiver last returned.</summary>
     public long BeganAt { get; private set; } = now;
@@ -51,25 +51,25 @@ internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
     /// <summary>Records an answer that shows progress.</summary>
     public void Advanced(long now)
     {
-        HeardAt = AdvancedAt = now;
+        AnsweredAt = AdvancedAt = now;
         Pause = _firstPause;
     }
 
     /// <summary>Records the answer Hold.</summary>
-    public void Held(long now) => HeardAt = now;
+    public void Held(long now) => AnsweredAt = now;
 
     /// <summary>Restarts the timeouts for a receiver that has returned or is new.</summary>
     public void Returned(long now)
     {
         IsPresent = true;
         Advanced(now);
-        BeganAt = ToldAt = now;
+        BeganAt = SentAt = now;
     }
 
     /// <summary>Records a repeat and doubles the next pause, up to a limit.</summary>
-    public void Told(long now, TimeSpan atMost)
+    public void Repeated(long now, TimeSpan atMost)
     {
-        ToldAt = now;
+        SentAt = now;
         Pause = Pause * 2 < atMost ? Pause * 2 : atMost;
     }
 }

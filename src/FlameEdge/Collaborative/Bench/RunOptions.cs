@@ -69,5 +69,5 @@ internal sealed record RunResult(List<double>[] Accuracies)
     public List<Verdict> Verdicts { get; } = [];
 
     /// <summary>The events of the run, in order.</summary>
-    public List<StoryLine> Story { get; } = [];
+    public List<StoryLine> Events { get; } = [];
 }

@@ -88,7 +88,7 @@ public sealed record StreamFigures
             [
                 .. seeds.Select(
                     (seed, i) =>
-                        new SeedFigures(seed.Seed, runs[i].Before, pairs[i].Isolated, pairs[i].Method, runs[i].PayloadBytes, runs[i].Story)
+                        new SeedFigures(seed.Seed, runs[i].Before, pairs[i].Isolated, pairs[i].Method, runs[i].PayloadBytes, runs[i].Events)
                 ),
             ],
             Smooth = (RatioOf(smooth95), RatioOf(smooth90)),

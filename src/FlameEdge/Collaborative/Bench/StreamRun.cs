@@ -22,7 +22,7 @@ internal sealed class StreamRun
     private readonly List<Delivery> _underway = [];
     private readonly Dictionary<ulong, int> _offered = [];
     private readonly Dictionary<ulong, string> _names;
-    private readonly List<StoryLine> _story = [];
+    private readonly List<StoryLine> _events = [];
     private float[] _start = [];
     private long _bytes;
 
@@ -58,7 +58,7 @@ internal sealed class StreamRun
         }
 
         result.PayloadBytes = _bytes;
-        result.Story.AddRange(_story);
+        result.Events.AddRange(_events);
         return result;
     }
 
@@ -109,14 +109,14 @@ internal sealed class StreamRun
         if (step.Alarm)
         {
             result.Alarms.Add(batch);
-            Tell(batch, "drift", stream.Site, "more errors than before");
+            AddEvent(batch, "drift", stream.Site, "more errors than before");
         }
 
         result.Verdicts.AddRange(step.Verdicts);
         foreach (var verdict in step.Verdicts)
         {
             _directory.Take(verdict);
-            Tell(
+            AddEvent(
                 batch,
                 "verdict",
                 stream.Site,
@@ -289,10 +289,10 @@ internal sealed class StreamRun
         var target = SiteOf(request.Target);
         if (!request.WantsModel)
         {
-            Tell(batch, "drift", target, $"rows of {Named(request)}, hardly or never seen here");
+            AddEvent(batch, "drift", target, $"rows of {Named(request)}, hardly or never seen here");
         }
 
-        Tell(batch, "request", target, request.WantsModel ? "a whole model" : Named(request));
+        AddEvent(batch, "request", target, request.WantsModel ? "a whole model" : Named(request));
         if (_options.Offers is not null && workload.Offers?.GetValueOrDefault(_options.Offers) is { } offers)
         {
             foreach (var demand in request.Classes)
@@ -398,13 +398,13 @@ internal sealed class StreamRun
         _bytes += packet?.Length ?? 0;
         if (packet is not null)
         {
-            Tell(batch + _options.DelayBatches, "packet", target, $"{packet.Length} bytes from {helper}");
+            AddEvent(batch + _options.DelayBatches, "packet", target, $"{packet.Length} bytes from {helper}");
         }
 
         _underway.Add(new Delivery(target, batch + _options.DelayBatches, packet, helper, label));
     }
 
-    private void Tell(int batch, string kind, int site, string text) => _story.Add(new StoryLine(batch + 1, kind, Name(site), text));
+    private void AddEvent(int batch, string kind, int site, string text) => _events.Add(new StoryLine(batch + 1, kind, Name(site), text));
 
     private string Named(KnowledgeRequest request) => string.Join(", ", request.Classes.Select(demand => NameOf(demand.LabelId)));
 

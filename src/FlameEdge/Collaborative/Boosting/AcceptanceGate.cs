@@ -10,8 +10,8 @@ public static class AcceptanceGate
     private const double LeastAuc = 0.70;
     private const double LeastAucLater = 0.60;
     private const int FewPositives = 4;
-    private const double MostBasePositives = 0.5;
-    private const float MostNormRatio = 10;
+    private const double MaxBasePositives = 0.5;
+    private const float MaxNormRatio = 10;
 
     /// <summary>
     /// Tests <paramref name="stage"/>, as received, on the target's rows. Returns null if it may be used, otherwise the reason for the
@@ -33,7 +33,7 @@ public static class AcceptanceGate
             return Refusal.NotFinite;
         }
 
-        if (LargestNorm(stage.Network) > MostNormRatio * stage.Averaging.Factor * MedianNorm(own))
+        if (LargestNorm(stage.Network) > MaxNormRatio * stage.Averaging.Factor * MedianNorm(own))
         {
             return Refusal.TooLarge;
         }
@@ -44,7 +44,7 @@ public static class AcceptanceGate
         }
 
         var scores = stage.Score(BinaryTraining.Stack(negatives)).ToArray();
-        if (BinaryTraining.PositiveRate(scores) > MostBasePositives)
+        if (BinaryTraining.PositiveRate(scores) > MaxBasePositives)
         {
             return Refusal.FiresOnOthers;
         }

@@ -12,7 +12,7 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     public const float Clip = 8;
 
     // The maximum weight of one row of a rare class. With more, chance would decide.
-    private const double MostWeight = 3;
+    private const double MaxWeight = 3;
 
     private static readonly int[] s_tests = [8, 16];
 
@@ -109,7 +109,7 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
         var rows = _rowsOfClass + _rowsOfOthers;
         var share = 1.0 / Math.Max(1, classCount);
         return (
-            Math.Clamp(share * rows / Math.Max(1, _rowsOfClass), 1, MostWeight),
+            Math.Clamp(share * rows / Math.Max(1, _rowsOfClass), 1, MaxWeight),
             Math.Min(1, (1 - share) * rows / Math.Max(1, _rowsOfOthers))
         );
     }

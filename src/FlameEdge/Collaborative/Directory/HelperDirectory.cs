@@ -10,7 +10,7 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
 {
     private static readonly TimeSpan s_remembered = TimeSpan.FromDays(30);
     private readonly SortedDictionary<string, SiteRecord> _records = new(StringComparer.Ordinal);
-    private readonly List<KnowledgeRequest> _standing = [];
+    private readonly List<KnowledgeRequest> _openRequests = [];
     private readonly TrustLedger _trust = new(name);
 
     /// <summary>The records, by site.</summary>
@@ -29,12 +29,12 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
 
         _records[record.Site] = record with { At = now };
         List<(KnowledgeRequest, RankedHelper)> answers = [];
-        foreach (var request in _standing.ToArray())
+        foreach (var request in _openRequests.ToArray())
         {
             if (HelperRanking.Rank(request, [_records[record.Site]], _trust.Of, clock.GetUtcNow(), settings) is [var helper])
             {
                 answers.Add((request, helper));
-                Stand(request, [helper]);
+                KeepOpen(request, [helper]);
             }
         }
 
@@ -45,7 +45,7 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     public void Leave(string site)
     {
         _records.Remove(site);
-        _standing.RemoveAll(request => request.Target == site);
+        _openRequests.RemoveAll(request => request.Target == site);
     }
 
     /// <summary>Returns the helpers for a request, best first. Classes without a helper stay open until a site can help.</summary>
@@ -58,7 +58,7 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
             clock.GetUtcNow(),
             settings
         );
-        Stand(request, ranked);
+        KeepOpen(request, ranked);
         return ranked;
     }
 
@@ -88,29 +88,29 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     }
 
     // A helper for one of two new classes may appear first. The request for the other class stays open.
-    private void Stand(KnowledgeRequest request, IReadOnlyList<RankedHelper> helpers)
+    private void KeepOpen(KnowledgeRequest request, IReadOnlyList<RankedHelper> helpers)
     {
         foreach (
-            var (i, older) in _standing
+            var (i, older) in _openRequests
                 .Index()
                 .Where(entry => entry.Item.Target == request.Target && entry.Item.WantsModel == request.WantsModel)
                 .ToArray()
         )
         {
-            _standing[i] = older with
+            _openRequests[i] = older with
             {
                 Classes = [.. older.Classes.Where(demand => request.Classes.All(asked => asked.LabelId != demand.LabelId))],
             };
         }
 
-        _standing.RemoveAll(older => older.Classes.Count == 0);
+        _openRequests.RemoveAll(older => older.Classes.Count == 0);
         ClassDemand[] rest =
             request.WantsModel && helpers.Count > 0
                 ? []
                 : [.. request.Classes.Where(demand => !helpers.Any(helper => helper.Classes.Contains(demand.LabelId)))];
         if (rest.Length > 0)
         {
-            _standing.Add(request with { Classes = rest });
+            _openRequests.Add(request with { Classes = rest });
         }
     }
 }

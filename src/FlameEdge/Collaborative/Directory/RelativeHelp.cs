@@ -11,7 +11,7 @@ internal static class RelativeHelp
     public const int FewestRows = 5;
 
     /// <summary>More rows give no better specialist.</summary>
-    public const int MostRows = 80;
+    public const int MaxRows = 80;
 
     /// <summary>A record has its counts to within this factor.</summary>
     public const double Rounding = 0.95;
@@ -20,9 +20,9 @@ internal static class RelativeHelp
     public static ulong HeldOf(int rows) => (ulong)Math.Max(1, rows);
 
     /// <summary>True if a site with such a specialist asks no more.</summary>
-    public static bool IsEnough(int rows) => rows >= MostRows * Rounding;
+    public static bool IsEnough(int rows) => rows >= MaxRows * Rounding;
 
     /// <summary>True if a helper has twice as many rows as the specialist that the asking site has.</summary>
     public static bool Covers(ClassRecord known, ClassDemand demand) =>
-        known.Count >= Math.Clamp(2.0 * demand.Held, FewestRows, MostRows) * Rounding;
+        known.Count >= Math.Clamp(2.0 * demand.Held, FewestRows, MaxRows) * Rounding;
 }

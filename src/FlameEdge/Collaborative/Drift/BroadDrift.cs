@@ -31,19 +31,19 @@ public sealed class BroadDrift(double rise, int windowBatches = 4) : IRemembered
         var error = total == 0 ? 0 : (double)_recent.Sum(batch => batch.Errors) / total;
         var reference = Math.Max(0.02, _mean);
         var deviation = Math.Sqrt(reference * (1 - reference) / Math.Max(1, total));
-        var stands =
+        var isRaised =
             _quiet >= 20
             && rise > 0
             && _recent.Count == windowBatches
             && error > _mean + least
             && error > reference + (deviations * deviation);
-        if (!stands && rows > 0)
+        if (!isRaised && rows > 0)
         {
             _quiet++;
             _mean += (((double)errors / rows) - _mean) / Math.Min(_quiet, 100);
         }
 
-        return stands;
+        return isRaised;
     }
 
     void IRemembered.Write(SnapshotWriter writer)

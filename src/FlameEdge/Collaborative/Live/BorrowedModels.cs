@@ -7,7 +7,7 @@ namespace FlameEdge.Collaborative.Live;
 /// <param name="setup">The live site.</param>
 internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
 {
-    private const int Most = 8;
+    private const int MaxModels = 8;
     private readonly List<Borrowed> _models = [];
     private readonly Dictionary<string, Lender> _lenders = new(StringComparer.Ordinal);
 
@@ -18,7 +18,7 @@ internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
     public void Add(string helper, PastModel model)
     {
         _models.Add(new(helper, model, model.Open()));
-        if (_models.Count > Most)
+        if (_models.Count > MaxModels)
         {
             _models.RemoveAt(0);
         }

@@ -18,7 +18,7 @@ namespace FlameEdge.Collaborative.Live;
 /// <param name="time">The clock.</param>
 internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeProvider time) : IWindowLearner
 {
-    private const int MostWaiting = 4096;
+    private const int MaxWaiting = 4096;
     private const int RowsOfBatch = 16;
     private const float SureOfHint = 0.8f;
 
@@ -199,7 +199,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             return Shown(known.Naming);
         }
 
-        return RowOf(window) is { } row ? Shown(site.Look(row, Measured(device, window))) : null;
+        return RowOf(window) is { } row ? Shown(site.Classify(row, Measured(device, window))) : null;
     }
 
     /// <inheritdoc/>
@@ -331,7 +331,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
 
         _waiting.Enqueue((row, label, time.GetTimestamp()));
         _enqueued++;
-        if (_waiting.Count > MostWaiting)
+        if (_waiting.Count > MaxWaiting)
         {
             _waiting.Dequeue();
             Queues.CountDrop("labelled rows");

@@ -16,7 +16,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
 {
     private const double Closer = 0.8;
     private const int RowsOfStep = 16;
-    private const int MostSteps = 20;
+    private const int MaxSteps = 20;
     private const int Young = 50;
     private readonly PresentConditions _present = new(setup.RowSize);
     private readonly PastModels _past = new(setup);
@@ -38,11 +38,11 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     {
         Rows++;
         _present.Add(row.Span);
-        return Look(row, relative);
+        return Classify(row, relative);
     }
 
     /// <summary>Classifies a row without counting it.</summary>
-    public Naming Look(ReadOnlyMemory<float> row, RelativeNaming? relative = null)
+    public Naming Classify(ReadOnlyMemory<float> row, RelativeNaming? relative = null)
     {
         var conditions = _present.Now;
         var lent = conditions is { } now ? _borrowed.Closest(now) : null;
@@ -89,7 +89,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
             newest = Math.Max(newest, named[row].Row);
 
             // A row from before the site started is classified now. That also shows which model is right.
-            var (naming, at) = named[row].Row == 0 ? (Look(samples.Slice(row * setup.RowSize, setup.RowSize)), Rows) : named[row];
+            var (naming, at) = named[row].Row == 0 ? (Classify(samples.Slice(row * setup.RowSize, setup.RowSize)), Rows) : named[row];
             _shares.Judge(labels[row], naming);
 
             // The rows of one answer are nearly equal, so they count only if they were classified before the answer arrived. Stored
@@ -108,7 +108,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         var step = site.Learn(samples, labels);
 
         // If few rows get a label, each one is learned for more steps.
-        site.Repeat((int)Math.Min(MostSteps, (Rows - _learned) / RowsOfStep) - 1);
+        site.Repeat((int)Math.Min(MaxSteps, (Rows - _learned) / RowsOfStep) - 1);
         _learned = Rows;
         _past.Add(samples.Span, newest, _present, site.Ensemble.Model);
         return step;

@@ -5,7 +5,7 @@ namespace FlameEdge.Collaborative.Live;
 /// <summary>Describes the values of a window that deviate most from the usual, such as <c>motor.amps up, outlet_bar down</c>.</summary>
 internal static class MovedValues
 {
-    private const int MostFields = 2;
+    private const int MaxFields = 2;
     private const string Mean = " mean";
 
     // A second field is named if it is clearly off too.
@@ -20,7 +20,7 @@ internal static class MovedValues
             .Select(static field => field.MaxBy(Weight))
             .OrderByDescending(static value => Math.Abs(value.Z))
             .Where(static (value, place) => place == 0 || Math.Abs(value.Z) >= LeastOfSecond);
-        return string.Join(", ", fields.Take(MostFields).Select(static value => $"{Short(value.Name)} {(value.Z > 0 ? "up" : "down")}"));
+        return string.Join(", ", fields.Take(MaxFields).Select(static value => $"{Short(value.Name)} {(value.Z > 0 ? "up" : "down")}"));
     }
 
     private static string FieldOf(string name) => WindowNames.Split(name)?.Field ?? name[..Math.Max(0, name.LastIndexOf(' '))];

@@ -8,9 +8,9 @@ namespace FlameEdge.Collaborative.Live;
 /// </summary>
 internal sealed class NamedRows
 {
-    private const int Most = 4096;
-    private readonly Dictionary<ulong, Entry> _named = new(Most + 1);
-    private readonly Queue<ulong> _order = new(Most + 1);
+    private const int MaxRows = 4096;
+    private readonly Dictionary<ulong, Entry> _named = new(MaxRows + 1);
+    private readonly Queue<ulong> _order = new(MaxRows + 1);
 
     /// <summary>Stores the prediction for a row. For equal rows, the first one is kept.</summary>
     /// <param name="row">The row.</param>
@@ -25,7 +25,7 @@ internal sealed class NamedRows
         }
 
         _order.Enqueue(key);
-        if (_order.Count > Most)
+        if (_order.Count > MaxRows)
         {
             _named.Remove(_order.Dequeue());
         }

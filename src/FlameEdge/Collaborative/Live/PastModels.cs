@@ -10,7 +10,7 @@ namespace FlameEdge.Collaborative.Live;
 /// </summary>
 internal sealed class PastModels(SiteSetup setup) : IRemembered
 {
-    private const int Most = 32;
+    private const int MaxModels = 32;
     private const int RowsOfOne = 125;
     private readonly ulong[] _labelIds = setup.LabelIds;
     private readonly List<PastModel> _models = [];
@@ -49,7 +49,7 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
         }
 
         _models.Add(new(then, ModelPacket.Of(model, 0, setup.InputContract, _labelIds)));
-        if (_models.Count > Most)
+        if (_models.Count > MaxModels)
         {
             _models.RemoveAt(OlderOfTheMostAlike());
         }

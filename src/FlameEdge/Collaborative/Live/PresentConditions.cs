@@ -9,7 +9,7 @@ internal sealed class PresentConditions(int width) : IRemembered
     private const double Window = 250;
     private const int Fewest = 32;
     private const int NotedEvery = 50;
-    private const int MostNoted = 100;
+    private const int MaxNoted = 100;
     private readonly double[] _means = new double[width];
     private readonly Queue<(long Row, Conditions Conditions)> _noted = new();
 
@@ -87,7 +87,7 @@ internal sealed class PresentConditions(int width) : IRemembered
         }
 
         _noted.Enqueue((Rows, Conditions.Of(_means)));
-        if (_noted.Count > MostNoted)
+        if (_noted.Count > MaxNoted)
         {
             _noted.Dequeue();
         }

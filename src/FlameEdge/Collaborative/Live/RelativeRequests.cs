@@ -10,7 +10,7 @@ namespace FlameEdge.Collaborative.Live;
 internal sealed class RelativeRequests(SiteSetup setup, Site site, RelativeSpecialists relative)
 {
     // A message has no room for more.
-    private const int MostClasses = 64;
+    private const int MaxClasses = 64;
 
     /// <summary>The requests for relative specialists that are due.</summary>
     /// <param name="classCount">The number of classes that have a name.</param>
@@ -18,7 +18,7 @@ internal sealed class RelativeRequests(SiteSetup setup, Site site, RelativeSpeci
         [
             .. from wanted in relative.TakeDemands(classCount)
             group wanted by string.Join(' ', wanted.Excluded) into alike
-            from part in alike.Chunk(MostClasses)
+            from part in alike.Chunk(MaxClasses)
             select site.Request([.. part.Select(static wanted => wanted.Demand)], part[0].Excluded) with
             {
                 IsRelative = true,

@@ -11,7 +11,7 @@ namespace FlameEdge.Collaborative.Live;
 internal sealed class RowMaker
 {
     // The scale comes from healthy windows. A fault hundreds of deviations away would make the network's values infinite.
-    private const double MostDeviations = 8;
+    private const double MaxDeviations = 8;
     private readonly DataDescription _description;
     private readonly FeatureStatistics _scale;
     private int[]? _places;
@@ -74,6 +74,6 @@ internal sealed class RowMaker
 
         var row = Array.ConvertAll(values, static value => (double)value);
         _scale.Standardize(row);
-        return Array.ConvertAll(row, static value => (float)Math.Clamp(value, -MostDeviations, MostDeviations));
+        return Array.ConvertAll(row, static value => (float)Math.Clamp(value, -MaxDeviations, MaxDeviations));
     }
 }

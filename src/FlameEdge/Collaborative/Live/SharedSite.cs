@@ -119,7 +119,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
         });
 
     /// <summary>Classifies a row without counting it.</summary>
-    public Naming Look(float[] row, DeviceRow? measured = null) => Locked(() => _live.Look(row, NameRelative(measured)));
+    public Naming Classify(float[] row, DeviceRow? measured = null) => Locked(() => _live.Classify(row, NameRelative(measured)));
 
     /// <summary>Works on the relative specialists; does nothing in a job without them.</summary>
     public void WithRelative(Action<RelativeSpecialists> work)

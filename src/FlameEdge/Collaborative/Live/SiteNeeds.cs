@@ -12,10 +12,10 @@ namespace FlameEdge.Collaborative.Live;
 /// <param name="Collaborates">False for a site that asks no neighbour.</param>
 internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, RelativeSpecialists? Relative, bool Collaborates)
 {
-    private const int MostNames = 3;
+    private const int MaxNames = 3;
 
     // An agent's state has 4 KiB for all its workers.
-    private const int MostKnown = 16;
+    private const int MaxKnown = 16;
 
     /// <summary>
     /// Returns the site's needs, most urgent first. Each text follows the agent's name, such as <c>has 4 rows of bearing and needs 5</c>.
@@ -38,7 +38,7 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         var borrowed = (Relative?.Borrowed ?? []).Concat(((ISite)Site).Specialists).ToLookup(static held => held.Label);
         return
         [
-            .. from one in Classes.Take(MostKnown).Index()
+            .. from one in Classes.Take(MaxKnown).Index()
             let rows = (int)Math.Min(int.MaxValue, RowsOf(one.Index))
             let isFault = one.Index > 0
             select new SiteClass(one.Item, rows)
@@ -59,7 +59,7 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         names.Count switch
         {
             1 => names[0],
-            > MostNames => $"{string.Join(", ", names.Take(MostNames))} and {names.Count - MostNames} more",
+            > MaxNames => $"{string.Join(", ", names.Take(MaxNames))} and {names.Count - MaxNames} more",
             _ => $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}",
         };
 

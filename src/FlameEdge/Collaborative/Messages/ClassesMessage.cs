@@ -6,7 +6,7 @@ namespace FlameEdge.Collaborative.Messages;
 /// <summary>Encodes class names: a count (1 byte), then for each name its length (2 bytes) and its UTF-8.</summary>
 internal static class ClassesMessage
 {
-    private const int MostClasses = 32;
+    private const int MaxClasses = 32;
     private const int LeastBytesOfName = 3;
 
     public static byte[] Write(IReadOnlyCollection<string> names) =>
@@ -16,7 +16,7 @@ internal static class ClassesMessage
     public static IReadOnlyList<string> Read(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes, "list of classes");
-        var names = new string[reader.Count(MostClasses, LeastBytesOfName)];
+        var names = new string[reader.Count(MaxClasses, LeastBytesOfName)];
         foreach (ref var name in names.AsSpan())
         {
             name = reader.Text();

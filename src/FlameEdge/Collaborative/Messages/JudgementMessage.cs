@@ -10,7 +10,7 @@ internal static class JudgementMessage
 {
     private const byte Version = 1;
     private const byte Accepted = 255;
-    private const float MostGain = 1e9f;
+    private const float MaxGain = 1e9f;
 
     public static byte[] Write(Verdict verdict) =>
         new WireWriter()
@@ -18,7 +18,7 @@ internal static class JudgementMessage
             .Byte(verdict.Refusal is { } refusal ? (byte)refusal : Accepted)
             .Long(verdict.LabelId)
             .Long(verdict.Content)
-            .Number(Math.Clamp(verdict.Gain, -MostGain, MostGain))
+            .Number(Math.Clamp(verdict.Gain, -MaxGain, MaxGain))
             .Worker(verdict.Helper)
             .Bytes;
 
@@ -40,7 +40,7 @@ internal static class JudgementMessage
 
         var label = reader.Long();
         var content = reader.Long();
-        var gain = reader.Number(-MostGain, MostGain);
+        var gain = reader.Number(-MaxGain, MaxGain);
         var helper = reader.Worker();
         reader.End();
         return new Verdict(target, helper, label, content, refusal == Accepted ? null : (Refusal)refusal, gain);

@@ -7,18 +7,18 @@ namespace FlameEdge.Collaborative.Messages;
 internal static class RankingMessage
 {
     private const byte Version = 1;
-    private const int MostHelpers = 32;
-    private const int MostLabels = 64;
+    private const int MaxHelpers = 32;
+    private const int MaxLabels = 64;
 
     public static byte[] Write(uint number, IReadOnlyList<RankedHelper> helpers) =>
         new WireWriter()
             .Byte(Version)
             .Int(number)
-            .Items([.. helpers.Take(MostHelpers)], static (writer, helper) =>
+            .Items([.. helpers.Take(MaxHelpers)], static (writer, helper) =>
                 writer
                     .Worker(helper.Site)
                     .Number(helper.Score)
-                    .Items([.. helper.Classes.Take(MostLabels)], static (inner, label) => inner.Long(label))
+                    .Items([.. helper.Classes.Take(MaxLabels)], static (inner, label) => inner.Long(label))
             )
             .Bytes;
 
@@ -33,12 +33,12 @@ internal static class RankingMessage
         }
 
         var number = reader.Int();
-        var helpers = new RankedHelper[reader.Count(MostHelpers, 7)];
+        var helpers = new RankedHelper[reader.Count(MaxHelpers, 7)];
         foreach (ref var helper in helpers.AsSpan())
         {
             var site = reader.Worker();
             var score = reader.Number(0, 1);
-            var labels = new ulong[reader.Count(MostLabels, 8)];
+            var labels = new ulong[reader.Count(MaxLabels, 8)];
             foreach (ref var label in labels.AsSpan())
             {
                 label = reader.Long();

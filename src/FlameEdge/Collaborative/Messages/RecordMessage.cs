@@ -10,7 +10,7 @@ namespace FlameEdge.Collaborative.Messages;
 internal static class RecordMessage
 {
     /// <summary>The maximum number of classes of a site in a job.</summary>
-    public const int MostClasses = 255;
+    public const int MaxClasses = 255;
 
     private const byte Version = 1;
     private const int Willing = 1;
@@ -44,7 +44,7 @@ internal static class RecordMessage
         var contract = reader.Long();
         var batches = reader.Int();
         var link = reader.Byte();
-        var classes = new ClassRecord[reader.Count(MostClasses, 10)];
+        var classes = new ClassRecord[reader.Count(MaxClasses, 10)];
         foreach (ref var known in classes.AsSpan())
         {
             known = new ClassRecord(reader.Long(), reader.Byte(), reader.Byte());

@@ -11,15 +11,15 @@ namespace FlameEdge.Collaborative.Messages;
 internal static class RequestMessage
 {
     /// <summary>The maximum number of classes in one request.</summary>
-    public const int MostWanted = 64;
+    public const int MaxWanted = 64;
 
     private const byte Version = 1;
     private const int WholeModel = 1;
     private const int WithHeld = 2;
     private const int Relative = 4;
-    private const int MostExcluded = 64;
+    private const int MaxExcluded = 64;
     private const int LeastBudget = 64;
-    private const int MostBudget = 1 << 20;
+    private const int MaxBudget = 1 << 20;
 
     public static byte[] Write(KnowledgeRequest request) =>
         new WireWriter()
@@ -31,13 +31,13 @@ internal static class RequestMessage
             .Byte((byte)request.AveragingFactor)
             .Int((uint)request.BudgetBytes)
             .Items(
-                [.. request.Classes.Take(MostWanted)],
+                [.. request.Classes.Take(MaxWanted)],
                 Holds(request)
                     ? static (writer, demand) => writer.Long(demand.LabelId).Number(demand.Weight).Long(demand.Held)
                     : static (writer, demand) => writer.Long(demand.LabelId).Number(demand.Weight)
             )
             .Items(request.Counts, static (writer, count) => writer.Long(count.Key).Int((uint)Math.Min(count.Value, uint.MaxValue)))
-            .Items([.. request.Excluded.TakeLast(MostExcluded)], static (writer, worker) => writer.Worker(worker))
+            .Items([.. request.Excluded.TakeLast(MaxExcluded)], static (writer, worker) => writer.Worker(worker))
             .Bytes;
 
     /// <summary>The request that <paramref name="target"/> sent.</summary>
@@ -56,25 +56,25 @@ internal static class RequestMessage
         var lineage = reader.Int();
         var factor = reader.Byte();
         var budget = reader.Int();
-        if (factor is 0 or > 64 || budget is < LeastBudget or > MostBudget)
+        if (factor is 0 or > 64 || budget is < LeastBudget or > MaxBudget)
         {
             throw reader.Fault($"the averaging factor {factor} or the budget of {budget} bytes is out of range");
         }
 
         var holds = (flags & WithHeld) != 0;
-        var classes = new ClassDemand[reader.Count(MostWanted, holds ? 20 : 12)];
+        var classes = new ClassDemand[reader.Count(MaxWanted, holds ? 20 : 12)];
         foreach (ref var demand in classes.AsSpan())
         {
             demand = new ClassDemand(reader.Long(), reader.Number(1e-6f, 1e9f)) { Held = holds ? reader.Long() : 0 };
         }
 
         var counts = new Dictionary<ulong, double>();
-        for (var left = reader.Count(RecordMessage.MostClasses, 12); left > 0; left--)
+        for (var left = reader.Count(RecordMessage.MaxClasses, 12); left > 0; left--)
         {
             counts[reader.Long()] = reader.Int();
         }
 
-        var excluded = new string[reader.Count(MostExcluded, 2)];
+        var excluded = new string[reader.Count(MaxExcluded, 2)];
         foreach (ref var worker in excluded.AsSpan())
         {
             worker = reader.Worker();

@@ -10,7 +10,7 @@ namespace FlameEdge.Collaborative.Messages;
 internal static class WishMessage
 {
     private const byte Version = 1;
-    private const int MostFeatures = 4096;
+    private const int MaxFeatures = 4096;
 
     // Larger than any real distance. It means that the site has no model.
     private const float Furthest = 1e6f;
@@ -44,7 +44,7 @@ internal static class WishMessage
         var number = reader.Int();
         var distance = reader.Number(0, Furthest);
         var count = reader.Short();
-        if (count != 0 && (count != features || count > MostFeatures))
+        if (count != 0 && (count != features || count > MaxFeatures))
         {
             throw reader.Fault($"it has conditions of {count} features, the rows here have {features}");
         }

@@ -77,9 +77,9 @@ public ref partial struct PacketReader
             var width = i < layers.Length - 1 ? Count(Short(), 1, ushort.MaxValue, "units") : Count(Short(), 1, 1, "outputs");
             size += width * (inputs + 1L);
             layers[i] =
-                size <= MostScattered
+                size <= MaxScattered
                     ? new ScatteredLayer(inputs, Sparse())
-                    : throw Fault($"single weights of a network of {size} parameters, more than {MostScattered}");
+                    : throw Fault($"single weights of a network of {size} parameters, more than {MaxScattered}");
             if (layers[i].Values.Length != width * (inputs + 1))
             {
                 throw Fault($"a layer of {width} units with {inputs} inputs cannot have {layers[i].Values.Length} parameters");
@@ -136,8 +136,8 @@ public ref partial struct PacketReader
     private QuantizedConvolution[] Channels(int inputs)
     {
         int channels = Short();
-        var height = Count(Byte(), 1, MostImageEdge, "rows of an image");
-        var width = Count(Byte(), 1, MostImageEdge, "columns of an image");
+        var height = Count(Byte(), 1, MaxImageEdge, "rows of an image");
+        var width = Count(Byte(), 1, MaxImageEdge, "columns of an image");
         if ((long)channels * height * width != inputs)
         {
             throw Fault($"an image of {channels} x {height} x {width} is not the {inputs} values it takes");
@@ -156,9 +156,9 @@ public ref partial struct PacketReader
             var units = Units();
             var fanIn = (long)channels * shape.Window * shape.Window;
             work += units.Kept.Count * fanIn * shape.High * shape.Wide;
-            if (work > MostWork)
+            if (work > MaxWork)
             {
-                throw Fault($"its convolutions cost {work} multiplications a row, more than {MostWork}");
+                throw Fault($"its convolutions cost {work} multiplications a row, more than {MaxWork}");
             }
 
             layers[i] = new QuantizedConvolution(units, shape, Layer((int)fanIn, units.Kept.Count));

@@ -11,13 +11,13 @@ namespace FlameEdge.Collaborative.Packets;
 public ref partial struct PacketReader
 {
     /// <summary>Rows and columns of the largest image that convolutions of a packet may take.</summary>
-    internal const int MostImageEdge = 64;
+    internal const int MaxImageEdge = 64;
 
     private const int MaxLayers = 8;
 
     // Limits the cost of a packet to about one millisecond per row.
-    private const long MostWork = 4 << 20;
-    private const int MostScattered = 1 << 20;
+    private const long MaxWork = 4 << 20;
+    private const int MaxScattered = 1 << 20;
     private ReadOnlySpan<byte> _rest;
 
     private PacketReader(ReadOnlySpan<byte> rest) => _rest = rest;

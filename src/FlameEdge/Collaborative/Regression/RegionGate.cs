@@ -7,7 +7,7 @@ namespace FlameEdge.Collaborative.Regression;
 internal static class RegionGate
 {
     private const int FewRows = 4;
-    private const double MostOutside = 0.5;
+    private const double MaxOutside = 0.5;
 
     /// <summary>
     /// Returns null if the specialist may be used. It must be finite and fire on at most half of the other rows. It must also reduce the
@@ -26,7 +26,7 @@ internal static class RegionGate
         }
 
         var firing = stage.Outputs(RegionTraining.Features(outside)).Where((score, i) => i % 2 == 0 && score > 0).Count();
-        if (firing > MostOutside * outside.Count)
+        if (firing > MaxOutside * outside.Count)
         {
             return Refusal.FiresOnOthers;
         }

@@ -24,8 +24,8 @@ internal sealed class RegionIntake(
     private const double EvictBelow = -3;
     private const int Half = 16;
     private const float Pull = 0.02f;
-    private const int MostWaiting = 64;
-    private const int MostUnits = 4096;
+    private const int MaxWaiting = 64;
+    private const int MaxUnits = 4096;
     private readonly ulong[] _regionIds = [.. setup.Classes.Select(SiteSetup.LabelId)];
     private readonly List<Arrival> _waiting = [];
 
@@ -46,7 +46,7 @@ internal sealed class RegionIntake(
 
         var kept = bytes.ToArray();
         _waiting.AddRange(packet.Classes.Select(knowledge => ArrivalOf(packet, knowledge, kept, helper)));
-        while (_waiting.Count > MostWaiting)
+        while (_waiting.Count > MaxWaiting)
         {
             _waiting.RemoveAt(0);
             Queues.CountDrop("Canoe packets");
@@ -238,7 +238,7 @@ internal sealed class RegionIntake(
             widths.Length > 2
                 && widths[0] == setup.RowSize
                 && widths[^1] == RegionStage.OutputCount
-                && widths[1..].All(width => width is > 0 and <= MostUnits),
+                && widths[1..].All(width => width is > 0 and <= MaxUnits),
             "a specialist has another size"
         );
         var network = new DenseNetwork(widths);

@@ -24,7 +24,7 @@ public sealed class RegionSite : ISite
     private readonly ValueRegions _regions;
     private readonly ExampleStore _replay;
     private readonly RegionIntake _intake;
-    private readonly RegionKnowledgeProvider _desk;
+    private readonly RegionKnowledgeProvider _provider;
     private readonly DemandBook _demand;
     private readonly RecentBatches _recent;
     private readonly RegionWatch _watch;
@@ -50,7 +50,7 @@ public sealed class RegionSite : ISite
         _replay = new ExampleStore(regions.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0));
         _random = new PortableRandom(setup.Seed, 1);
         _intake = new RegionIntake(setup, settings, Ensemble, _replay, _random, clock);
-        _desk = new RegionKnowledgeProvider(setup, settings, model, _random, clock);
+        _provider = new RegionKnowledgeProvider(setup, settings, model, _random, clock);
         _demand = new DemandBook(settings, regions.Count);
         _recent = new RecentBatches(regions.Count);
         _watch = new RegionWatch(regions.Count);
@@ -145,12 +145,12 @@ public sealed class RegionSite : ISite
     public void Revoke(ulong modelHash) => _intake.Revoke(modelHash);
 
     /// <summary>Returns the packet for a request, or null if no requested region is known well enough.</summary>
-    public byte[]? Help(KnowledgeRequest request) => _desk.Answer(request);
+    public byte[]? Help(KnowledgeRequest request) => _provider.Answer(request);
 
     /// <summary>
     /// Returns this site's record for the directory. For each region it has the row count, and how often predictions were in that region.
     /// </summary>
-    public SiteRecord Record() => _desk.Record(Batches, region => _replay.Seen(region), _watch.Recall);
+    public SiteRecord Record() => _provider.Record(Batches, region => _replay.Seen(region), _watch.Recall);
 
     IEnumerable<(int Label, PacketOrigin Origin)> ITarget.Specialists => Ensemble.Stages.Select(stage => (stage.Region, stage.Origin));
 
@@ -161,7 +161,7 @@ public sealed class RegionSite : ISite
     void IRemembered.Write(SnapshotWriter writer)
     {
         writer.Hash(_setup.InputContract);
-        writer.Long(_desk.Lineage);
+        writer.Long(_provider.Lineage);
         writer.Long(Batches);
         foreach (var part in Parts)
         {
@@ -174,7 +174,7 @@ public sealed class RegionSite : ISite
     void IRemembered.Read(SnapshotReader reader)
     {
         SnapshotReader.Require(reader.Hash() == _setup.InputContract, "it was made for other inputs");
-        SnapshotReader.Require(reader.Long() == _desk.Lineage, "its network had other initial parameters");
+        SnapshotReader.Require(reader.Long() == _provider.Lineage, "its network had other initial parameters");
         Batches = reader.Long();
         foreach (var part in Parts)
         {
@@ -185,7 +185,7 @@ public sealed class RegionSite : ISite
     }
 
     private IEnumerable<IRemembered> Parts =>
-        new object[] { Ensemble.Model, _replay, _desk, _intake, _demand, _recent, _watch }.OfType<IRemembered>();
+        new object[] { Ensemble.Model, _replay, _provider, _intake, _demand, _recent, _watch }.OfType<IRemembered>();
 
     private bool Watch(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values, int[] labels, float[] predicted)
     {
@@ -203,7 +203,7 @@ public sealed class RegionSite : ISite
         {
             float[] stored = [.. samples.Span.Slice(row * width, width), values[row]];
             _replay.Add(stored, labels[row]);
-            _desk.Add(stored, labels[row]);
+            _provider.Add(stored, labels[row]);
         }
     }
 
@@ -238,7 +238,7 @@ public sealed class RegionSite : ISite
                     Classes = [new ClassDemand(_regionIds[region], Math.Max(1, _recent.Seen(region)))],
                     Counts = _replay.Classes.ToDictionary(known => _regionIds[known], known => (double)_replay.Seen(known)),
                     InputContract = _setup.InputContract,
-                    Lineage = _desk.Lineage,
+                    Lineage = _provider.Lineage,
                     BudgetBytes = _settings.Extraction.BudgetBytes,
                     Excluded = [.. _demand.Tried(region)],
                 }),

@@ -12,7 +12,7 @@ namespace FlameEdge.Collaborative.Relative;
 internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<RelativeClass> classes, RelativeDevices devices, TimeProvider time)
     : IRemembered
 {
-    private const int MostFalseAlarms = 2;
+    private const int MaxFalseAlarms = 2;
     private readonly RelativePackets _packets = new(setup);
     private readonly List<Verdict> _verdicts = [];
 
@@ -67,7 +67,7 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
     /// <summary>Counts an alarm that people have marked as usual. The second one removes the class's borrowed specialist.</summary>
     public void CountFalseAlarm(int label)
     {
-        if (classes[label].Borrowed is { } specialist && ++classes[label].FalseAlarms >= MostFalseAlarms)
+        if (classes[label].Borrowed is { } specialist && ++classes[label].FalseAlarms >= MaxFalseAlarms)
         {
             Remove(label, specialist, Refusal.Harmful);
         }

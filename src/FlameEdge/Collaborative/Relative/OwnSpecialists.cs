@@ -64,7 +64,7 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
             .ToDictionary(static device => device.Device, static device => new OwnScale(device.Usual), StringComparer.Ordinal);
         float[][] usual = [.. TrustedOf(rows[label]).SelectMany(device => scales[device.Device].Apply(device.Usual))];
         var known = rows.Where((_, other) => other != label).SelectMany(static found => found);
-        return new([.. rows[label].Select(Relative)], Quantiles.Thinned(usual, UsualWindow.Most), [.. known.Select(Relative)]);
+        return new([.. rows[label].Select(Relative)], Quantiles.Thinned(usual, UsualWindow.MaxCount), [.. known.Select(Relative)]);
 
         float[] Relative((string Device, float[] Values) row) => scales[row.Device].Apply(row.Values.AsSpan());
     }

@@ -5,7 +5,7 @@ namespace FlameEdge.Collaborative.Relative;
 /// <summary>A site's own and borrowed specialists for one class, with people's corrections of their alarms.</summary>
 internal sealed class RelativeClass
 {
-    private const int MostCorrected = 40;
+    private const int MaxCorrected = 40;
     private readonly Dictionary<string, IReadOnlyList<float[]>> _corrected = new(StringComparer.Ordinal);
 
     /// <summary>The specialist from the site's own rows; null for none.</summary>
@@ -29,7 +29,7 @@ internal sealed class RelativeClass
         _corrected.Remove(device);
         if (windows.Count > 0)
         {
-            _corrected[device] = Quantiles.Thinned(windows, MostCorrected);
+            _corrected[device] = Quantiles.Thinned(windows, MaxCorrected);
         }
     }
 

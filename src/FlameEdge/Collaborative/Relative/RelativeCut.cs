@@ -17,11 +17,11 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     private const int RepairSteps = 240;
 
     // Larger networks give no better specialist from 80 rows, and windows wait while it is cut.
-    private const int MostLayers = 2;
-    private const int MostUnits = 128;
+    private const int MaxLayers = 2;
+    private const int MaxUnits = 128;
 
     // The rest of a packet for one class takes about 100 bytes.
-    private const int MostWeightBytes = 900;
+    private const int MaxWeightBytes = 900;
 
     // Training diverges on rows with many huge values. If a specialist misses its own rows, lower rates are tried.
     private const double LeastGap = 0.5;
@@ -125,7 +125,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     // Significance compares a class's output with the others. Output 0 stays zero, so output 1 is the class's log-odds.
     private DenseNetwork Train(VariedRows rows, float rate, PortableRandom random)
     {
-        int[] units = hidden.Count == 0 ? s_defaultHidden : [.. hidden.Take(MostLayers).Select(static size => Math.Min(size, MostUnits))];
+        int[] units = hidden.Count == 0 ? s_defaultHidden : [.. hidden.Take(MaxLayers).Select(static size => Math.Min(size, MaxUnits))];
         using var network = DenseNetwork.Drawn(random.NextBits(), [rows.Width, .. units, 1]);
         var batch = new float[VariedRows.Batch * rows.Width];
         network.LearningRate = rate;
@@ -144,7 +144,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
 
     private SpecialistExtractor Extractor(int width)
     {
-        var most = Math.Max(MostWeightBytes, SpecialistExtractor.SizeBytes(width, s_fewestUnits));
+        var most = Math.Max(MaxWeightBytes, SpecialistExtractor.SizeBytes(width, s_fewestUnits));
         return new(extraction.Significance, extraction with { BudgetBytes = Math.Min(extraction.BudgetBytes, most), ScatteredWeights = 0 });
     }
 }

@@ -75,7 +75,7 @@ internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeC
     public IReadOnlyList<(string Device, float[] Values)> Usable(int label)
     {
         var usable = from row in rows.Of(label) let device = DeviceOf(row) where UsualOf(device) is not null select (device!, row.Values); // not null: it has usual windows
-        return Quantiles.Thinned([.. usable], RelativeRows.Most);
+        return Quantiles.Thinned([.. usable], RelativeRows.MaxRows);
     }
 
     private sealed class Device

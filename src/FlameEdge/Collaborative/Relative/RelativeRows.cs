@@ -14,7 +14,7 @@ namespace FlameEdge.Collaborative.Relative;
 internal sealed class RelativeRows(int classCount, int width) : IRemembered
 {
     /// <summary>A specialist is cut from at most so many rows.</summary>
-    public const int Most = 80;
+    public const int MaxRows = 80;
 
     private readonly Queue<DeviceRow>[] _labelled = [.. Enumerable.Range(0, classCount).Select(static _ => new Queue<DeviceRow>())];
     private readonly IReadOnlyList<DeviceRow>[] _answered = [.. Enumerable.Repeat<IReadOnlyList<DeviceRow>>([], classCount)];
@@ -35,7 +35,7 @@ internal sealed class RelativeRows(int classCount, int width) : IRemembered
     public void Add(int label, DeviceRow row)
     {
         _labelled[label].Enqueue(row);
-        if (_labelled[label].Count > (label == 0 ? UsualWindow.Most : Most))
+        if (_labelled[label].Count > (label == 0 ? UsualWindow.MaxCount : MaxRows))
         {
             _labelled[label].Dequeue();
         }

@@ -12,7 +12,7 @@ namespace FlameEdge.Collaborative.Relative;
 internal sealed class RelativeSpecialists : IRemembered
 {
     // If a specialist fires on a larger share of the usual windows, the device has a mode that looks like the class.
-    private const double MostNamedShare = 0.02;
+    private const double MaxNamedShare = 0.02;
     private readonly SiteSetup _setup;
     private readonly TimeProvider _time;
     private readonly RelativeClass[] _classes;
@@ -73,7 +73,7 @@ internal sealed class RelativeSpecialists : IRemembered
         where _rows.Count(held.Label) == 0
         from device in _devices.Names
         let share = _devices.Fitted(device)?.NamedShare(held.Label) ?? 0
-        where share > MostNamedShare
+        where share > MaxNamedShare
         select (held.Label, device, share);
 
     /// <summary>The labelled rows of a class.</summary>
@@ -121,7 +121,7 @@ internal sealed class RelativeSpecialists : IRemembered
         _mix.Add(label);
 
         // A full specialist that has lost against the network is cut again only once a day.
-        var isSettled = _classes[label].Own?.Rows == RelativeRows.Most && IsOfNetwork(label);
+        var isSettled = _classes[label].Own?.Rows == RelativeRows.MaxRows && IsOfNetwork(label);
         if (label == 0 ? ++_newHealthyRows % UsualWindow.Fewest == 0 : !isSettled && _own.NoteRow(label))
         {
             _devices.ChooseAgain();
@@ -290,7 +290,7 @@ internal sealed class RelativeSpecialists : IRemembered
     private RelativeNaming With(RelativeNaming naming, int label, float answer, double namedShare)
     {
         var helper = _rows.Count(label) == 0 ? _classes[label].Borrowed?.Origin.Helper : null;
-        if (helper is not null && namedShare > MostNamedShare)
+        if (helper is not null && namedShare > MaxNamedShare)
         {
             return answer > (naming.Hint?.Answer ?? 0) ? naming with { Hint = (label, answer, helper) } : naming;
         }

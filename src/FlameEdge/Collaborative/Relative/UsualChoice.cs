@@ -32,7 +32,7 @@ internal sealed record UsualChoice(IReadOnlyList<float[]> Trusted, IReadOnlyList
         float[][] old = [.. unlabelled.Where(static window => window.IsOld).Select(static window => window.Values)];
         var first =
             healthy.Count >= UsualWindow.Fewest
-                ? Quantiles.Thinned(healthy, UsualWindow.Most)
+                ? Quantiles.Thinned(healthy, UsualWindow.MaxCount)
                 : [.. all.Take(Math.Max(UsualWindow.Fewest, all.Length / 4))];
         if (first.Count < UsualWindow.Fewest)
         {

@@ -17,7 +17,7 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
     private const int OfKnown = 4;
 
     // On another machine a fault is half to twice as large, and moves each value by another factor of about e^±0.5.
-    private const double MostSize = 2;
+    private const double MaxSize = 2;
     private const double LogDeviationOfValue = 0.5;
 
     /// <summary>Values of a row.</summary>
@@ -48,7 +48,7 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
             }
             else if (row < Half + Quarter)
             {
-                TensorPrimitives.Multiply(Pick(Usual, random), (float)random.Uniform(1, MostSize), values);
+                TensorPrimitives.Multiply(Pick(Usual, random), (float)random.Uniform(1, MaxSize), values);
             }
             else if (row < Half + Quarter + OfKnown && Known.Count > 0)
             {
@@ -63,7 +63,7 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
 
     private static float[] Pick(IReadOnlyList<float[]> rows, PortableRandom random) => rows[random.Below(rows.Count)];
 
-    private static float Size(PortableRandom random) => (float)Math.Pow(MostSize, random.Uniform(-1, 1));
+    private static float Size(PortableRandom random) => (float)Math.Pow(MaxSize, random.Uniform(-1, 1));
 
     private void FaultElsewhere(Span<float> values, PortableRandom random)
     {

@@ -9,9 +9,9 @@ namespace FlameEdge.Collaborative.Roles;
 /// Sends a site's record on the metadata channel: after a change, to each new peer, and on request. It also announces the end of the site's
 /// stream.
 /// </summary>
-internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox, RecordPublisher publisher)
+internal sealed class Announcements(IChannel metadata, ISite site, SiteSender outbox, RecordPublisher publisher)
 {
-    private readonly HashSet<(WorkerId Worker, long Incarnation)> _heard = [];
+    private readonly HashSet<(WorkerId Worker, long Incarnation)> _informed = [];
     private bool _isHeldBack;
 
     /// <summary>True once the site's stream is over.</summary>
@@ -27,7 +27,7 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
         }
 
         // A worker that arrives after the stream's end must still be greeted, because the greeting reports that end.
-        _heard.UnionWith(IsDone ? [] : metadata.Peers.Select(static peer => (peer.Worker, peer.Incarnation)));
+        _informed.UnionWith(IsDone ? [] : metadata.Peers.Select(static peer => (peer.Worker, peer.Incarnation)));
         outbox.SendToAll(metadata, MessageKind.Record, RecordMessage.Write(record), isLast: false);
     }
 
@@ -43,12 +43,12 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
     /// <summary>Sends the record to a peer that has joined, unless this run of the peer already has it.</summary>
     public void Greet(Peer peer)
     {
-        if (!_heard.Add((peer.Worker, peer.Incarnation)))
+        if (!_informed.Add((peer.Worker, peer.Incarnation)))
         {
             return;
         }
 
-        Tell(peer.Worker);
+        SendRecord(peer.Worker);
         if (IsDone)
         {
             outbox.Send(metadata, peer.Worker, MessageKind.Done, ReadOnlyMemory<byte>.Empty);
@@ -56,11 +56,11 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
     }
 
     /// <summary>Sends the current record to one worker, for the given batch.</summary>
-    public void Tell(WorkerId to, long batch = -1) =>
+    public void SendRecord(WorkerId to, long batch = -1) =>
         outbox.Send(metadata, to, MessageKind.Record, RecordMessage.Write(site.Record()), batch);
 
     /// <summary>Forgets a worker that has left, so that it gets the record again if it returns.</summary>
-    public void Forget(WorkerId worker) => _heard.RemoveWhere(run => run.Worker == worker);
+    public void Forget(WorkerId worker) => _informed.RemoveWhere(run => run.Worker == worker);
 
     /// <summary>Announces the end of the stream.</summary>
     public void Done()

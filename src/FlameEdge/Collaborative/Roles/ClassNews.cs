@@ -8,10 +8,10 @@ namespace FlameEdge.Collaborative.Roles;
 
 /// <summary>Exchanges the names of classes that people add while a live job runs. Records and packets have only their hashes.</summary>
 /// <param name="classes">The site's classes.</param>
-/// <param name="story">Reports each class that comes from a neighbour.</param>
+/// <param name="events">Reports each class that comes from a neighbour.</param>
 /// <param name="outbox">Sends.</param>
 /// <param name="packets">To all other sites.</param>
-internal sealed class ClassNews(LiveClasses classes, SiteEvents story, Outbox outbox, IChannel packets)
+internal sealed class ClassNews(LiveClasses classes, SiteEvents events, SiteSender outbox, IChannel packets)
 {
     private int _sentCount;
 
@@ -42,11 +42,11 @@ internal sealed class ClassNews(LiveClasses classes, SiteEvents story, Outbox ou
 
     /// <summary>Takes the classes of a neighbour.</summary>
     /// <exception cref="PayloadException">The message is not a list of classes.</exception>
-    public void Hear(WorkerId sender, ReadOnlySpan<byte> head, long batch)
+    public void Receive(WorkerId sender, ReadOnlySpan<byte> head, long batch)
     {
         if (classes.Add(ClassesMessage.Read(head)) is { Count: > 0 } added)
         {
-            story.Added(batch, sender.Value, added);
+            events.Added(batch, sender.Value, added);
         }
     }
 }

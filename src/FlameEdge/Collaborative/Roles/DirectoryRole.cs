@@ -15,19 +15,19 @@ namespace FlameEdge.Collaborative.Roles;
 /// </summary>
 public sealed class DirectoryRole(RoleContext context) : IRole
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_endTimeout = TimeSpan.FromSeconds(10);
     private readonly IChannel _metadata = context.ChannelOf(FunctionTags.Collect);
     private readonly IChannel _requests = context.ChannelOf(FunctionTags.Rank);
-    private readonly RetryingSender _courier = new(context.Time, context.Logger);
-    private readonly SiteEvents _story = new(context, context.Job.Canoe.Classes);
+    private readonly RetryingSender _sender = new(context.Time, context.Logger);
+    private readonly SiteEvents _events = new(context, context.Job.Canoe.Classes);
     private readonly TrustStore _trust = new(context.State, context.Worker.Id);
-    private readonly Dictionary<WorkerId, int> _looked = [];
+    private readonly Dictionary<WorkerId, int> _recordRounds = [];
     private readonly Queue<MessageArrived> _held = new();
     private readonly TravellingClass? _travel = context.Job.Canoe is { Lockstep: not null, Stream: { } stream } canoe
         ? TravellingClass.Of(canoe.Folder, stream)
         : null;
-    private ExpectedWorkers? _attendance;
+    private ExpectedWorkers? _expectedWorkers;
     private HelperDirectory? _directory;
     private Inbox? _inbox;
 
@@ -36,13 +36,13 @@ public sealed class DirectoryRole(RoleContext context) : IRole
     /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("open", OpenAsync)
-        >> Loop.Until(() => !context.Job.Canoe.IsLive && _attendance is { IsOver: true }, new Tasklet("serve", ServeAsync))
+        >> Loop.Until(() => !context.Job.Canoe.IsLive && _expectedWorkers is { IsOver: true }, new Tasklet("serve", ServeAsync))
         >> new Tasklet("leave", LeaveAsync);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await _courier.DisposeAsync();
+        await _sender.DisposeAsync();
         if (_inbox is not null)
         {
             await _inbox.DisposeAsync();
@@ -51,9 +51,9 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
     private async Task OpenAsync(CancellationToken cancellationToken)
     {
-        _attendance = new ExpectedWorkers(() => context.CohortOf(_metadata).Select(worker => worker.Id), context.Time, Patience);
+        _expectedWorkers = new ExpectedWorkers(() => context.CohortOf(_metadata).Select(worker => worker.Id), context.Time, Patience);
         _directory = new HelperDirectory(context.Worker.Role.Value, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, site =>
-            _attendance.IsHere(new WorkerId(site))
+            _expectedWorkers.IsHere(new WorkerId(site))
         );
         await _trust.LoadAsync(_directory, cancellationToken);
         _inbox = new Inbox([_metadata, _requests], context.Time);
@@ -67,7 +67,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
         {
             await TakeAsync(waiting, cancellationToken);
         }
-        else if (await _inbox!.NextAsync(s_look, cancellationToken) is { } next)
+        else if (await _inbox!.NextAsync(s_pollInterval, cancellationToken) is { } next)
         {
             await TakeAsync(next, cancellationToken);
         }
@@ -77,7 +77,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
     {
         if (next.From == _metadata)
         {
-            _attendance!.Note(next.Event);
+            _expectedWorkers!.Note(next.Event);
         }
 
         if (next.Event is MessageArrived arrived)
@@ -107,20 +107,20 @@ public sealed class DirectoryRole(RoleContext context) : IRole
                         CrashPoint.Reach("trust-kept");
                         break;
                     case MessageKind.Done:
-                        _attendance!.Done(arrived.Worker);
+                        _expectedWorkers!.Done(arrived.Worker);
                         break;
                 }
             }
             catch (PayloadException error)
             {
-                _story.Refused(0, site, error.Message);
+                _events.Refused(0, site, error.Message);
             }
         }
     }
 
     private void Publish(MessageArrived arrived, SiteRecord record)
     {
-        _looked[arrived.Worker] = arrived.Message.Round;
+        _recordRounds[arrived.Worker] = arrived.Message.Round;
         if (_travel is not null && arrived.Message.Round == 0)
         {
             return; // If a class moves from site to site, only requested records count.
@@ -164,7 +164,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
     private void Answer(KnowledgeRequest request, int round, IReadOnlyList<RankedHelper> helpers)
     {
-        _courier.Post(
+        _sender.Post(
             _requests,
             new WorkerId(request.Target),
             new Message
@@ -175,7 +175,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
             },
             Patience
         );
-        _story.Ranking(round - 1, request.Number, request.Target, helpers);
+        _events.Ranking(round - 1, request.Number, request.Target, helpers);
     }
 
     // In lockstep, every other site advances to the target's batch and sends its record. If a site is too slow, its last record is used.
@@ -191,17 +191,17 @@ public sealed class DirectoryRole(RoleContext context) : IRole
         ];
         foreach (var other in others)
         {
-            _courier.Post(_metadata, other, new Message { Kind = MessageKind.Look, Round = round }, wait);
+            _sender.Post(_metadata, other, new Message { Kind = MessageKind.Look, Round = round }, wait);
         }
 
-        while (!others.All(other => _looked.GetValueOrDefault(other) == round))
+        while (!others.All(other => _recordRounds.GetValueOrDefault(other) == round))
         {
             var left = wait - context.Time.GetElapsedTime(start);
             if (left <= TimeSpan.Zero)
             {
-                _story.OutOfStep(
+                _events.OutOfStep(
                     round - 1,
-                    $"no record of {string.Join(", ", others.Where(other => _looked.GetValueOrDefault(other) != round))} came in time"
+                    $"no record of {string.Join(", ", others.Where(other => _recordRounds.GetValueOrDefault(other) != round))} came in time"
                 );
                 return;
             }
@@ -224,7 +224,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
-        foreach (var absent in _attendance!.Unfinished)
+        foreach (var absent in _expectedWorkers!.Unfinished)
         {
             context.Observer.Say(
                 context.Worker.Id,
@@ -234,10 +234,10 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
         foreach (var site in _metadata.Peers)
         {
-            _courier.Post(_metadata, site.Worker, new Message { Kind = MessageKind.End }, s_farewell);
+            _sender.Post(_metadata, site.Worker, new Message { Kind = MessageKind.End }, s_endTimeout);
         }
 
-        await _courier.FinishAsync(s_farewell);
+        await _sender.FinishAsync(s_endTimeout);
         await _metadata.LeaveAsync(cancellationToken);
         await _requests.LeaveAsync(cancellationToken);
     }

@@ -17,7 +17,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="context">The job and the worker.</param>
 /// <param name="site">The site that needs help.</param>
 /// <param name="labelIds">Its classes or regions, in their order.</param>
-/// <param name="story">Reports each step.</param>
+/// <param name="events">Reports each step.</param>
 /// <param name="outbox">Sends the messages.</param>
 /// <param name="requests">The channel to the directory; null if the site ranks helpers itself.</param>
 /// <param name="packets">The channel to helpers.</param>
@@ -26,30 +26,30 @@ internal sealed class KnowledgeRequester(
     RoleContext context,
     ISite site,
     IReadOnlyList<ulong> labelIds,
-    SiteEvents story,
-    Outbox outbox,
+    SiteEvents events,
+    SiteSender outbox,
     IChannel? requests,
     IChannel packets,
     HelperDirectory? own
 )
 {
-    private const int MostPacketBytes = 16 << 20;
+    private const int MaxPacketBytes = 16 << 20;
     private const int QuietBatches = 20;
     private long _alarmed = long.MinValue / 2;
 
     /// <summary>
     /// The pending requests. Their numbers include the worker's incarnation, so that an answer to an earlier run matches none.
     /// </summary>
-    public PendingRequests Errands { get; } = new(context.Time) { Last = (uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16 };
+    public PendingRequests Pending { get; } = new(context.Time) { Last = (uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16 };
 
     private bool IsFree => context.Job.Canoe.Lockstep is null;
 
     /// <summary>Reports the result of a batch, and sends its requests.</summary>
-    public void Tell(SiteStep step, long batch)
+    public void Report(SiteStep step, long batch)
     {
         if (step.Alarm && batch >= 0)
         {
-            story.Drift(batch, isNews: batch - _alarmed > QuietBatches);
+            events.Drift(batch, isNews: batch - _alarmed > QuietBatches);
             _alarmed = batch;
         }
 
@@ -60,12 +60,12 @@ internal sealed class KnowledgeRequester(
 
         foreach (var stage in step.Retired)
         {
-            story.Retired(batch, labelIds[stage.Label], stage.Origin);
+            events.Retired(batch, labelIds[stage.Label], stage.Origin);
         }
 
         if (step.Recalled.Count > 0)
         {
-            story.Recalled(batch, step.Recalled.Select(label => labelIds[label]));
+            events.Recalled(batch, step.Recalled.Select(label => labelIds[label]));
         }
 
         Ask(step.Requests, batch);
@@ -74,7 +74,7 @@ internal sealed class KnowledgeRequester(
     /// <summary>Sends the request to the helpers that a directory has named.</summary>
     public void Pull(uint number, IReadOnlyList<RankedHelper> helpers, long batch)
     {
-        foreach (var part in Errands.Rank(number, helpers))
+        foreach (var part in Pending.Rank(number, helpers))
         {
             outbox.Send(packets, new WorkerId(part.Helper!), MessageKind.Pull, RequestMessage.Write(part.Request), batch); // Only parts with a helper come back.
         }
@@ -85,7 +85,7 @@ internal sealed class KnowledgeRequester(
     {
         foreach (var (request, helper) in own!.Publish(record)) // Only a site that ranks takes records.
         {
-            story.Ranking(batch, request.Number, site.Name, [helper]);
+            events.Ranking(batch, request.Number, site.Name, [helper]);
             Pull(request.Number, [helper], batch - 1);
         }
     }
@@ -97,13 +97,13 @@ internal sealed class KnowledgeRequester(
         var reader = new WireReader(message.Head.Span, "packet's head");
         var number = reader.Int();
         reader.End();
-        if (message.Body.Length > MostPacketBytes)
+        if (message.Body.Length > MaxPacketBytes)
         {
-            throw reader.Fault($"{message.Body.Length} bytes are more than {MostPacketBytes}");
+            throw reader.Fault($"{message.Body.Length} bytes are more than {MaxPacketBytes}");
         }
 
         var packet = System.Buffers.BuffersExtensions.ToArray(message.Body);
-        if (!Errands.Answer(number, helper.Value, packet))
+        if (!Pending.Answer(number, helper.Value, packet))
         {
             throw reader.Fault("it answers no open request to this helper");
         }
@@ -112,14 +112,14 @@ internal sealed class KnowledgeRequester(
         {
             CrashPoint.Reach("packet-received");
             var isRelative = site is SharedSite live && live.IsRelative(packet);
-            story.Received(batch, number, helper.Value, packet.Length, SiteEvents.Hex(PacketWriter.ContentHash(packet)), isRelative);
+            events.Received(batch, number, helper.Value, packet.Length, SiteEvents.Hex(PacketWriter.ContentHash(packet)), isRelative);
         }
     }
 
     /// <summary>Hands the site what has come back for requests begun at <paramref name="due"/> or before.</summary>
     public void Deliver(long due, long batch)
     {
-        foreach (var part in Errands.Take(due))
+        foreach (var part in Pending.Take(due))
         {
             Deliver(part, batch);
         }
@@ -128,9 +128,9 @@ internal sealed class KnowledgeRequester(
     // Outside lockstep, a request is skipped while an equal one is pending.
     private void Ask(IReadOnlyList<KnowledgeRequest> wanted, long batch)
     {
-        foreach (var request in Single(wanted).Where(request => !IsFree || !Errands.IsUnderWay(request)))
+        foreach (var request in Single(wanted).Where(request => !IsFree || !Pending.IsUnderWay(request)))
         {
-            Ask(Errands.Begin(request, batch), batch);
+            Ask(Pending.Begin(request, batch), batch);
         }
     }
 
@@ -144,7 +144,7 @@ internal sealed class KnowledgeRequester(
 
     private void Ask(KnowledgeRequest request, long batch)
     {
-        story.Request(batch, request.Number, request);
+        events.Request(batch, request.Number, request);
         if (own is null)
         {
             foreach (var peer in requests!.Peers) // A site that does not rank helpers itself has a directory.
@@ -155,7 +155,7 @@ internal sealed class KnowledgeRequester(
         else
         {
             var helpers = own.Ask(request);
-            story.Ranking(batch, request.Number, site.Name, helpers);
+            events.Ranking(batch, request.Number, site.Name, helpers);
             Pull(request.Number, helpers, batch);
         }
     }
@@ -195,7 +195,7 @@ internal sealed class KnowledgeRequester(
         }
         catch (PayloadException error)
         {
-            story.Refused(batch, helper, error.Message);
+            events.Refused(batch, helper, error.Message);
             foreach (var demand in part.Request.Classes)
             {
                 site.Pass(demand.LabelId, helper);
@@ -209,7 +209,7 @@ internal sealed class KnowledgeRequester(
 
     private void Judge(Verdict verdict, long batch)
     {
-        story.Judged(
+        events.Judged(
             batch,
             verdict,
             site.Specialists.Select(held => held.Origin).FirstOrDefault(origin => origin.Content == verdict.Content)?.ModelHash ?? 0

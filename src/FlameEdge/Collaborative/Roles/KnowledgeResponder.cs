@@ -13,7 +13,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>Answers other sites' requests for knowledge, at most sixty a minute for each site.</summary>
 /// <param name="context">The job and the worker.</param>
 /// <param name="site">The site that helps.</param>
-/// <param name="story">Reports each answer.</param>
+/// <param name="events">Reports each answer.</param>
 /// <param name="outbox">Sends the messages.</param>
 /// <param name="packets">The channel to the asking sites.</param>
 /// <param name="comeTo">Learns up to a batch, in lockstep.</param>
@@ -21,8 +21,8 @@ namespace FlameEdge.Collaborative.Roles;
 internal sealed class KnowledgeResponder(
     RoleContext context,
     ISite site,
-    SiteEvents story,
-    Outbox outbox,
+    SiteEvents events,
+    SiteSender outbox,
     IChannel packets,
     Func<long, CancellationToken, Task> comeTo,
     StoredOffers? offers
@@ -57,6 +57,6 @@ internal sealed class KnowledgeResponder(
 
         outbox.Send(packets, target, MessageKind.Packet, new WireWriter().Int(request.Number).Bytes, batch, packet);
         var content = packet is null ? null : SiteEvents.Hex(PacketWriter.ContentHash(packet));
-        story.Sent(here(), request.Number, target.Value, packet?.Length ?? 0, content, site is SharedSite live && live.IsRelative(packet));
+        events.Sent(here(), request.Number, target.Value, packet?.Length ?? 0, content, site is SharedSite live && live.IsRelative(packet));
     }
 }

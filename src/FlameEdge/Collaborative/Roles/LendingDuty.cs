@@ -13,13 +13,13 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="context">The job and the worker.</param>
 /// <param name="site">The site that borrows and lends.</param>
 /// <param name="setup">The format of its rows.</param>
-/// <param name="story">Reports each step.</param>
+/// <param name="events">Reports each step.</param>
 /// <param name="outbox">Sends the messages.</param>
 /// <param name="packets">The channel to the neighbours.</param>
-internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetup setup, SiteEvents story, Outbox outbox, IChannel packets)
+internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetup setup, SiteEvents events, SiteSender outbox, IChannel packets)
 {
-    private const int MostModelBytes = 1 << 20;
-    private const int MostADay = 100;
+    private const int MaxModelBytes = 1 << 20;
+    private const int MaxPerDay = 100;
     private const int PerMinute = 10;
 
     // Requests for packets count from 0. Readers of the events identify a request by its number, so the ranges must differ.
@@ -54,12 +54,12 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
             site.Receive(open.Helper, null, helpers.Length);
         }
 
-        if (Today().Requests < MostADay && site.Ask(helpers) is var (helper, wish))
+        if (Today().Requests < MaxPerDay && site.Ask(helpers) is var (helper, wish))
         {
             _today = _today with { Requests = _today.Requests + 1 };
             _asked = (++_last, helper, context.Time.GetTimestamp());
             outbox.Send(packets, new WorkerId(helper), MessageKind.Wish, WishMessage.Write(_last, wish), batch);
-            story.Wish(batch, _last, helper);
+            events.Wish(batch, _last, helper);
         }
     }
 
@@ -71,7 +71,7 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
         var model = _limit.Take(target) ? site.Lend(wish) : null;
         var body = model is null ? null : PacketWriter.Write(model.Model);
         outbox.Send(packets, target, MessageKind.Loan, WishMessage.Write(number, new(model?.Conditions ?? new([]), 0)), batch, body);
-        story.Lent(batch, number, target.Value, body?.Length ?? 0, body is null ? null : SiteEvents.Hex(PacketWriter.ContentHash(body)));
+        events.Lent(batch, number, target.Value, body?.Length ?? 0, body is null ? null : SiteEvents.Hex(PacketWriter.ContentHash(body)));
     }
 
     /// <summary>Handles a neighbour's answer.</summary>
@@ -94,9 +94,9 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
         try
         {
             var bytes =
-                message.Body.Length <= MostModelBytes
+                message.Body.Length <= MaxModelBytes
                     ? message.Body.ToArray()
-                    : throw new PayloadException($"a model of {message.Body.Length} bytes is larger than {MostModelBytes}");
+                    : throw new PayloadException($"a model of {message.Body.Length} bytes is larger than {MaxModelBytes}");
             if (
                 PacketReader.Read(bytes).Model is not { } sent
                 || ModelOrder.Of(sent, _labelIds, site.Classes.Common) is not { } model
@@ -109,7 +109,7 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
             }
 
             _today = Today() with { Bytes = _today.Bytes + bytes.Length };
-            story.Received(batch, number, helper.Value, bytes.Length, SiteEvents.Hex(PacketWriter.ContentHash(bytes)));
+            events.Received(batch, number, helper.Value, bytes.Length, SiteEvents.Hex(PacketWriter.ContentHash(bytes)));
             site.Receive(helper.Value, new(about.Conditions, model), packets.Peers.Count);
         }
         catch (PayloadException)

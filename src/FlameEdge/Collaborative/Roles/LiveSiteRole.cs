@@ -14,7 +14,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// </summary>
 internal sealed class LiveSiteRole(RoleContext context) : IRole
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_reportEvery = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_save = TimeSpan.FromHours(1);
     private static readonly Batch? s_nothing = new(Array.Empty<float>(), Array.Empty<int>());
@@ -24,8 +24,8 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private IFollowedDatasets? _followed;
     private SharedSite? _site;
     private LiveRows? _rows;
-    private SiteEvents? _story;
-    private SiteMessages? _mail;
+    private SiteEvents? _events;
+    private SiteMessages? _messages;
     private string? _fault;
     private string? _from;
     private SiteReports? _reports;
@@ -39,7 +39,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("open", OpenAsync)
-        >> Loop.Until(() => _mail!.IsOver, new Tasklet("hear", HearAsync) >> new Tasklet("learn", LearnAsync))
+        >> Loop.Until(() => _messages!.IsOver, new Tasklet("hear", ReceiveAsync) >> new Tasklet("learn", LearnAsync))
         >> new Tasklet("leave", LeaveAsync);
 
     /// <inheritdoc/>
@@ -63,7 +63,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             }
         }
 
-        await (_mail?.DisposeAsync() ?? ValueTask.CompletedTask);
+        await (_messages?.DisposeAsync() ?? ValueTask.CompletedTask);
     }
 
     private async Task OpenAsync(CancellationToken cancellationToken)
@@ -80,46 +80,46 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         var maker = new RowMaker(description);
         _site = SharedSite.Of(job, context.Worker.Id.Value, description, (float)context.Training.WeightDecay, context.Time);
         var classes = _site.Classes;
-        _story = new SiteEvents(context, classes.Known);
-        _mail = new SiteMessages(context, _site, _site.Setup, _story, null, static (_, _) => Task.CompletedTask, KeepAsync) { WarmUp = 0 };
+        _events = new SiteEvents(context, classes.Known);
+        _messages = new SiteMessages(context, _site, _site.Setup, _events, null, static (_, _) => Task.CompletedTask, KeepAsync) { WarmUp = 0 };
         var learner = new LiveRows(job.Name.Value, maker, _site, context.Time)
         {
-            BytesToday = () => _mail.BytesToday,
+            BytesToday = () => _messages.BytesToday,
             NameOf = NameOf,
             AgentOf = worker => SiteNames.AgentOf(context, worker),
         };
-        var isRestored = await _memory.RecallAsync(_site, _mail.Own, cancellationToken);
+        var isRestored = await _memory.RecallAsync(_site, _messages.Own, cancellationToken);
         if (isRestored)
         {
             await _relativeMemory.RecallAsync(_site, cancellationToken);
             learner.Restore(_site.Answered);
-            _story.Restored(_site.Batches, _site.Specialists.Select(held => classes.LabelIds[held.Label]));
+            _events.Restored(_site.Batches, _site.Specialists.Select(held => classes.LabelIds[held.Label]));
         }
 
         foreach (var hash in job.Canoe.Revoked)
         {
-            await _mail.RevokeAsync(hash, "the job", cancellationToken);
+            await _messages.RevokeAsync(hash, "the job", cancellationToken);
         }
 
         await _followed.FollowAsync(_dataset, learner, withPast: !isRestored, cancellationToken);
         (_rows, _past) = (learner, isRestored ? 0 : learner.Count);
-        _reports = new(context, _site, learner, _story);
+        _reports = new(context, _site, learner, _events);
         _savedAt = context.Time.GetTimestamp();
-        await _mail.JoinAsync(0, cancellationToken);
+        await _messages.JoinAsync(0, cancellationToken);
     }
 
     // Receives messages until rows are due.
-    private async Task HearAsync(CancellationToken cancellationToken)
+    private async Task ReceiveAsync(CancellationToken cancellationToken)
     {
         var start = context.Time.GetTimestamp();
-        await _mail!.TakeUntilAsync(
-            () => _rows!.IsDue || _mail.HasAnswers || _site!.IsReviewDue ? TimeSpan.Zero : s_look - context.Time.GetElapsedTime(start),
+        await _messages!.TakeUntilAsync(
+            () => _rows!.IsDue || _messages.HasAnswers || _site!.IsReviewDue ? TimeSpan.Zero : s_pollInterval - context.Time.GetElapsedTime(start),
             cancellationToken
         );
-        if (_askedAt is not { } asked || context.Time.GetElapsedTime(asked) >= s_look)
+        if (_askedAt is not { } asked || context.Time.GetElapsedTime(asked) >= s_pollInterval)
         {
             _askedAt = context.Time.GetTimestamp();
-            await _followed!.TellAnswersAsync(_dataset!, cancellationToken); // The first step has set this field and those below.
+            await _followed!.PassAnswersAsync(_dataset!, cancellationToken); // The first step has set this field and those below.
         }
 
         if (_rows!.Fault != _fault && (_fault = _rows.Fault) is { } why)
@@ -130,19 +130,19 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             );
         }
 
-        _story!.Know(_site!.Classes.Known);
-        _mail.SpreadClasses();
+        _events!.Know(_site!.Classes.Known);
+        _messages.SpreadClasses();
         await AddClassesAsync(cancellationToken);
-        _mail.AskForModel();
-        TellLender();
+        _messages.AskForModel();
+        ReportLender();
     }
 
     private async Task LearnAsync(CancellationToken cancellationToken)
     {
         var batch = _rows!.Take();
-        if (batch is not null || _mail!.HasAnswers)
+        if (batch is not null || _messages!.HasAnswers)
         {
-            await _mail!.DeliverAsync(_site!.Batches, cancellationToken);
+            await _messages!.DeliverAsync(_site!.Batches, cancellationToken);
         }
 
         // Stored rows come in many batches. Specialists are extracted once, after the last batch.
@@ -162,7 +162,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             await ReportAsync(await context.Compute.RunAsync(1, () => _site.Learn(due), cancellationToken), cancellationToken);
         }
 
-        _mail.Ask(_site.TakeRequests());
+        _messages.Ask(_site.TakeRequests());
         if (batch is null && (_reportedAt is not { } last || context.Time.GetElapsedTime(last) >= s_reportEvery))
         {
             _reportedAt = context.Time.GetTimestamp();
@@ -200,14 +200,14 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             await KeepAsync(cancellationToken);
         }
 
-        _mail!.Tell(step, _site.Batches - 1);
+        _messages!.Report(step, _site.Batches - 1);
     }
 
     private async Task KeepAsync(CancellationToken cancellationToken)
     {
         _site!.Answered = _rows?.Learned ?? _site.Answered;
         _site.Forget((int)(context.Time.GetUtcNow().ToUnixTimeSeconds() / (24 * 60 * 60)));
-        await _memory.KeepAsync(_site, _mail!.Own, cancellationToken);
+        await _memory.KeepAsync(_site, _messages!.Own, cancellationToken);
         await _relativeMemory.KeepAsync(_site, cancellationToken);
         _saved = _site.Batches;
         _savedAt = context.Time.GetTimestamp();
@@ -217,7 +217,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         (context.LatestPlan?.Invoke() ?? context.Plan).Find(new WorkerId(worker))?.Dataset?.Value ?? worker;
 
     // Reports when the model with the largest weight changes.
-    private void TellLender()
+    private void ReportLender()
     {
         var present = _site!.From;
         if (present == _from)
@@ -227,12 +227,12 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
 
         if (_from is { } former && !_site.Lenders.Contains(former))
         {
-            _story!.Lending(_site.Batches, former, isUsed: false);
+            _events!.Lending(_site.Batches, former, isUsed: false);
         }
 
         if (present is not null)
         {
-            _story!.Lending(_site.Batches, present, isUsed: true);
+            _events!.Lending(_site.Batches, present, isUsed: true);
         }
 
         _from = present;
@@ -242,6 +242,6 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
         await KeepAsync(cancellationToken);
-        await _mail!.LeaveAsync(cancellationToken);
+        await _messages!.LeaveAsync(cancellationToken);
     }
 }

@@ -11,13 +11,13 @@ namespace FlameEdge.Collaborative.Roles;
 /// </summary>
 internal sealed class LockstepOrder
 {
-    private readonly Outbox _outbox;
+    private readonly SiteSender _outbox;
     private readonly IChannel _packets;
     private readonly WorkerId _next;
     private readonly bool _isLast;
     private long _turn;
 
-    private LockstepOrder(Outbox outbox, IChannel packets, WorkerId next, bool isFirst, bool isLast)
+    private LockstepOrder(SiteSender outbox, IChannel packets, WorkerId next, bool isFirst, bool isLast)
     {
         _outbox = outbox;
         _packets = packets;
@@ -29,7 +29,7 @@ internal sealed class LockstepOrder
     /// <summary>
     /// Returns a site's place in the order. Returns null if there is only one target, or if the site learns only when others need it.
     /// </summary>
-    public static LockstepOrder? Of(RoleContext context, IChannel packets, Outbox outbox)
+    public static LockstepOrder? Of(RoleContext context, IChannel packets, SiteSender outbox)
     {
         if (
             context.Job.Canoe is not { Lockstep: not null, Stream: { } stream } canoe

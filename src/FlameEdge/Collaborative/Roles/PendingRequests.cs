@@ -9,9 +9,9 @@ namespace FlameEdge.Collaborative.Roles;
 /// </summary>
 internal sealed class PendingRequests(TimeProvider time)
 {
-    private const int MostOpen = 16;
-    private static readonly TimeSpan s_courtesy = TimeSpan.FromSeconds(10);
-    private readonly List<Errand> _open = [];
+    private const int MaxOpen = 16;
+    private static readonly TimeSpan s_repeatAfter = TimeSpan.FromSeconds(10);
+    private readonly List<OpenRequest> _open = [];
     private uint _last;
 
     /// <summary>The number before that of the first request.</summary>
@@ -24,13 +24,13 @@ internal sealed class PendingRequests(TimeProvider time)
     /// True if the same request was sent less than ten seconds ago and is unanswered. This keeps a fast site from flooding slow helpers.
     /// </summary>
     public bool IsUnderWay(KnowledgeRequest request) =>
-        _open.Exists(errand =>
-            !errand.IsComplete
-            && time.GetElapsedTime(errand.Since) < s_courtesy
-            && errand.Request.WantsModel == request.WantsModel
-            && errand.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId))
-            && errand.Request.Excluded.SequenceEqual(request.Excluded)
-            && (!request.IsRelative || errand.Request.Classes.SequenceEqual(request.Classes))
+        _open.Exists(open =>
+            !open.IsComplete
+            && time.GetElapsedTime(open.Since) < s_repeatAfter
+            && open.Request.WantsModel == request.WantsModel
+            && open.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId))
+            && open.Request.Excluded.SequenceEqual(request.Excluded)
+            && (!request.IsRelative || open.Request.Classes.SequenceEqual(request.Classes))
         );
 
     /// <summary>Registers a request and returns it with its number. If too many are open, the oldest is dropped.</summary>
@@ -39,20 +39,20 @@ internal sealed class PendingRequests(TimeProvider time)
         if (request.IsRelative)
         {
             // These stay open for months. As in the directory, the newer request for a class replaces the older one.
-            _open.ForEach(errand => errand.Withdraw(request.Classes));
-            _open.RemoveAll(static errand =>
-                errand.IsComplete && !errand.IsStanding && errand.Parts.TrueForAll(static part => part.IsTaken)
+            _open.ForEach(open => open.Withdraw(request.Classes));
+            _open.RemoveAll(static open =>
+                open.IsComplete && !open.LacksHelper && open.Parts.TrueForAll(static part => part.IsTaken)
             );
         }
 
-        if (_open.Count >= MostOpen)
+        if (_open.Count >= MaxOpen)
         {
             _open.RemoveAt(0);
             Queues.CountDrop("Canoe requests");
         }
 
         var numbered = request with { Number = ++_last };
-        _open.Add(new Errand(numbered, batch, time.GetTimestamp()));
+        _open.Add(new OpenRequest(numbered, batch, time.GetTimestamp()));
         return numbered;
     }
 
@@ -60,13 +60,13 @@ internal sealed class PendingRequests(TimeProvider time)
     /// The requests, or their remaining classes, that no directory has answered. A directory that returns needs them again.
     /// </summary>
     public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Unanswered =>
-        [.. _open.Where(errand => !errand.IsRanked || errand.IsStanding).Select(errand => (errand.Unhelped, errand.Batch))];
+        [.. _open.Where(open => !open.IsRanked || open.LacksHelper).Select(open => (open.Unhelped, open.Batch))];
 
     /// <summary>Returns the requests that <paramref name="helper"/> has not answered. A helper that returns needs them again.</summary>
     public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Owed(string helper) =>
         [
-            .. _open.SelectMany(errand =>
-                errand.Parts.Where(part => part.Helper == helper && !part.IsAnswered).Select(part => (part.Request, errand.Batch))
+            .. _open.SelectMany(open =>
+                open.Parts.Where(part => part.Helper == helper && !part.IsAnswered).Select(part => (part.Request, open.Batch))
             ),
         ];
 
@@ -76,21 +76,21 @@ internal sealed class PendingRequests(TimeProvider time)
     /// </summary>
     public IReadOnlyList<Part> Rank(uint number, IReadOnlyList<RankedHelper> helpers)
     {
-        if (_open.Find(errand => errand.Number == number) is not { } errand || (errand.IsRanked && !errand.IsStanding))
+        if (_open.Find(open => open.Number == number) is not { } open || (open.IsRanked && !open.LacksHelper))
         {
             return [];
         }
 
-        var parts = Split(errand.Unhelped, helpers);
+        var parts = Split(open.Unhelped, helpers);
         parts.ForEach(part => part.Since = time.GetTimestamp());
-        errand.Parts = [.. errand.Parts.Where(part => part.Helper is not null), .. parts];
+        open.Parts = [.. open.Parts.Where(part => part.Helper is not null), .. parts];
         return [.. parts.Where(part => part.Helper is not null)];
     }
 
     /// <summary>Records a helper's answer, which is empty if it cannot help. Returns false if this helper was not asked.</summary>
     public bool Answer(uint number, string helper, ReadOnlyMemory<byte> packet)
     {
-        var part = _open.Find(errand => errand.Number == number)?.Parts.FirstOrDefault(part => part.Helper == helper && !part.IsAnswered);
+        var part = _open.Find(open => open.Number == number)?.Parts.FirstOrDefault(part => part.Helper == helper && !part.IsAnswered);
         if (part is null)
         {
             return false;
@@ -103,19 +103,19 @@ internal sealed class PendingRequests(TimeProvider time)
 
     /// <summary>True if a helper's answer has come that the site has not taken.</summary>
     public bool HasAnswers =>
-        _open.Exists(static errand => errand.Parts.Exists(static part => part is { IsAnswered: true, IsTaken: false, Helper: not null }));
+        _open.Exists(static open => open.Parts.Exists(static part => part is { IsAnswered: true, IsTaken: false, Helper: not null }));
 
     /// <summary>Counts a request for relative specialists as answered with nothing if its helper has been silent for so long.</summary>
     public void GiveUpAfter(TimeSpan patience)
     {
-        foreach (var part in _open.SelectMany(static errand => errand.Parts).Where(static part => part.Request.IsRelative))
+        foreach (var part in _open.SelectMany(static open => open.Parts).Where(static part => part.Request.IsRelative))
         {
             part.IsAnswered |= time.GetElapsedTime(part.Since) >= patience;
         }
     }
 
     /// <summary>True if a request from <paramref name="batch"/> or earlier is not complete.</summary>
-    public bool IsWaiting(long batch) => _open.Exists(errand => errand.Batch <= batch && !errand.IsComplete);
+    public bool IsWaiting(long batch) => _open.Exists(open => open.Batch <= batch && !open.IsComplete);
 
     /// <summary>
     /// Takes the answers to requests from <paramref name="batch"/> or earlier, in the order of the requests. Late answers count too.
@@ -123,16 +123,16 @@ internal sealed class PendingRequests(TimeProvider time)
     public IReadOnlyList<Part> Take(long batch)
     {
         List<Part> taken = [];
-        foreach (var errand in _open.Where(errand => errand.Batch <= batch))
+        foreach (var open in _open.Where(open => open.Batch <= batch))
         {
-            taken.AddRange(errand.Parts.Where(part => part.IsAnswered && !part.IsTaken));
-            foreach (var part in errand.Parts)
+            taken.AddRange(open.Parts.Where(part => part.IsAnswered && !part.IsTaken));
+            foreach (var part in open.Parts)
             {
                 part.IsTaken = part.IsAnswered;
             }
         }
 
-        _open.RemoveAll(errand => errand.Batch <= batch && !errand.IsStanding && errand.IsComplete);
+        _open.RemoveAll(open => open.Batch <= batch && !open.LacksHelper && open.IsComplete);
         return taken;
     }
 
@@ -151,7 +151,7 @@ internal sealed class PendingRequests(TimeProvider time)
         ];
     }
 
-    private sealed class Errand(KnowledgeRequest request, long batch, long since)
+    private sealed class OpenRequest(KnowledgeRequest request, long batch, long since)
     {
         public uint Number => request.Number;
 
@@ -183,26 +183,26 @@ internal sealed class PendingRequests(TimeProvider time)
                 : request;
 
         /// <summary>True if a class has no helper. The directory may name one later.</summary>
-        public bool IsStanding => Parts.Exists(part => part.Helper is null);
+        public bool LacksHelper => Parts.Exists(part => part.Helper is null);
 
         public bool IsComplete => IsRanked && Parts.TrueForAll(part => part.IsAnswered);
 
         /// <summary>Stops waiting for a helper for these classes.</summary>
         public void Withdraw(IReadOnlyList<ClassDemand> classes)
         {
-            if (Parts.Find(static part => part.Helper is null) is not { } standing)
+            if (Parts.Find(static part => part.Helper is null) is not { } unhelped)
             {
                 return;
             }
 
             ClassDemand[] rest =
             [
-                .. standing.Request.Classes.ExceptBy(classes.Select(static one => one.LabelId), static one => one.LabelId),
+                .. unhelped.Request.Classes.ExceptBy(classes.Select(static one => one.LabelId), static one => one.LabelId),
             ];
-            Parts.Remove(standing);
+            Parts.Remove(unhelped);
             if (rest.Length > 0)
             {
-                Parts.Add(new(null, standing.Request with { Classes = rest }) { IsAnswered = true, IsTaken = standing.IsTaken });
+                Parts.Add(new(null, unhelped.Request with { Classes = rest }) { IsAnswered = true, IsTaken = unhelped.IsTaken });
             }
         }
     }

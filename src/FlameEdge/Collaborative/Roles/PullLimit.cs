@@ -6,7 +6,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// Limits how often each site may ask for knowledge, because extraction is expensive. The limit is enough for a site that really needs
 /// help.
 /// </summary>
-internal sealed class PullLimit(TimeProvider time, int mostPerMinute)
+internal sealed class PullLimit(TimeProvider time, int maxPerMinute)
 {
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
     private readonly Dictionary<WorkerId, Queue<long>> _pulls = [];
@@ -32,7 +32,7 @@ internal sealed class PullLimit(TimeProvider time, int mostPerMinute)
             times.Dequeue();
         }
 
-        if (times.Count >= mostPerMinute)
+        if (times.Count >= maxPerMinute)
         {
             return false;
         }

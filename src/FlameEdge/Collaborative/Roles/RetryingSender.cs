@@ -13,7 +13,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// </summary>
 internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) : IAsyncDisposable
 {
-    private const int MostWaiting = 64;
+    private const int MaxWaiting = 64;
     private const int FewQueues = 64;
     private static readonly TimeSpan s_idle = TimeSpan.FromHours(1);
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(500);
@@ -49,7 +49,7 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
     {
         if (!_queues.TryGetValue((channel, to), out var queue))
         {
-            var messages = Queues.DropOldest<Outgoing>(MostWaiting, "Canoe");
+            var messages = Queues.DropOldest<Outgoing>(MaxWaiting, "Canoe");
             queue.Writer = messages.Writer;
             _tasks.Add(stopping => SendAllAsync(channel, to, messages.Reader, stopping));
             EndIdle();

@@ -10,11 +10,11 @@ namespace FlameEdge.Collaborative.Roles;
 /// that gave it the knowledge.
 /// </summary>
 /// <param name="site">The local site.</param>
-/// <param name="story">Reports each revocation.</param>
+/// <param name="events">Reports each revocation.</param>
 /// <param name="outbox">Sends the messages.</param>
 /// <param name="packets">The channel to all other sites.</param>
 /// <param name="keep">Saves the site's state. It runs before other sites are notified, so that a restart cannot undo a revocation.</param>
-internal sealed class Revocations(ISite site, SiteEvents story, Outbox outbox, IChannel packets, Func<CancellationToken, Task> keep)
+internal sealed class Revocations(ISite site, SiteEvents events, SiteSender outbox, IChannel packets, Func<CancellationToken, Task> keep)
 {
     /// <summary>Revokes a model and notifies all sites. Does nothing if the model is already revoked.</summary>
     public async Task RevokeAsync(ulong source, string by, long batch, CancellationToken cancellationToken)
@@ -26,7 +26,7 @@ internal sealed class Revocations(ISite site, SiteEvents story, Outbox outbox, I
 
         site.Revoke(source);
         await keep(cancellationToken);
-        story.Revoked(batch, source, by);
+        events.Revoked(batch, source, by);
         foreach (var peer in packets.Peers)
         {
             TakeBack(peer.Worker, source);
@@ -38,7 +38,7 @@ internal sealed class Revocations(ISite site, SiteEvents story, Outbox outbox, I
     /// helper.
     /// </summary>
     /// <exception cref="PayloadException">The message is not a revocation.</exception>
-    public async Task HearAsync(WorkerId giver, ReadOnlyMemory<byte> head, long batch, CancellationToken cancellationToken)
+    public async Task ReceiveAsync(WorkerId giver, ReadOnlyMemory<byte> head, long batch, CancellationToken cancellationToken)
     {
         var source = Source(head.Span);
         if (site.Descends(source, giver.Value))

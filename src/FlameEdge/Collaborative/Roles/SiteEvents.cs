@@ -19,14 +19,14 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     /// <summary>Reports that a live site's needs have changed.</summary>
     public void Waiting(long batch, string agent, string needs) =>
-        Tell(Event("waiting", batch) with { Reason = $"{agent} {needs}" }, needs);
+        Publish(Event("waiting", batch) with { Reason = $"{agent} {needs}" }, needs);
 
     /// <summary>Reports that a live site's rows or specialists have changed.</summary>
-    public void Known(long batch, IReadOnlyList<SiteClass> known) => Tell(Event("known", batch) with { Known = known }, null);
+    public void Known(long batch, IReadOnlyList<SiteClass> known) => Publish(Event("known", batch) with { Known = known }, null);
 
     /// <summary>A live site has received classes that people have added elsewhere.</summary>
     public void Added(long batch, string peer, IReadOnlyList<string> added) =>
-        Tell(
+        Publish(
             Event("added", batch) with
             {
                 Peer = peer,
@@ -45,14 +45,14 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     }
 
     /// <summary>Reports drift. Consecutive alarms are published once, but the worker's own record has them all.</summary>
-    public void Drift(long batch, bool isNews) => Tell(Event("drift", batch), isNews ? "its data changes" : null, isNews);
+    public void Drift(long batch, bool isNews) => Publish(Event("drift", batch), isNews ? "its data changes" : null, isNews);
 
     public void Request(long batch, uint number, KnowledgeRequest request)
     {
         _publicScore = batch;
         var wantsMore = request.IsRelative && request.Classes.All(static demand => demand.Held > RelativeHelp.HeldOf(0));
         var classes = string.Join(", ", Names(request.Classes.Select(demand => demand.LabelId)));
-        Tell(
+        Publish(
             Event("request", batch, request.IsRelative) with
             {
                 Request = number,
@@ -68,11 +68,11 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     /// <summary>A live site asks a neighbour for the model that it had under like conditions.</summary>
     public void Wish(long batch, uint number, string helper) =>
-        Tell(Event("request", batch) with { Request = number, Peer = helper, WholeModel = true }, null);
+        Publish(Event("request", batch) with { Request = number, Peer = helper, WholeModel = true }, null);
 
     /// <summary>Reports a live site's answer to a request for a model. 0 bytes means that it has no closer model.</summary>
     public void Lent(long batch, uint number, string target, int bytes, string? content) =>
-        Tell(
+        Publish(
             Event("sent", batch) with
             {
                 Request = number,
@@ -85,7 +85,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     /// <summary>A live site judges all that a neighbour has lent.</summary>
     public void Lending(long batch, string helper, bool isUsed) =>
-        Tell(
+        Publish(
             Event("verdict", batch) with
             {
                 Peer = helper,
@@ -99,7 +99,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         );
 
     public void Ranking(long batch, uint number, string target, IReadOnlyList<RankedHelper> helpers) =>
-        Tell(
+        Publish(
             Event("ranking", batch) with
             {
                 Request = number,
@@ -110,7 +110,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         );
 
     public void Sent(long batch, uint number, string target, int bytes, string? content, bool isRelative = false) =>
-        Tell(
+        Publish(
             Event("sent", batch, isRelative) with
             {
                 Request = number,
@@ -122,7 +122,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         );
 
     public void Received(long batch, uint number, string helper, int bytes, string content, bool isRelative = false) =>
-        Tell(Event("received", batch, isRelative) with { Request = number, Peer = helper, Bytes = bytes, Content = content }, null);
+        Publish(Event("received", batch, isRelative) with { Request = number, Peer = helper, Bytes = bytes, Content = content }, null);
 
     public void Judged(long batch, Verdict verdict, ulong source)
     {
@@ -131,7 +131,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             _publicScore = batch + BatchesWithHelp;
         }
 
-        Tell(
+        Publish(
             Event("verdict", batch, verdict.IsRelative) with
             {
                 Peer = verdict.Helper,
@@ -152,10 +152,10 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     }
 
     public void Recalled(long batch, IEnumerable<ulong> labels) =>
-        Tell(Event("recalled", batch) with { Classes = Names(labels) }, $"brings back {string.Join(", ", Names(labels))} without asking");
+        Publish(Event("recalled", batch) with { Classes = Names(labels) }, $"brings back {string.Join(", ", Names(labels))} without asking");
 
     public void Retired(long batch, ulong label, PacketOrigin origin) =>
-        Tell(
+        Publish(
             Event("retired", batch) with
             {
                 Classes = Names([label]),
@@ -166,7 +166,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         );
 
     public void Revoked(long batch, ulong source, string by) =>
-        Tell(
+        Publish(
             Event("revoked", batch) with
             {
                 Source = Hex(source),
@@ -183,7 +183,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         var count = _refused[peer] = _refused.GetValueOrDefault(peer) + 1;
         if (Math.Log10(count) % 1 == 0)
         {
-            Tell(
+            Publish(
                 Event("refused", batch) with
                 {
                     Peer = peer,
@@ -197,13 +197,13 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     /// <summary>Reports that the run has left lockstep, so its decisions may differ from those of a run in memory.</summary>
     public void OutOfStep(long batch, string why) =>
-        Tell(Event("outOfStep", batch) with { Reason = why }, $"is not at the same batch as the others: {why}");
+        Publish(Event("outOfStep", batch) with { Reason = why }, $"is not at the same batch as the others: {why}");
 
     public void Restored(long batch, IEnumerable<ulong> served) =>
-        Tell(Event("restored", batch) with { Classes = Names(served) }, $"continues at batch {batch}");
+        Publish(Event("restored", batch) with { Classes = Names(served) }, $"continues at batch {batch}");
 
     /// <summary>Marks the end of the warm-up, in the worker's own record only.</summary>
-    public void Warm() => Tell(Event("warm", 0), null, isForAll: false);
+    public void Warm() => Publish(Event("warm", 0), null, isForAll: false);
 
     /// <summary>
     /// Records a score. To limit traffic, it goes to the broker only when the site asks for help, and after it has used help for a while.
@@ -216,10 +216,10 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             _publicScore = null;
         }
 
-        Tell(Event("score", batch) with { Accuracy = score.Accuracy, Error = score.Error }, null, isForAll);
+        Publish(Event("score", batch) with { Accuracy = score.Accuracy, Error = score.Error }, null, isForAll);
     }
 
-    public void Done(long batch) => Tell(Event("done", batch), $"has processed all {batch} batches of its stream");
+    public void Done(long batch) => Publish(Event("done", batch), $"has processed all {batch} batches of its stream");
 
     public static string Hex(ulong hash) => hash.ToString("x16", CultureInfo.InvariantCulture);
 
@@ -249,7 +249,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
 
     private string Name(ulong label) => _names.GetValueOrDefault(label) ?? Hex(label);
 
-    private void Tell(CanoeEvent happened, string? line, bool isForAll = true)
+    private void Publish(CanoeEvent happened, string? line, bool isForAll = true)
     {
         if (context.Job.Canoe.IsLive)
         {

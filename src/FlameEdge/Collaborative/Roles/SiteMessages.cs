@@ -13,19 +13,19 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>Receives a site's messages in order and dispatches them. An unreadable message is reported in one line and dropped.</summary>
 internal sealed class SiteMessages : IAsyncDisposable
 {
-    private const int MostTaken = 64;
+    private const int MaxTaken = 64;
     private static readonly TimeSpan s_longestLastSend = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_longestLeave = TimeSpan.FromSeconds(10);
     private readonly RoleContext _context;
     private readonly ISite _site;
-    private readonly SiteEvents _story;
+    private readonly SiteEvents _events;
     private readonly Func<long, CancellationToken, Task> _comeTo;
     private readonly IChannel _metadata;
     private readonly IChannel? _requests;
     private readonly IChannel _packets;
-    private readonly Outbox _outbox;
+    private readonly SiteSender _outbox;
     private readonly Inbox _inbox;
-    private readonly ExpectedWorkers _attendance;
+    private readonly ExpectedWorkers _expectedWorkers;
     private readonly Announcements _announcements;
     private readonly KnowledgeRequester _target;
     private readonly KnowledgeResponder _helper;
@@ -40,7 +40,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         RoleContext context,
         ISite site,
         SiteSetup setup,
-        SiteEvents story,
+        SiteEvents events,
         StoredOffers? offers,
         Func<long, CancellationToken, Task> comeTo,
         Func<CancellationToken, Task> keep
@@ -48,32 +48,32 @@ internal sealed class SiteMessages : IAsyncDisposable
     {
         _context = context;
         _site = site;
-        _story = story;
+        _events = events;
         _comeTo = comeTo;
         _metadata = context.ChannelOf(FunctionTags.Announce);
         _packets = context.ChannelOf(FunctionTags.Exchange);
         _requests = _metadata.Endpoint.OtherRole == context.Worker.Role ? null : context.ChannelOf(FunctionTags.Ask);
-        _outbox = new Outbox(context);
+        _outbox = new SiteSender(context);
         _inbox = new Inbox(Channels, context.Time);
-        _attendance = new ExpectedWorkers(
+        _expectedWorkers = new ExpectedWorkers(
             () => context.CohortOf(_metadata).Select(worker => worker.Id).Where(worker => worker != context.Worker.Id),
             context.Time,
             context.Job.Rounds.Patience
         );
         Own = _requests is null
             ? new HelperDirectory(site.Name, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, peer =>
-                _attendance.IsHere(new WorkerId(peer))
+                _expectedWorkers.IsHere(new WorkerId(peer))
             )
             : null;
-        var counted = context.Job.Canoe.IsLive ? Math.Max(RelativeHelp.MostRows, CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount) : 0;
+        var counted = context.Job.Canoe.IsLive ? Math.Max(RelativeHelp.MaxRows, CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount) : 0;
         var pause = ManySites.Has(context.Plan, context.Worker) ? ManySites.RecordPause : TimeSpan.Zero;
         _announcements = new(_metadata, site, _outbox, new RecordPublisher(context.Time) { CountedUpTo = counted, Pause = pause });
-        _target = new KnowledgeRequester(context, site, setup.LabelIds, story, _outbox, _requests, _packets, Own);
-        _helper = new KnowledgeResponder(context, site, story, _outbox, _packets, comeTo, offers);
-        _revocations = new Revocations(site, story, _outbox, _packets, keep);
+        _target = new KnowledgeRequester(context, site, setup.LabelIds, events, _outbox, _requests, _packets, Own);
+        _helper = new KnowledgeResponder(context, site, events, _outbox, _packets, comeTo, offers);
+        _revocations = new Revocations(site, events, _outbox, _packets, keep);
         _turns = LockstepOrder.Of(context, _packets, _outbox);
-        _lending = site is SharedSite live ? new LendingDuty(context, live, setup, story, _outbox, _packets) : null;
-        _classNews = site is SharedSite { Classes: var classes } ? new(classes, story, _outbox, _packets) : null;
+        _lending = site is SharedSite live ? new LendingDuty(context, live, setup, events, _outbox, _packets) : null;
+        _classNews = site is SharedSite { Classes: var classes } ? new(classes, events, _outbox, _packets) : null;
     }
 
     /// <summary>The site's own ranking; null if a directory ranks.</summary>
@@ -83,7 +83,7 @@ internal sealed class SiteMessages : IAsyncDisposable
     public required int WarmUp { get; init; }
 
     /// <summary>True if the job is over: the directory has ended it or is gone for good, or all sites are done.</summary>
-    public bool IsOver => _isEnded || (_announcements.IsDone && _attendance.IsOver);
+    public bool IsOver => _isEnded || (_announcements.IsDone && _expectedWorkers.IsOver);
 
     private long Batch => _site.Batches - WarmUp;
 
@@ -102,7 +102,7 @@ internal sealed class SiteMessages : IAsyncDisposable
     public Task MeetAllAsync(CancellationToken cancellationToken) =>
         AwaitAsync(
             () =>
-                _attendance.IsComplete
+                _expectedWorkers.IsComplete
                 && _context
                     .CohortOf(_packets)
                     .All(worker => worker.Id == _context.Worker.Id || _packets.Peers.Any(peer => peer.Worker == worker.Id)),
@@ -114,7 +114,7 @@ internal sealed class SiteMessages : IAsyncDisposable
     /// <summary>Handles the waiting events, and new ones while time is left.</summary>
     public async Task TakeUntilAsync(Func<TimeSpan> left, CancellationToken cancellationToken)
     {
-        for (var taken = 0; taken < MostTaken || left() > TimeSpan.Zero; taken++)
+        for (var taken = 0; taken < MaxTaken || left() > TimeSpan.Zero; taken++)
         {
             var wait = left();
             if (
@@ -138,7 +138,7 @@ internal sealed class SiteMessages : IAsyncDisposable
 
         if (from == _metadata)
         {
-            _attendance.Note(item);
+            _expectedWorkers.Note(item);
         }
 
         if (item is MessageArrived arrived)
@@ -165,7 +165,7 @@ internal sealed class SiteMessages : IAsyncDisposable
     {
         if (_turns is not null)
         {
-            await AwaitAsync(() => !_target.Errands.IsWaiting(batch), batch, "an answer is missing", cancellationToken);
+            await AwaitAsync(() => !_target.Pending.IsWaiting(batch), batch, "an answer is missing", cancellationToken);
             _turns.Pass(batch);
         }
     }
@@ -177,16 +177,16 @@ internal sealed class SiteMessages : IAsyncDisposable
         if (_context.Job.Canoe.Lockstep is { } lockstep)
         {
             due = batch - lockstep.Delay;
-            await AwaitAsync(() => !_target.Errands.IsWaiting(due), batch, "an answer is overdue", cancellationToken);
+            await AwaitAsync(() => !_target.Pending.IsWaiting(due), batch, "an answer is overdue", cancellationToken);
         }
 
         _target.Deliver(due, batch);
     }
 
     /// <summary>Reports the result of a batch, and sends its requests.</summary>
-    public void Tell(SiteStep step, long batch)
+    public void Report(SiteStep step, long batch)
     {
-        _target.Tell(step, batch);
+        _target.Report(step, batch);
         if (batch >= -1)
         {
             _announcements.Announce();
@@ -196,18 +196,18 @@ internal sealed class SiteMessages : IAsyncDisposable
     /// <summary>Announces the end of the stream. The site continues to help until all sites are done.</summary>
     public void Done(long batch)
     {
-        _story.Done(batch);
+        _events.Done(batch);
         _announcements.Done();
     }
 
     /// <summary>True if a helper's answer has come that the site has not taken.</summary>
-    public bool HasAnswers => _target.Errands.HasAnswers;
+    public bool HasAnswers => _target.Pending.HasAnswers;
 
     /// <summary>Sends requests for relative specialists, and gives up those whose helper does not answer.</summary>
     public void Ask(IReadOnlyList<KnowledgeRequest> relative)
     {
-        _target.Errands.GiveUpAfter(_context.Job.Rounds.Patience);
-        _target.Tell(new(Alarm: false, relative, []), Batch - 1);
+        _target.Pending.GiveUpAfter(_context.Job.Rounds.Patience);
+        _target.Report(new(Alarm: false, relative, []), Batch - 1);
     }
 
     /// <summary>Bytes of models that neighbours have sent today.</summary>
@@ -256,7 +256,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         await TakeUntilAsync(() => isSo() ? TimeSpan.Zero : wait - _context.Time.GetElapsedTime(start), cancellationToken);
         if (!isSo())
         {
-            _story.OutOfStep(batch, complaint);
+            _events.OutOfStep(batch, complaint);
         }
     }
 
@@ -279,12 +279,12 @@ internal sealed class SiteMessages : IAsyncDisposable
             // A helper that is watched on demand appears because of a request, which is still on its way.
             if (_packets.Endpoint.Wanted is not { AreAll: false } || !_met.Add(item.Worker))
             {
-                _outbox.Repeat(_packets, item.Worker, MessageKind.Pull, _target.Errands.Owed(item.Worker.Value));
+                _outbox.Repeat(_packets, item.Worker, MessageKind.Pull, _target.Pending.Owed(item.Worker.Value));
             }
         }
         else if (item is PeerJoined && from == _requests)
         {
-            _outbox.Repeat(_requests, item.Worker, MessageKind.Request, _target.Errands.Unanswered);
+            _outbox.Repeat(_requests, item.Worker, MessageKind.Request, _target.Pending.Unanswered);
         }
     }
 
@@ -298,7 +298,7 @@ internal sealed class SiteMessages : IAsyncDisposable
             {
                 case MessageKind.Look when from == _metadata && Own is null:
                     await _comeTo(message.Round - 1, cancellationToken);
-                    _announcements.Tell(sender, message.Round - 1);
+                    _announcements.SendRecord(sender, message.Round - 1);
                     break;
                 case MessageKind.Record when Own is not null:
                     _target.Publish(RecordMessage.Read(message.Head.Span, sender.Value, arrived.Incarnation), Batch);
@@ -326,16 +326,16 @@ internal sealed class SiteMessages : IAsyncDisposable
                     _lending.Receive(sender, message, Batch);
                     break;
                 case MessageKind.Classes when from == _packets && !_context.Job.Canoe.Denied.Contains(sender.Value):
-                    _classNews?.Hear(sender, message.Head.Span, Batch);
+                    _classNews?.Receive(sender, message.Head.Span, Batch);
                     break;
                 case MessageKind.Turn when from == _packets:
                     _turns?.Take(message);
                     break;
                 case MessageKind.Revoke when from == _packets:
-                    await _revocations.HearAsync(sender, message.Head, Batch, cancellationToken);
+                    await _revocations.ReceiveAsync(sender, message.Head, Batch, cancellationToken);
                     break;
                 case MessageKind.Done when Own is not null:
-                    _attendance.Done(sender);
+                    _expectedWorkers.Done(sender);
                     break;
                 case MessageKind.End when from == _metadata && Own is null:
                     _isEnded = true;
@@ -344,7 +344,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         }
         catch (PayloadException error)
         {
-            _story.Refused(Batch, sender.Value, error.Message);
+            _events.Refused(Batch, sender.Value, error.Message);
         }
     }
 }

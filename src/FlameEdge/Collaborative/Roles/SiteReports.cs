@@ -8,8 +8,8 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="context">The job and the worker.</param>
 /// <param name="site">The site.</param>
 /// <param name="rows">Its windows.</param>
-/// <param name="story">Posts the events.</param>
-internal sealed class SiteReports(RoleContext context, SharedSite site, LiveRows rows, SiteEvents story)
+/// <param name="events">Posts the events.</param>
+internal sealed class SiteReports(RoleContext context, SharedSite site, LiveRows rows, SiteEvents events)
 {
     // A dataset's label adds rows all the time, and some links are metered. So a small change is reported late, or not at all if there are
     // many rows.
@@ -32,7 +32,7 @@ internal sealed class SiteReports(RoleContext context, SharedSite site, LiveRows
             _known = known;
             _knownAt = context.Time.GetTimestamp();
             context.Knows(known);
-            story.Known(site.Batches, known);
+            events.Known(site.Batches, known);
         }
     }
 
@@ -56,7 +56,7 @@ internal sealed class SiteReports(RoleContext context, SharedSite site, LiveRows
         context.Lacks(all.Length == 0 ? null : $"{agent} {all}");
         if (all.Length > 0)
         {
-            story.Waiting(site.Batches, agent, all);
+            events.Waiting(site.Batches, agent, all);
         }
     }
 }

@@ -16,8 +16,8 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="rows">Opens the rows to learn from. If null, the site uses the job's dataset or stored stream.</param>
 public sealed class SiteRole(RoleContext context, Func<RoleContext, CancellationToken, Task<IBatchSource>>? rows = null) : IRole
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
-    private readonly CanoeSpec _terms = context.Job.Canoe;
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(1);
+    private readonly CanoeSpec _spec = context.Job.Canoe;
     private IBatchSource? _source;
     private ISiteModel? _model;
     private ISite? _site;
@@ -33,7 +33,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     private long Batch => Index - _source!.WarmUp;
 
     /// <summary>True in lockstep if the stream has no rows for this site. It then learns only as far as other sites need.</summary>
-    private bool IsFollower => _terms.Lockstep is not null && _source is Stored.StoredBatches { HasStream: false };
+    private bool IsFollower => _spec.Lockstep is not null && _source is Stored.StoredBatches { HasStream: false };
 
     private bool IsStreamOver => _source!.Length is { } length && Index >= length;
 
@@ -49,7 +49,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
             new Tasklet("meet", MeetAsync)
                 >> new Tasklet("learn", LearnAsync)
                 >> new Tasklet("keep", RememberAsync)
-                >> new Tasklet("tell", TellAsync)
+                >> new Tasklet("tell", ReportAsync)
         )
         >> new Tasklet("serve", ServeAsync)
         >> new Tasklet("leave", token => _messages!.LeaveAsync(token));
@@ -81,13 +81,13 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
             _events.Restored(Batch, _site.Specialists.Select(held => SiteSetup.LabelId(_source.Classes[held.Label])));
         }
 
-        foreach (var hash in _terms.Revoked)
+        foreach (var hash in _spec.Revoked)
         {
             await _messages.RevokeAsync(hash, "the job", cancellationToken);
         }
 
         await _messages.JoinAsync(_source.Length, cancellationToken);
-        if (_terms.Lockstep is not null)
+        if (_spec.Lockstep is not null)
         {
             await _messages.MeetAllAsync(cancellationToken);
         }
@@ -110,7 +110,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
             }
         }
 
-        var pace = _terms.BatchesPerSecond > 0 ? TimeSpan.FromSeconds(1 / _terms.BatchesPerSecond) : TimeSpan.Zero;
+        var pace = _spec.BatchesPerSecond > 0 ? TimeSpan.FromSeconds(1 / _spec.BatchesPerSecond) : TimeSpan.Zero;
         await _messages!.TakeUntilAsync(() => pace - context.Time.GetElapsedTime(_started), cancellationToken);
         _started = context.Time.GetTimestamp();
         await _messages.AwaitTurnAsync(Batch, cancellationToken);
@@ -130,7 +130,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     {
         if (
             _step is { Verdicts.Count: > 0 } or { Recalled.Count: > 0 } or { Retired.Count: > 0 }
-            || Index - _kept >= _terms.SaveEvery
+            || Index - _kept >= _spec.SaveEvery
             || Batch == 0
         )
         {
@@ -146,10 +146,10 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         _kept = Index;
     }
 
-    private async Task TellAsync(CancellationToken cancellationToken)
+    private async Task ReportAsync(CancellationToken cancellationToken)
     {
-        _messages!.Tell(_step!, Batch - 1); // The learn step has set _step.
-        if (_terms.ScoreEvery > 0 && Index % _terms.ScoreEvery == 0 && _source!.Test(Index - 1) is { } test)
+        _messages!.Report(_step!, Batch - 1); // The learn step has set _step.
+        if (_spec.ScoreEvery > 0 && Index % _spec.ScoreEvery == 0 && _source!.Test(Index - 1) is { } test)
         {
             _events!.Score(Batch - 1, _site!.Score(test));
         }
@@ -175,7 +175,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         _messages!.Done(Batch);
         while (!_messages.IsOver)
         {
-            await _messages.TakeAsync(s_look, cancellationToken);
+            await _messages.TakeAsync(s_pollInterval, cancellationToken);
         }
     }
 }

@@ -42,7 +42,7 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
         if (
             rows is null
             || model.Layers.Count < 2
-            || model.Layers.Any(layer => layer.Convolution is { } shape && Math.Max(shape.Height, shape.Width) > PacketReader.MostImageEdge)
+            || model.Layers.Any(layer => layer.Convolution is { } shape && Math.Max(shape.Height, shape.Width) > PacketReader.MaxImageEdge)
         )
         {
             return null;

@@ -32,7 +32,7 @@ public sealed class ContentExchange : IAsyncDisposable
     private readonly IChannel _channel;
     private readonly TimeProvider _time;
     private readonly Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> _find;
-    private readonly Action<WorkerId, ReadOnlyMemory<byte>> _told;
+    private readonly Action<WorkerId, ReadOnlyMemory<byte>> _onNote;
     private readonly Action<Peer> _joined;
     private readonly TaskGroup _tasks;
     private readonly Signal _arrivals = new();
@@ -54,7 +54,7 @@ public sealed class ContentExchange : IAsyncDisposable
         _channel = channel;
         _time = time;
         _find = find;
-        _told = told ?? ((_, _) => { });
+        _onNote = told ?? ((_, _) => { });
         _joined = joined ?? (_ => { });
         _tasks = new(error => _failure = error);
         _tasks.AddOnPool(PumpAsync);
@@ -247,7 +247,7 @@ public sealed class ContentExchange : IAsyncDisposable
         var head = arrived.Message.Head;
         if (arrived.Message.Kind == Note)
         {
-            _told(arrived.Worker, head.ToArray());
+            _onNote(arrived.Worker, head.ToArray());
             return;
         }
 

@@ -49,7 +49,7 @@ internal sealed class ControllerContent : IAsyncDisposable
 
     /// <summary>Opens and closes the jobs' <c>spec</c> channels.</summary>
     public Task OpenChannelsAsync(CancellationToken cancellationToken) =>
-        _channels.OpenAsync(_parts.Core.Desks(), _parts.Core.Epoch, cancellationToken);
+        _channels.OpenAsync(_parts.Core.ContentPeers(), _parts.Core.Epoch, cancellationToken);
 
     /// <summary>Starts the fetches and models that a review asks for, and deletes unused content.</summary>
     /// <param name="effects">Those of the review.</param>

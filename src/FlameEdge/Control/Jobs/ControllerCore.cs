@@ -130,7 +130,7 @@ internal sealed class ControllerCore
     public bool MayWork(string name) => name != _options.Name && Senders.MayWork(name) && !Retired.Contains(name);
 
     /// <summary>Handles an agent's report on the model that it uses for a telemetry dataset.</summary>
-    public void HearOfModel(string agent, ReadOnlySpan<byte> json) => _trials.Hear(agent, json, _jobs);
+    public void TakeModelReport(string agent, ReadOnlySpan<byte> json) => _trials.TakeReport(agent, json, _jobs);
 
     /// <summary>Decides what to do after the latest changes. Each effect is returned once, so the caller must carry it out.</summary>
     public Effects Review(Moment now)
@@ -147,8 +147,8 @@ internal sealed class ControllerCore
         }
 
         _posted.Store(_jobs, effects);
-        _posted.TellTasks(this, now, effects);
-        _posted.TellJobs(_jobs, Epoch, now, effects);
+        _posted.PublishTasks(this, now, effects);
+        _posted.PublishJobs(_jobs, Epoch, now, effects);
         Former.Post(effects);
         return effects;
     }
@@ -169,7 +169,7 @@ internal sealed class ControllerCore
             .ToHashSet(StringComparer.Ordinal);
 
     /// <summary>The agents on each job's <c>spec</c> channel: those that work on it, submit it, or use its models.</summary>
-    public IReadOnlyDictionary<string, HashSet<string>> Desks()
+    public IReadOnlyDictionary<string, HashSet<string>> ContentPeers()
     {
         var peers = new SortedDictionary<string, HashSet<string>>(StringComparer.Ordinal);
         var users = Models.Users();

@@ -16,11 +16,11 @@ internal sealed class ControllerLoop : IAsyncDisposable
 {
     // The retained messages of a large fleet take seconds to arrive. An earlier review would send tasks that it must withdraw later.
     private const int BusyTurnNews = 100;
-    private const int MostSettlingTurns = 30;
+    private const int MaxSettlingTurns = 30;
     private readonly ControllerParts _parts;
     private readonly ControllerWork _work;
     private readonly ControllerContent _content;
-    private readonly StandingNotices _retained;
+    private readonly RetainedFleetNotices _retained;
     private readonly FleetListener _listener;
     private readonly FleetMetrics _metrics;
     private readonly IChannelBackend _channels;
@@ -100,7 +100,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
     private async Task SettleAsync(CancellationToken cancellationToken)
     {
         await ClaimAsync(cancellationToken);
-        for (var turn = 0; turn < MostSettlingTurns; turn++)
+        for (var turn = 0; turn < MaxSettlingTurns; turn++)
         {
             var known = Inbox.News;
             await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
@@ -158,7 +158,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         await CarryOutAsync(effects, cancellationToken);
         await Inbox.RunUntilReviewAsync(effects.DueIn, Core.Pace, cancellationToken);
         RequireInCharge();
-        if (Core.Claims.TakeRumour(Inbox.Now.Own) is { } source)
+        if (Core.Claims.TakeSourceToCheck(Inbox.Now.Own) is { } source)
         {
             _work.Start("a higher epoch", token => CheckEpochAsync(source, token));
         }

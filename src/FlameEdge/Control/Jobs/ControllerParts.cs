@@ -17,7 +17,7 @@ internal sealed record ControllerParts(
     ILogger Logger
 )
 {
-    public Outbox Outbox { get; } = new(Bulletin);
+    public ControllerOutbox Outbox { get; } = new(Bulletin);
 
     public ControllerLog Log { get; } = new(Logger);
 

@@ -9,8 +9,8 @@ namespace FlameEdge.Control.Jobs;
 /// </summary>
 /// <param name="record">The job as it is remembered.</param>
 /// <param name="places">Begins new placements.</param>
-/// <param name="happened">Receives what happens.</param>
-internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List<JobEvent> happened)
+/// <param name="events">Receives what happens.</param>
+internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List<JobEvent> events)
 {
     public void Move(JobSpec job, FleetView fleet, FleetLoad load, Moment now)
     {
@@ -29,7 +29,7 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
             var choice = load.Choose(record.Job, job, worker);
             if (choice.Agent is { } to && worker.IsLeaving && agent.HasGivenUp(record.Job, record.Generation, worker.Id))
             {
-                happened.Add(
+                events.Add(
                     new JobEvent
                     {
                         Event = "move",

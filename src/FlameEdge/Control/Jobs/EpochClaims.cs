@@ -12,7 +12,7 @@ internal sealed class EpochClaims
     // Each claim sends every task again, so an agent must not be able to ask for one after the other.
     private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(10);
     private long _remembered;
-    private BulletinTopic? _rumour;
+    private BulletinTopic? _sourceToCheck;
     private TimeSpan? _checkedAt;
 
     /// <summary>The epoch it writes with; 0 before it has claimed one.</summary>
@@ -59,25 +59,25 @@ internal sealed class EpochClaims
     /// Records an epoch from another sender. This does not stop the controller. A higher epoch is checked at <paramref name="source"/>,
     /// which only controllers can write.
     /// </summary>
-    public void Hear(long epoch, BulletinTopic source)
+    public void NoteReported(long epoch, BulletinTopic source)
     {
         Highest = Math.Max(Highest, epoch);
         if (Epoch > 0 && epoch > Epoch)
         {
-            _rumour ??= source;
+            _sourceToCheck ??= source;
         }
     }
 
     /// <summary>The topic at which to check a higher epoch; null if no check is due.</summary>
-    public BulletinTopic? TakeRumour(TimeSpan now)
+    public BulletinTopic? TakeSourceToCheck(TimeSpan now)
     {
-        if (_rumour is not { } source || now - _checkedAt < s_pause)
+        if (_sourceToCheck is not { } source || now - _checkedAt < s_pause)
         {
-            _rumour = null;
+            _sourceToCheck = null;
             return null;
         }
 
-        _rumour = null;
+        _sourceToCheck = null;
         _checkedAt = now;
         return source;
     }

@@ -14,7 +14,7 @@ namespace FlameEdge.Control.Jobs;
 internal sealed class FleetListener
 {
     // Limits how many agents are read by name at once. Each read is a subscription, and every message is compared with all of them.
-    private const int MostReads = 128;
+    private const int MaxReads = 128;
     private readonly ControllerParts _parts;
     private readonly ControllerWork _work;
     private readonly BrokerEcho _echo;
@@ -34,7 +34,7 @@ internal sealed class FleetListener
     }
 
     /// <summary>Reads retained messages by their names, and passes them on like those of the subscriptions.</summary>
-    public StandingNotices Retained { get; }
+    public RetainedFleetNotices Retained { get; }
 
     private ControllerCore Core => _parts.Core;
 
@@ -123,7 +123,7 @@ internal sealed class FleetListener
         {
             await foreach (var message in live.WatchAsync(null, [LiveKind.Model], cancellationToken))
             {
-                await _parts.Inbox.PostAsync(_ => Core.HearOfModel(message.Topic.Agent.Value, message.Payload.Span), cancellationToken);
+                await _parts.Inbox.PostAsync(_ => Core.TakeModelReport(message.Topic.Agent.Value, message.Payload.Span), cancellationToken);
             }
         }
         catch (ChannelException exception)
@@ -139,7 +139,7 @@ internal sealed class FleetListener
     {
         if (notice.Topic is { Job: null, Kind: BulletinKind.Event, Agent: { } sender } && BrokerEcho.Is(notice.Json.Span))
         {
-            Core.Controllers.Hear(sender.Value, now.Own);
+            Core.Controllers.TakeEcho(sender.Value, now.Own);
         }
 
         if (notice.Topic == StandbyTopics.Active)
@@ -201,14 +201,14 @@ internal sealed class FleetListener
             _parts.Inbox.AskForReview();
         }
 
-        Core.Fleet.Heard(agent.Value, now.Own);
+        Core.Fleet.NoteHeartbeat(agent.Value, now.Own);
         var isUnknown = Core.Fleet.Find(agent.Value) is null or { Birth: null } or { LostSince: not null };
         if (!isUnknown || !SafeName.IsSafe(agent.Value) || _work.IsRunning($"notices of {agent}"))
         {
             return;
         }
 
-        if (Volatile.Read(ref _reads) < MostReads)
+        if (Volatile.Read(ref _reads) < MaxReads)
         {
             _work.Start($"notices of {agent}", token => ReadAsync(agent, token));
         }

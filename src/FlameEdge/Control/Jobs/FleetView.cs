@@ -19,7 +19,7 @@ internal sealed class FleetView(TimeSpan grace)
     public static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
 
     // More agents than a controller is made for; a name beyond them is dropped.
-    private const int MostAgents = BulletinTopic.MostAgents;
+    private const int MaxAgents = BulletinTopic.MaxAgents;
 
     // Agents send metrics at least every 10 s.
     private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(30);
@@ -46,7 +46,7 @@ internal sealed class FleetView(TimeSpan grace)
             return known;
         }
 
-        if (!SafeName.IsSafe(name) || _agents.Count >= MostAgents)
+        if (!SafeName.IsSafe(name) || _agents.Count >= MaxAgents)
         {
             return null;
         }
@@ -83,7 +83,7 @@ internal sealed class FleetView(TimeSpan grace)
         if (note.State == AliveNote.Online)
         {
             agent.LostSince = null;
-            agent.HeardAt = now;
+            agent.LastHeartbeatAt = now;
             agent.IsSilent = false;
         }
         else if (agent is { Birth: null, State: null, Foreign.Count: 0 })
@@ -101,7 +101,7 @@ internal sealed class FleetView(TimeSpan grace)
     /// Records that an agent sent metrics, which proves that it may still write. Its online message proves less: a broker retains it after
     /// revoking the agent's rights.
     /// </summary>
-    public void Heard(string name, TimeSpan now)
+    public void NoteHeartbeat(string name, TimeSpan now)
     {
         if (Find(name) is not { } agent)
         {
@@ -109,7 +109,7 @@ internal sealed class FleetView(TimeSpan grace)
         }
 
         // After a reconnect a cluster may repeat an older life sign, which proves nothing.
-        agent.HeardAt = now;
+        agent.LastHeartbeatAt = now;
         if (agent.IsSilent || agent.Alive is { State: AliveNote.Online })
         {
             agent.LostSince = null;
@@ -132,12 +132,12 @@ internal sealed class FleetView(TimeSpan grace)
     /// <returns>True if this call marked the agent as lost.</returns>
     public bool JudgeSilence(SeenAgent agent, TimeSpan now, Effects effects)
     {
-        if (!agent.IsUp || agent.Birth is null || agent.HeardAt is not { } heard)
+        if (!agent.IsUp || agent.Birth is null || agent.LastHeartbeatAt is not { } lastHeartbeat)
         {
             return false;
         }
 
-        var over = heard + s_longestSilence;
+        var over = lastHeartbeat + s_longestSilence;
         if (now < over)
         {
             effects.Due(over - now);
@@ -157,10 +157,10 @@ internal sealed class FleetView(TimeSpan grace)
     }
 
     /// <summary>Records the reason if an agent's event reports that it refuses its task.</summary>
-    public void Refused(string name, AgentEvent? said)
+    public void Refused(string name, AgentEvent? agentEvent)
     {
         const int longest = 300;
-        if (said is { Event: "refused", Text: { } why } && Find(name) is { } agent)
+        if (agentEvent is { Event: "refused", Text: { } why } && Find(name) is { } agent)
         {
             agent.Refusal = why.Length <= longest ? why : $"{why[..longest]}…";
         }
@@ -184,7 +184,7 @@ internal sealed class FleetView(TimeSpan grace)
         foreach (var agent in _agents.Values)
         {
             agent.LostSince = agent.Alive is { State: not AliveNote.Online } ? now : now + grace;
-            agent.HeardAt = null;
+            agent.LastHeartbeatAt = null;
             agent.IsSilent = false;
         }
     }

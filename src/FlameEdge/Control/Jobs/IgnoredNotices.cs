@@ -8,7 +8,7 @@ internal sealed class IgnoredNotices
     private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(1);
 
     // More pairs than a fleet has by mistake; those beyond share one entry.
-    private const int MostPairs = 1000;
+    private const int MaxPairs = 1000;
     private readonly Dictionary<(string Sender, string Why), Entry> _entries = [];
 
     /// <summary>The number of ignored messages.</summary>
@@ -20,7 +20,7 @@ internal sealed class IgnoredNotices
         Total++;
         FlameEdgeMeter.Drop("no effect");
         var key =
-            _entries.Count < MostPairs || _entries.ContainsKey((sender, why)) ? (sender, why) : ("others", "too many senders to list");
+            _entries.Count < MaxPairs || _entries.ContainsKey((sender, why)) ? (sender, why) : ("others", "too many senders to list");
         var entry = _entries.TryGetValue(key, out var known) ? known : _entries[key] = new();
         entry.Count++;
     }

@@ -121,7 +121,7 @@ internal sealed class JobContentChannels(
             channel,
             time,
             (hash, token) => FindAsync(job, hash, token),
-            (worker, note) => Told(job, worker, note)
+            (worker, note) => OnCheckpointNote(job, worker, note)
         );
         await exchange.JoinAsync(cancellationToken);
         return exchange;
@@ -151,7 +151,7 @@ internal sealed class JobContentChannels(
         return isHash && await blobs.ReadAsync(hash, cancellationToken) is { } content ? content : null;
     }
 
-    private void Told(string job, WorkerId worker, ReadOnlyMemory<byte> note)
+    private void OnCheckpointNote(string job, WorkerId worker, ReadOnlyMemory<byte> note)
     {
         if (
             FleetJson.Read(note.Span, FleetJson.Default.CheckpointNote) is { Round: >= 0, Hash.Length: 64 } checkpoint

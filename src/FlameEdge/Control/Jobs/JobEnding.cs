@@ -40,7 +40,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
     /// <summary>Ends the job if it was stopped, has passed its deadline, cannot succeed, or is done.</summary>
     public void Judge(Moment now, Effects effects)
     {
-        var terms = Reading.Terms;
+        var terms = Reading.FleetSettings;
         if (record.Wish is DesiredState.Stop or DesiredState.Delete)
         {
             End(JobPhase.Stopped, "on demand", now);

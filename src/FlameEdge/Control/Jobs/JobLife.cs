@@ -10,7 +10,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>The life cycle of a job, from submission to end. This class only decides; the controller stores and publishes.</summary>
 internal sealed class JobLife
 {
-    private readonly List<JobEvent> _happened = [];
+    private readonly List<JobEvent> _events = [];
     private readonly HashSet<string> _restarted = new(StringComparer.Ordinal);
     private readonly WorkerPlaces _places;
     private readonly WorkerRetries _retries;
@@ -24,10 +24,10 @@ internal sealed class JobLife
         Record = record;
         _rounds = new(record.Job);
         var patterns = JobText.Patterns(record.Text);
-        _places = new(record, new(record, patterns), _happened);
-        _drained = new(record, _places, _happened);
-        _retries = new(record, _places, _happened, options.RetryAfter);
-        Members = new(record, patterns, _places, _happened);
+        _places = new(record, new(record, patterns), _events);
+        _drained = new(record, _places, _events);
+        _retries = new(record, _places, _events, options.RetryAfter);
+        Members = new(record, patterns, _places, _events);
         Ending = new(record, _places, options);
         Tasks = new(record, _places, Ending, options);
         _progress = new(record, _places, Members, Ending, options);
@@ -46,16 +46,16 @@ internal sealed class JobLife
 
     public bool IsOver => Record.Outcome is not null;
 
-    /// <inheritdoc cref="JobReading.Terms"/>
-    public FleetSpec Terms => Reading.Terms;
+    /// <inheritdoc cref="JobReading.FleetSettings"/>
+    public FleetSpec FleetSettings => Reading.FleetSettings;
 
     private JobReading Reading => _places.Reading;
 
     /// <summary>What has happened since the last call.</summary>
     public IReadOnlyList<JobEvent> TakeEvents()
     {
-        JobEvent[] taken = [.. _happened];
-        _happened.Clear();
+        JobEvent[] taken = [.. _events];
+        _events.Clear();
         return taken;
     }
 
@@ -74,7 +74,7 @@ internal sealed class JobLife
     }
 
     /// <summary>Takes a report from the agent of the top aggregator.</summary>
-    public void Hear(string agent, TopAggregatorReport report)
+    public void TakeReport(string agent, TopAggregatorReport report)
     {
         if (!Record.Workers.Exists(worker => worker.Agent == agent && Reading.IsTop(worker) && worker.Phase is not null))
         {
@@ -88,7 +88,7 @@ internal sealed class JobLife
             Ending.Report = report;
             Record.Importance = report
                 .Importance?.Where(static one => one is { Feature: not null, Share: >= 0 and <= 1 })
-                .Take(FeatureShare.MostPosted)
+                .Take(FeatureShare.MaxPosted)
                 .ToList();
         }
 
@@ -155,7 +155,7 @@ internal sealed class JobLife
         {
             Members.Follow(fleet);
             MissingWorkers.Note(Record, fleet, now);
-            _retries.Look(Reading, now);
+            _retries.NoteMissing(Reading, now);
             ReadWorkerReports(fleet, now);
             Ending.Judge(now, effects);
         }
@@ -178,7 +178,7 @@ internal sealed class JobLife
 
         if (_progress.Update(fleet, now, effects))
         {
-            _happened.Add(
+            _events.Add(
                 new()
                 {
                     Event = "phase",

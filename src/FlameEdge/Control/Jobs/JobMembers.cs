@@ -1,7 +1,7 @@
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>Which datasets and devices are in a job. It reads the job again when they change, and fits its workers to them.</summary>
-internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> patterns, WorkerPlaces places, List<JobEvent> happened)
+internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> patterns, WorkerPlaces places, List<JobEvent> events)
 {
     private List<string> _leftOut = [];
 
@@ -66,7 +66,7 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
         Refresh();
         foreach (var worker in record.Workers.Where(worker => worker.Agent == former))
         {
-            happened.Add(Event("move", worker, $"{agent} replaces {former}") with { To = agent, Attempt = worker.Attempt + 1 });
+            events.Add(Event("move", worker, $"{agent} replaces {former}") with { To = agent, Attempt = worker.Attempt + 1 });
             worker.RetryAt = null;
             worker.IsLeaving = false;
             places.Begin(worker, agent, fleet, now);
@@ -109,7 +109,7 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
 
         foreach (var gone in JobTable.Fit(record, job))
         {
-            happened.Add(Event("leave", gone, $"its dataset '{gone.Dataset}' has left the job"));
+            events.Add(Event("leave", gone, $"its dataset '{gone.Dataset}' has left the job"));
         }
     }
 

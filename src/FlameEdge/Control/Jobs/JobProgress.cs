@@ -10,7 +10,7 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
     {
         record.HasRun |= record.Document is not null && record.Workers.TrueForAll(HasStarted);
         MissingWorkers.Note(record, fleet, now);
-        var shortage = record is { Outcome: null, HasRun: true } ? Attendance.Shortage(record, places.Reading) : null;
+        var shortage = record is { Outcome: null, HasRun: true } ? QuorumCheck.Shortage(record, places.Reading) : null;
         var before = record.Phase;
         record.Phase = PhaseNow(fleet, now, shortage is not null);
         if (record.Outcome is null)

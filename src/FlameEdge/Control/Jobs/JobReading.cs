@@ -28,7 +28,7 @@ internal sealed class JobReading
             isEmpty ? $"no agent has a dataset {string.Join(" or ", patterns)} on board"
             : problems.All.Count > 0 ? problems.All[0].ToString()
             : null;
-        Terms = (isEmpty ? JobText.Read(record.Text, new()) : Job)?.Fleet ?? new();
+        FleetSettings = (isEmpty ? JobText.Read(record.Text, new()) : Job)?.Fleet ?? new();
         _tops.UnionWith(Job?.Graph.Roles.Select(role => role.Name).Where(role => Placement.IsTop(Job, role)) ?? []);
     }
 
@@ -42,7 +42,7 @@ internal sealed class JobReading
     public string? Fault { get; }
 
     /// <summary>The job's fleet settings. They are known even while its patterns match nothing.</summary>
-    public FleetSpec Terms { get; }
+    public FleetSpec FleetSettings { get; }
 
     /// <summary>True for a worker whose data are on one device alone.</summary>
     public bool IsBound(WorkerRecord worker) =>

@@ -4,7 +4,7 @@ namespace FlameEdge.Control.Jobs;
 internal static class JobReasons
 {
     private const int Longest = 600;
-    private const int MostWorkers = 4;
+    private const int MaxWorkers = 4;
 
     /// <summary>A reason, followed by the unplaced workers and why each agent refused them.</summary>
     public static string WithUnplaced(string reason, JobRecord record) => With(reason, Unplaced(record));
@@ -19,8 +19,8 @@ internal static class JobReasons
         var whys = found
             .GroupBy(entry => entry.Why, StringComparer.Ordinal)
             .Select(group =>
-                $"{string.Join(", ", group.Take(MostWorkers).Select(entry => entry.Worker))}"
-                    + $"{(group.Count() > MostWorkers ? $" and {group.Count() - MostWorkers} more" : "")}: {group.Key}"
+                $"{string.Join(", ", group.Take(MaxWorkers).Select(entry => entry.Worker))}"
+                    + $"{(group.Count() > MaxWorkers ? $" and {group.Count() - MaxWorkers} more" : "")}: {group.Key}"
             );
         var text = string.Join("; ", whys);
         return text.Length <= Longest ? text : $"{text[..Longest]}…";

@@ -81,7 +81,7 @@ internal sealed class JobRequests(
     {
         jobs[record.Job] = new JobLife(record, options);
         posted.Answered(record.Job);
-        posted.Happened(
+        posted.AddEvent(
             record.Job,
             new()
             {

@@ -56,10 +56,10 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
 
     // If the agent's part is unchanged, the same object is returned. This avoids serializing the task to compare it.
     private TaskJob TaskFor(SeenAgent? agent, List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent) =>
-        agent?.Told?.Jobs.FirstOrDefault(work => work.Job == record.Job) is { } known
+        agent?.SentTask?.Jobs.FirstOrDefault(work => work.Job == record.Job) is { } known
         && (known.Generation, known.Document, known.Desired) == (record.Generation, document, desired)
         && known.HasCurrentRules == !hasOlderAgent
-        && known.LeaseSeconds.Equals(places.Reading.Terms.Lease.TotalSeconds)
+        && known.LeaseSeconds.Equals(places.Reading.FleetSettings.Lease.TotalSeconds)
         && Lists(known, workers)
             ? known
             : TaskOf(workers, document, desired, hasOlderAgent);
@@ -77,7 +77,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             Generation = record.Generation,
             Document = document,
             Desired = desired,
-            LeaseSeconds = places.Reading.Terms.Lease.TotalSeconds,
+            LeaseSeconds = places.Reading.FleetSettings.Lease.TotalSeconds,
             Workers = new SortedDictionary<string, int>(attempts, StringComparer.Ordinal),
             Leased = [.. leased.Order(StringComparer.Ordinal)],
             Checkpoints = checkpoints.Count > 0 ? checkpoints : null,

@@ -8,8 +8,8 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
 {
     // The current model and the previous one, which an operator can bring back.
     private const int Kept = 2;
-    private const int MostLeft = 16;
-    private const int MostPinned = 8;
+    private const int MaxLeft = 16;
+    private const int MaxPinned = 8;
     private const string TakenBack = "an operator has taken it back";
 
     /// <summary>The agents that use each job's models.</summary>
@@ -84,7 +84,7 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
         List<string> all = [model, .. record.Models.Concat(record.PinnedModels ?? []).Where(known => known != model)];
         record.Models = [.. all.Take(Kept)];
         var pins = fleet.Agents.SelectMany(NamesOf).Where(name => name.Job == record.Job && name.Version is not null).ToList();
-        record.PinnedModels = all.Skip(Kept).Where(hash => pins.Exists(name => name.Means(hash))).Take(MostPinned).ToList()
+        record.PinnedModels = all.Skip(Kept).Where(hash => pins.Exists(name => name.Means(hash))).Take(MaxPinned).ToList()
             is { Count: > 0 } pinned
             ? pinned
             : null;
@@ -95,7 +95,7 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
     {
         if (model is not null)
         {
-            record.LeftModels = [model, .. record.LeftModels.Take(MostLeft - 1)];
+            record.LeftModels = [model, .. record.LeftModels.Take(MaxLeft - 1)];
         }
     }
 

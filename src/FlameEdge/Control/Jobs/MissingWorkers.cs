@@ -5,7 +5,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Finds the workers of a job that are not working, with the time and the reason.</summary>
 internal static class MissingWorkers
 {
-    private const int MostListed = 10;
+    private const int MaxListed = 10;
     private const int LongestReason = 200;
     private static readonly TimeSpan s_trial = TimeSpan.FromSeconds(10);
 
@@ -24,7 +24,7 @@ internal static class MissingWorkers
         record
             .Workers.Where(worker => worker.MissingWhy is not null)
             .OrderBy(worker => worker.MissingSince)
-            .Take(MostListed)
+            .Take(MaxListed)
             .Select(worker => new MissingWorker(worker.Id, worker.MissingSince!.Value, worker.MissingWhy!, worker.Agent)
             {
                 Reason = Short(ReasonOf(worker)),

@@ -142,8 +142,8 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         return null;
     }
 
-    private string? AgentFault(string name, string said) =>
-        said != name ? OtherName
+    private string? AgentFault(string name, string claimedName) =>
+        claimedName != name ? OtherName
         : core.MayWork(name) ? null
         : NoAgent;
 
@@ -197,10 +197,10 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             return TooMany;
         }
 
-        core.Claims.Hear(state.Epoch, BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Task));
+        core.Claims.NoteReported(state.Epoch, BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Task));
         if (agent.State is null || state.Incarnation >= agent.State.Incarnation || agent.Birth?.Incarnation == state.Incarnation)
         {
-            agent.Hear(state);
+            agent.TakeState(state);
         }
 
         return null;
@@ -250,7 +250,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         {
             agent.Foreign = [.. task.Jobs.Where(work => SafeName.IsSafe(work.Job) && work.Workers.Count > 0)];
             agent.HasTask = true;
-            if (agent.Told is not null)
+            if (agent.SentTask is not null)
             {
                 core.Former.Overwritten(agent);
             }
@@ -274,7 +274,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             }
 
             core.Former.Take(job, status);
-            core.Claims.Hear(status.Epoch, BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Birth));
+            core.Claims.NoteReported(status.Epoch, BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Birth));
             return null;
         }
 
@@ -283,7 +283,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             return Unreadable;
         }
 
-        core.Lives.GetValueOrDefault(job)?.Hear(agent, note);
+        core.Lives.GetValueOrDefault(job)?.TakeReport(agent, note);
         return null;
     }
 }

@@ -8,7 +8,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Reads the operators' requests to the controller and to its jobs.</summary>
 internal sealed class OperatorIntake(ControllerCore core)
 {
-    private const int MostReaders = 64;
+    private const int MaxReaders = 64;
     private const string NoOperator = "it was sent as an operator, but the policy lists no operator of this name";
     private const string Repeated = "it was sent before, or it is older than the last request";
     private readonly Dictionary<string, List<string>> _readers = new(StringComparer.Ordinal);
@@ -113,7 +113,7 @@ internal sealed class OperatorIntake(ControllerCore core)
         var known = _readers.TryGetValue(job, out var list) ? list : _readers[job] = [];
         known.Remove(reader);
         known.Add(reader);
-        if (known.Count > MostReaders)
+        if (known.Count > MaxReaders)
         {
             known.RemoveAt(0);
         }

@@ -10,17 +10,17 @@ namespace FlameEdge.Control.Jobs;
 internal sealed class PostedNotices(string controller)
 {
     // More would push the events about the whole job out of the outbox.
-    private const int MostWorkerEvents = 1000;
+    private const int MaxWorkerEvents = 1000;
 
     // A refusal about an unknown job is retained this long, so that the operator can read it. A refused submission stays retained, because
     // it is the job's final state.
     private static readonly TimeSpan s_answerStays = TimeSpan.FromSeconds(30);
 
-    private readonly Dictionary<BulletinTopic, byte[]> _told = [];
+    private readonly Dictionary<BulletinTopic, byte[]> _published = [];
     private readonly Dictionary<string, StoredJob> _stored = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (byte[] Body, long Revision)> _tasks = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (string? Request, string Why)> _refusals = new(StringComparer.Ordinal);
-    private readonly List<(string Job, JobEvent Event)> _happened = [];
+    private readonly List<(string Job, JobEvent Event)> _events = [];
     private readonly Dictionary<string, TimeSpan?> _refusedAlone = new(StringComparer.Ordinal);
     private readonly HashSet<string> _cleared = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Submission> _fetching = new(StringComparer.Ordinal);
@@ -53,7 +53,7 @@ internal sealed class PostedNotices(string controller)
         const int longest = 2000;
         var text = why.Length <= longest ? why : $"{why[..longest]}…";
         _refusals[job] = (request, text);
-        _happened.Add(
+        _events.Add(
             (
                 job,
                 new JobEvent
@@ -74,7 +74,7 @@ internal sealed class PostedNotices(string controller)
     /// <summary>True while the retained state of an unknown job is a refusal.</summary>
     public bool IsRefused(string job) => _refusedAlone.ContainsKey(job);
 
-    public void Happened(string job, JobEvent what) => _happened.Add((job, what));
+    public void AddEvent(string job, JobEvent what) => _events.Add((job, what));
 
     /// <summary>Marks the job's retained messages for deletion.</summary>
     public void Clear(string job)
@@ -102,7 +102,7 @@ internal sealed class PostedNotices(string controller)
     public void Forget(string agent) => _tasks.Remove(agent);
 
     /// <summary>Publishes the tasks that have changed. An agent that loses a worker gets its task before the agent that gains it.</summary>
-    public void TellTasks(ControllerCore core, Moment now, Effects effects)
+    public void PublishTasks(ControllerCore core, Moment now, Effects effects)
     {
         var changed = new List<(int Gained, BulletinTopic Topic, byte[] Json)>();
         var wanted = core.Tasks(now);
@@ -124,7 +124,7 @@ internal sealed class PostedNotices(string controller)
                 IsDraining = agent.IsDraining,
                 Models = core.Models.Of(agent),
             };
-            if (agent.Told is { } last && IsSame(last, task))
+            if (agent.SentTask is { } last && IsSame(last, task))
             {
                 continue;
             }
@@ -144,7 +144,7 @@ internal sealed class PostedNotices(string controller)
             }
 
             _tasks[agent.Name] = (body, task.Revision);
-            agent.Told = task;
+            agent.SentTask = task;
             changed.Add((body.Length - (known.Body?.Length ?? 0), BulletinTopic.OfFleet(new AgentId(agent.Name), BulletinKind.Task), json));
         }
 
@@ -155,12 +155,12 @@ internal sealed class PostedNotices(string controller)
     }
 
     /// <summary>Publishes the jobs' events, and the summaries and states that have changed.</summary>
-    public void TellJobs(IReadOnlyDictionary<string, JobLife> jobs, long epoch, Moment now, Effects effects)
+    public void PublishJobs(IReadOnlyDictionary<string, JobLife> jobs, long epoch, Moment now, Effects effects)
     {
         Outdate(now, effects);
         foreach (var (name, life) in jobs)
         {
-            _happened.AddRange(Bounded(name, life.TakeEvents(), effects).Select(what => (name, what)));
+            _events.AddRange(Bounded(name, life.TakeEvents(), effects).Select(what => (name, what)));
             var (request, why) = _refusals.GetValueOrDefault(name);
             Retain(name, BulletinKind.Spec, FleetJson.Write(JobNotes.Summary(life), FleetJson.Default.JobSummary), effects);
             var status = JobNotes.Status(life, controller, epoch);
@@ -189,7 +189,7 @@ internal sealed class PostedNotices(string controller)
             Retain(name, BulletinKind.State, JobStatusText.Write(status), effects);
         }
 
-        foreach (var (job, what) in _happened)
+        foreach (var (job, what) in _events)
         {
             effects.Notices.Add(
                 (
@@ -199,7 +199,7 @@ internal sealed class PostedNotices(string controller)
             );
         }
 
-        _happened.Clear();
+        _events.Clear();
         TakeDown(jobs, effects);
     }
 
@@ -211,11 +211,11 @@ internal sealed class PostedNotices(string controller)
     private static List<JobEvent> Bounded(string job, IReadOnlyList<JobEvent> events, Effects effects)
     {
         var ofWorkers = 0;
-        var kept = events.Where(what => what.Worker is null || ++ofWorkers <= MostWorkerEvents).ToList();
+        var kept = events.Where(what => what.Worker is null || ++ofWorkers <= MaxWorkerEvents).ToList();
         if (kept.Count < events.Count)
         {
             effects.Warnings.Add(
-                $"job '{job}' has {ofWorkers} events about single workers at once, and only the first {MostWorkerEvents} are posted. "
+                $"job '{job}' has {ofWorkers} events about single workers at once, and only the first {MaxWorkerEvents} are posted. "
                     + "Its state counts all workers"
             );
         }
@@ -245,7 +245,7 @@ internal sealed class PostedNotices(string controller)
             foreach (var kind in new[] { BulletinKind.Spec, BulletinKind.State })
             {
                 var topic = BulletinTopic.OfJob(new JobId(job), new AgentId(controller), kind);
-                _told.Remove(topic);
+                _published.Remove(topic);
                 effects.Notices.Add((topic, null));
             }
         }
@@ -256,9 +256,9 @@ internal sealed class PostedNotices(string controller)
     private void Retain(string job, BulletinKind kind, byte[] json, Effects effects)
     {
         var topic = BulletinTopic.OfJob(new JobId(job), new AgentId(controller), kind);
-        if (!_told.TryGetValue(topic, out var known) || !known.AsSpan().SequenceEqual(json))
+        if (!_published.TryGetValue(topic, out var known) || !known.AsSpan().SequenceEqual(json))
         {
-            _told[topic] = json;
+            _published[topic] = json;
             effects.Notices.Add((topic, json));
         }
     }

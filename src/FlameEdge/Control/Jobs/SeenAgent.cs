@@ -26,7 +26,7 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     public TimeSpan? LostSince { get; set; } = lostSince;
 
     /// <summary>When its last metrics came, or when it was seen first, on the controller's own clock.</summary>
-    public TimeSpan? HeardAt { get; set; }
+    public TimeSpan? LastHeartbeatAt { get; set; }
 
     /// <summary>True if it counts as lost because its metrics stopped, though the broker still shows it as connected.</summary>
     public bool IsSilent { get; set; }
@@ -41,7 +41,7 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     public bool HasTask { get; set; }
 
     /// <summary>The latest task that this controller sent to the agent; null for none.</summary>
-    public AgentTask? Told { get; set; }
+    public AgentTask? SentTask { get; set; }
 
     /// <summary>The agent's metrics; null if it has published none, or there is no metrics listener.</summary>
     public AgentFigures? Figures { get; set; }
@@ -55,10 +55,10 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     public bool IsCandidate => IsUp && Birth is not null && !IsDraining;
 
     /// <summary>Stores the state that the agent has reported.</summary>
-    public void Hear(AgentState state)
+    public void TakeState(AgentState state)
     {
         State = state;
-        if (Told is { } task && state.Epoch == task.Epoch && state.Revision == task.Revision)
+        if (SentTask is { } task && state.Epoch == task.Epoch && state.Revision == task.Revision)
         {
             Refusal = null;
         }
@@ -92,7 +92,7 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 
     /// <summary>True if it has confirmed a task without this worker, and the worker has ended its last step.</summary>
     public bool HasGivenUp(string job, string generation, string worker) =>
-        Told is { } task
+        SentTask is { } task
         && State?.Epoch == task.Epoch
         && State.Revision == task.Revision
         && Confirmed(job, generation)?.Workers.ContainsKey(worker) != true
@@ -137,7 +137,7 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     /// The job's part of the latest task, if the agent has confirmed that task; otherwise null. An older task may lack some workers.
     /// </summary>
     public TaskJob? Confirmed(string job, string generation) =>
-        Told is { } task && State?.Epoch == task.Epoch && State.Revision == task.Revision
+        SentTask is { } task && State?.Epoch == task.Epoch && State.Revision == task.Revision
             ? task.Jobs.FirstOrDefault(work => work.Job == job && work.Generation == generation)
             : null;
 }

@@ -4,7 +4,7 @@ namespace FlameEdge.Control.Jobs;
 internal sealed class SeenNumbers
 {
     // An operator sends some a second at most, and a broker repeats a message within seconds.
-    private const int MostPerSigner = 1000;
+    private const int MaxPerSigner = 1000;
     private readonly SortedDictionary<string, Signer> _signers = new(StringComparer.Ordinal);
 
     /// <summary>The highest number of each signer; null for none.</summary>
@@ -50,7 +50,7 @@ internal sealed class SeenNumbers
                 return false;
             }
 
-            if (_taken.Count > MostPerSigner)
+            if (_taken.Count > MaxPerSigner)
             {
                 _floor = _taken.Min;
                 _taken.Remove(_floor);

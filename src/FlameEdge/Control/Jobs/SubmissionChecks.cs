@@ -8,7 +8,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Checks a submission before anything is stored or fetched.</summary>
 internal static class SubmissionChecks
 {
-    private const int MostFiles = 256;
+    private const int MaxFiles = 256;
     private const int ListedProblems = 10;
 
     /// <summary>Why the submission is refused; null if it is accepted.</summary>
@@ -57,10 +57,10 @@ internal static class SubmissionChecks
 
         if (
             submission.Wish.Files is { } files
-            && (files.Count > MostFiles || files.Any(file => !IsRelative(file.Key) || !IsHash(file.Value)))
+            && (files.Count > MaxFiles || files.Any(file => !IsRelative(file.Key) || !IsHash(file.Value)))
         )
         {
-            return $"files must be at most {MostFiles} relative paths, each with a SHA-256 in lower-case hex";
+            return $"files must be at most {MaxFiles} relative paths, each with a SHA-256 in lower-case hex";
         }
 
         return known is { Outcome: null } && !IsSame(known, submission.Wish) && JobText.Differences(known.Text, text) is { Count: > 0 } keys

@@ -6,8 +6,8 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Places a job's workers on agents, and moves them when their agent is lost.</summary>
 /// <param name="record">The stored job.</param>
 /// <param name="reading">The job as it can be run now.</param>
-/// <param name="happened">Collects the job's events.</param>
-internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<JobEvent> happened)
+/// <param name="events">Collects the job's events.</param>
+internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<JobEvent> events)
 {
     /// <summary>The job as it can be run now.</summary>
     public JobReading Reading { get; set; } = reading;
@@ -50,7 +50,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             var choice = load.Choose(record.Job, job, worker);
             if (choice.Agent is { } to)
             {
-                happened.Add(
+                events.Add(
                     new JobEvent
                     {
                         Event = "move",
@@ -131,7 +131,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         foreach (var worker in placed)
         {
             Begin(worker, worker.Agent, fleet, now);
-            happened.Add(
+            events.Add(
                 new JobEvent
                 {
                     Event = "place",

@@ -5,9 +5,9 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Decides when a failed worker is restarted, and which failures count against its job.</summary>
 /// <param name="record">The stored job.</param>
 /// <param name="places">Begins new attempts.</param>
-/// <param name="happened">Collects the job's events.</param>
+/// <param name="events">Collects the job's events.</param>
 /// <param name="firstPause">The pause after the first failure; doubled after each further one.</param>
-internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<JobEvent> happened, TimeSpan firstPause)
+internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<JobEvent> events, TimeSpan firstPause)
 {
     private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(1);
 
@@ -22,7 +22,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
     private int _learnersLeft;
 
     /// <summary>Marks the workers that run while others are missing, and resets the failures of those that have recovered.</summary>
-    public void Look(JobReading reading, Moment now)
+    public void NoteMissing(JobReading reading, Moment now)
     {
         (_excuses, _excusesOfTrainers) = (
             record.Workers.Count(worker => IsExcuse(worker, reading)),
@@ -44,7 +44,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         }
 
         _learners = record.Workers.Count(reading.IsLearner);
-        _learnersLeft = record.Workers.Count(worker => worker.Failures <= reading.Terms.Retries && reading.IsLearner(worker));
+        _learnersLeft = record.Workers.Count(worker => worker.Failures <= reading.FleetSettings.Retries && reading.IsLearner(worker));
     }
 
     /// <summary>A worker's attempt has failed.</summary>
@@ -53,9 +53,9 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
     {
         worker.Tries++;
         worker.Failure = worker.Why;
-        var wasOut = worker.Failures > reading.Terms.Retries;
+        var wasOut = worker.Failures > reading.FleetSettings.Retries;
         worker.Failures += worker.WasShort ? 0 : 1;
-        var isOut = worker.Failures > reading.Terms.Retries;
+        var isOut = worker.Failures > reading.FleetSettings.Retries;
         _learnersLeft -= isOut && !wasOut && reading.IsLearner(worker) ? 1 : 0;
         if (isOut && !IsSpare(worker, reading))
         {
@@ -148,7 +148,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
 
     private void Begin(WorkerRecord worker, FleetView fleet, Moment now)
     {
-        happened.Add(
+        events.Add(
             new JobEvent
             {
                 Event = "retry",
@@ -178,7 +178,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
             null => false,
             "refused" or "unplaced" => !reading.IsLearner(worker), // An aggregator does not know the trainers that have no place.
             // Two that fail must not excuse each other forever.
-            "failed" => worker.Failures > 0 && worker.Failures <= reading.Terms.Retries,
+            "failed" => worker.Failures > 0 && worker.Failures <= reading.FleetSettings.Retries,
             _ => true,
         };
 

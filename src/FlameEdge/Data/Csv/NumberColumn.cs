@@ -82,7 +82,7 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
             return;
         }
 
-        if (!_isPlain && StandsForNone(records, cell, digits / Math.Pow(10, decimals), hasUnit: false))
+        if (!_isPlain && AddIfMissing(records, cell, digits / Math.Pow(10, decimals), hasUnit: false))
         {
             return;
         }
@@ -128,7 +128,7 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
     }
 
     // Also records numbers that lack the column's unit.
-    private bool StandsForNone(CsvRecords records, ReadOnlySpan<char> cell, double value, bool hasUnit)
+    private bool AddIfMissing(CsvRecords records, ReadOnlySpan<char> cell, double value, bool hasUnit)
     {
         if (missing.Contains(value))
         {
@@ -187,7 +187,7 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
             Ambiguous.Add(cell, records.Line);
         }
 
-        if (!StandsForNone(records, cell, value, hasUnit: !own.IsEmpty))
+        if (!AddIfMissing(records, cell, value, hasUnit: !own.IsEmpty))
         {
             Numbers++;
             _values.Add(value);

@@ -15,7 +15,7 @@ internal sealed class NumberValues
     private const int ChunkRows = 1 << Shift;
     private const int FirstRows = 64;
     private const int Missing = int.MinValue;
-    private const int MostDecimals = 9;
+    private const int MaxDecimals = 9;
 
     private static readonly double[] s_powers = [1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15];
     private static readonly long[] s_factors = [1, 10, 100, 1000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000, 1_000_000_000];
@@ -215,7 +215,7 @@ internal sealed class NumberValues
         private bool TryScale(long digits, int decimals, out int scaled)
         {
             scaled = 0;
-            if (Math.Abs(digits) > int.MaxValue || decimals > MostDecimals || (decimals > _decimals && !TryRescale(decimals)))
+            if (Math.Abs(digits) > int.MaxValue || decimals > MaxDecimals || (decimals > _decimals && !TryRescale(decimals)))
             {
                 return false;
             }

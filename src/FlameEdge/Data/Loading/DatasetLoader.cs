@@ -25,7 +25,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     public const long DefaultCacheBytes = 256L << 20;
 
     // A retry happens only if another worker that reads the same file is stopped.
-    private const int MostAttempts = 16;
+    private const int MaxAttempts = 16;
 
     private static readonly string[] s_formats = ["csv", "idx", "vibration"];
 
@@ -187,7 +187,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             {
                 return ReadingBudget.Within(outer.LimitBytes, () => read(this), cancellationToken);
             }
-            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested && attempt < MostAttempts)
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested && attempt < MaxAttempts)
             {
                 // This call waited for another worker's reading of the same file, and that worker was stopped.
             }

@@ -27,7 +27,7 @@ internal sealed partial class DataAgreement(
     ILogger logger
 ) : IAsyncDisposable
 {
-    private static readonly Dictionary<string, string> s_nobodyRefused = new(StringComparer.Ordinal);
+    private static readonly Dictionary<string, string> s_noRefusals = new(StringComparer.Ordinal);
     private readonly Dictionary<ChannelName, IChannel> _agreed = new(channels);
     private readonly DescriptionStore _store = new(state, worker.Id.Value);
     private readonly CommonScale _scale = new(plan, datasets);
@@ -318,7 +318,7 @@ internal sealed partial class DataAgreement(
         if (await _store.ReadAsync(cancellationToken) is { } stored)
         {
             Description = DescriptionStore.Parse(stored);
-            members.Answer(stored, s_nobodyRefused);
+            members.Answer(stored, s_noRefusals);
             return true;
         }
 
@@ -328,7 +328,7 @@ internal sealed partial class DataAgreement(
         }
 
         LogOlder(logger, worker.Id.Value);
-        members.Answer([], s_nobodyRefused);
+        members.Answer([], s_noRefusals);
         return true;
     }
 

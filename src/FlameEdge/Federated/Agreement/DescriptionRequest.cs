@@ -49,7 +49,7 @@ internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec roun
                 CrashPoint.Reach("data-asked");
             }
 
-            RequirePatience(time.GetElapsedTime(start));
+            ThrowIfTimedOut(time.GetElapsedTime(start));
             switch (await channel.NextAsync(s_repeatAfter, cancellationToken))
             {
                 case MessageArrived arrived when DataMessage.HeadOf(arrived.Message) is { Step: DataHead.Description } head:
@@ -94,7 +94,7 @@ internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec roun
             () => channel.Peers.Any(other => other.Worker == peer.Worker && other.Incarnation == peer.Incarnation)
         );
 
-    private void RequirePatience(TimeSpan waited)
+    private void ThrowIfTimedOut(TimeSpan waited)
     {
         var silence = (rounds.Deadline * 2) + rounds.Patience;
         if (channel.Peers.Count == 0 && waited > rounds.Patience)

@@ -54,7 +54,7 @@ internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group,
                 CrashPoint.Reach("data-asked");
             }
 
-            RequirePatience(time.GetElapsedTime(start));
+            ThrowIfTimedOut(time.GetElapsedTime(start));
             var item = await channel.NextAsync(left < s_repeatAfter ? left : s_repeatAfter, cancellationToken);
             if (item is MessageArrived arrived && DataMessage.HeadOf(arrived.Message) is { Step: DataHead.Description } head)
             {
@@ -74,7 +74,7 @@ internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group,
         }
     }
 
-    private void RequirePatience(TimeSpan waited)
+    private void ThrowIfTimedOut(TimeSpan waited)
     {
         var bound = (rounds.Deadline + rounds.Patience) * 2;
         if (waited > bound)

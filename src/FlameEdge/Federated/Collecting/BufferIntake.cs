@@ -33,7 +33,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
     public IReadOnlyDictionary<int, string> Bases => _bases;
 
     /// <summary>Records the model that a round's workers start from.</summary>
-    public void Know(int round, string baseHash)
+    public void RecordBase(int round, string baseHash)
     {
         // A top aggregator that went back to an older checkpoint produces different models in the later rounds.
         foreach (var later in _bases.Keys.Where(known => known > round).ToList())
@@ -74,7 +74,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
     /// <summary>Begins a step with the updates that an unfinished step or a crash has left.</summary>
     public async Task BeginAsync(OpenStep step, CancellationToken cancellationToken)
     {
-        Know(step.Terms.Round, step.Terms.Base);
+        RecordBase(step.Terms.Round, step.Terms.Base);
         if (step.Buffer.Count == 0)
         {
             _buffered.Clear();

@@ -118,7 +118,7 @@ internal sealed class BufferedCollector : IAsyncDisposable
             ? null
             : (await _participation.ChooseAsync(terms, _members, model, _context.Job.Rounds.Deadline, cancellationToken)).Choice;
         var planned = choice is { Plan: > 0 } ? terms with { Plan = choice.Plan } : terms;
-        return new CollectedRound(planned, cohort, length) { WaitsForNobody = true, Choice = choice };
+        return new CollectedRound(planned, cohort, length) { IsAsynchronous = true, Choice = choice };
     }
 
     // If all trainers gave their update of this model to another replica, the step ends early to get the next model.

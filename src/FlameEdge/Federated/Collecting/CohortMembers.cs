@@ -11,7 +11,7 @@ namespace FlameEdge.Federated.Collecting;
 internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
 {
     /// <summary>How often to check the plan. An awaited worker may be removed from the plan, and no message reports that.</summary>
-    public static readonly TimeSpan PlanLook = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan PlanCheckInterval = TimeSpan.FromSeconds(1);
 
     // Each count scans the whole cohort. While more workers than this are missing, all waiting events are read before the next count.
     private const int FewMissing = 64;
@@ -20,7 +20,7 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
     public Dictionary<string, long> Samples { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Groups whose leader has left.</summary>
-    public LeaderVacancies Succession { get; } = new(context.Time);
+    public LeaderVacancies Vacancies { get; } = new(context.Time);
 
     /// <summary>The current members. The plan may gain and lose workers between rounds.</summary>
     public IReadOnlyList<WorkerId> All => [.. context.CohortOf(inbox.Source).Select(worker => worker.Id)];
@@ -33,11 +33,11 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
     {
         if (item is PeerLeft)
         {
-            Succession.Leave(Groups, item.Worker);
+            Vacancies.Leave(Groups, item.Worker);
         }
         else if (item is PeerJoined)
         {
-            Succession.Join(Groups, item.Worker);
+            Vacancies.Join(Groups, item.Worker);
         }
 
         if (item is PeerJoined { Peer: { Card.Samples: > 0 } peer })
@@ -94,7 +94,7 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
             var missed = expected - present;
             do
             {
-                var item = await inbox.NextAsync(wait < PlanLook ? wait : PlanLook, cancellationToken);
+                var item = await inbox.NextAsync(wait < PlanCheckInterval ? wait : PlanCheckInterval, cancellationToken);
                 Note(item);
 
                 // A message can be dropped here: its sender keeps it, and it will be requested again.

@@ -10,7 +10,7 @@ namespace FlameEdge.Federated.Collecting;
 internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> cohort, int length)
 {
     private readonly Dictionary<WorkerId, StoredUpdate> _last = [];
-    private readonly Dictionary<WorkerId, long> _brought = [];
+    private readonly Dictionary<WorkerId, long> _samplesByWorker = [];
     private readonly List<StoredUpdate> _counted = [];
 
     // Repeated sends call IsResolved from their own threads.
@@ -18,7 +18,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     private readonly Dictionary<WorkerId, string> _refused = [];
     private readonly HashSet<WorkerId> _seen = [];
     private readonly Dictionary<WorkerId, string> _abstained = [];
-    private readonly Dictionary<string, WorkerId> _voices = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, WorkerId> _senderByGroup = new(StringComparer.Ordinal);
     private int _hostile;
 
     public RoundTerms Terms { get; } = terms;
@@ -27,7 +27,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     public ExactSum? Sum { get; init; }
 
     /// <summary>True for an asynchronous step, which ends as soon as it has enough updates.</summary>
-    public bool WaitsForNobody { get; init; }
+    public bool IsAsynchronous { get; init; }
 
     /// <summary>
     /// The workers that could take part. If replicas share a group, only the workers that currently belong to this replica.
@@ -81,7 +81,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     /// <summary>The last update of a worker; null if none was counted.</summary>
     public StoredUpdate? UpdateOf(WorkerId worker) => _last.GetValueOrDefault(worker);
 
-    public bool IsCounted(WorkerId worker) => _voices.ContainsKey(Groups.Of(worker));
+    public bool IsCounted(WorkerId worker) => _senderByGroup.ContainsKey(Groups.Of(worker));
 
     /// <summary>
     /// True if the worker or its group was counted or refused, or if the worker has abstained. Safe to call from any thread.
@@ -98,7 +98,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     }
 
     /// <summary>A quick check that returns false if fewer than this many workers can have a verdict.</summary>
-    public bool MayBeResolved(int workers) => Groups.HasRings || _voices.Count + _refused.Count + _abstained.Count >= workers;
+    public bool MayBeResolved(int workers) => Groups.HasRings || _senderByGroup.Count + _refused.Count + _abstained.Count >= workers;
 
     /// <summary>The number of updates that the round would have if every worker that was not refused sent one.</summary>
     public int Unrefused => Groups.Count(Cohort.Where(worker => !_refused.ContainsKey(worker)));
@@ -112,10 +112,10 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         _last[worker] = update;
         lock (_gate)
         {
-            _voices[Groups.Of(worker)] = worker;
+            _senderByGroup[Groups.Of(worker)] = worker;
         }
 
-        _brought[worker] = _brought.GetValueOrDefault(worker) + update.Samples;
+        _samplesByWorker[worker] = _samplesByWorker.GetValueOrDefault(worker) + update.Samples;
         _counted.Add(update);
         UpdateBytes = UpdateBytes.Plus(UpdateCodec.Plain.LargestBytesOf(length), bytes);
     }
@@ -185,9 +185,9 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         var verdicts = new List<WorkerVerdict>();
         foreach (var worker in Cohort)
         {
-            if (Groups.HasRings && VerdictInGroup(worker) is { } said)
+            if (Groups.HasRings && VerdictInGroup(worker) is { } groupVerdict)
             {
-                verdicts.Add(said);
+                verdicts.Add(groupVerdict);
                 continue;
             }
 
@@ -221,7 +221,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     private WorkerVerdict? VerdictInGroup(WorkerId worker)
     {
         var group = Groups.Of(worker);
-        if (_voices.TryGetValue(group, out var leader))
+        if (_senderByGroup.TryGetValue(group, out var leader))
         {
             return _last[leader].Report?.Find(verdict => verdict.Worker == worker.Value) ?? Unheard("its group did not report it");
         }
@@ -247,7 +247,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
             {
                 Worker = worker.Value,
                 Verdict = Verdict.Counted,
-                Samples = _brought[worker],
+                Samples = _samplesByWorker[worker],
                 Loss = update.Loss,
                 Staleness = update.Order > 0 ? update.Staleness : null,
             };
@@ -261,7 +261,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
             : isPresent
                 ? (
                     Verdict.Late,
-                    WaitsForNobody
+                    IsAsynchronous
                         ? "its update was not there when the new model was made"
                         : $"no complete update within {(EndedBy ?? deadline).TotalSeconds:0.###} s"
                 )

@@ -13,7 +13,7 @@ namespace FlameEdge.Federated.Collecting;
 internal sealed class MemberReports
 {
     // Limits how often the model is sent again to a member that never sends its report.
-    private const int MostRequests = 5;
+    private const int MaxRequests = 5;
     private readonly Dictionary<WorkerId, (int Round, List<WorkerVerdict> Report)> _known = [];
     private readonly Dictionary<WorkerId, int> _requests = [];
 
@@ -31,7 +31,7 @@ internal sealed class MemberReports
     /// <summary>
     /// True if an update should be requested again, because its report arrived before this worker restarted. False after too many requests.
     /// </summary>
-    public bool MayAskAgain(WorkerId worker) => (_requests[worker] = _requests.GetValueOrDefault(worker) + 1) <= MostRequests;
+    public bool MayAskAgain(WorkerId worker) => (_requests[worker] = _requests.GetValueOrDefault(worker) + 1) <= MaxRequests;
 
     public void Clear()
     {

@@ -88,7 +88,7 @@ internal sealed class ModelDelivery(
     /// <param name="isCovered">True for a worker that needs no further model when its join event arrives.</param>
     public void SendTo(CollectedRound round, IEnumerable<WorkerId> chosen, Func<WorkerId, bool> isCovered)
     {
-        idle.Tell(
+        idle.Notify(
             inbox.Present.Keys.Where(worker => round.Choice is { IsCohort: false } && !round.Choice.Has(worker)),
             round.Terms.Round,
             VerdictHead.NotSelected
@@ -115,7 +115,7 @@ internal sealed class ModelDelivery(
 
         if (round.Choice?.Has(peer.Worker) == false)
         {
-            idle.Tell(round.Choice.IsCohort ? [] : [peer.Worker], round.Terms.Round, VerdictHead.NotSelected);
+            idle.Notify(round.Choice.IsCohort ? [] : [peer.Worker], round.Terms.Round, VerdictHead.NotSelected);
             return;
         }
 

@@ -77,9 +77,9 @@ internal sealed class OpenRound
     {
         TimeSpan?[] bounds =
         [
-            CohortMembers.PlanLook,
+            CohortMembers.PlanCheckInterval,
             _clock.Left,
-            _members.Succession.Left,
+            _members.Vacancies.Left,
             LeftWithoutTrainers,
             HasQuorum ? LeftOfPace : null,
         ];
@@ -151,7 +151,7 @@ internal sealed class OpenRound
     }
 
     private bool MayStillAnswer(WorkerId worker) =>
-        _inbox.Present.ContainsKey(worker) || _members.Succession.IsAwaited(Updates.Groups, worker);
+        _inbox.Present.ContainsKey(worker) || _members.Vacancies.IsAwaited(Updates.Groups, worker);
 
     // The sampler's deadline ends a round that has its quorum; without one the round goes on.
     private bool IsPaceOver()

@@ -12,7 +12,7 @@ namespace FlameEdge.Federated.Collecting;
 internal abstract class Participation : IAsyncDisposable
 {
     /// <summary>True if all workers take part. Only then may a model be sent before the previous round is on disk.</summary>
-    public virtual bool IsEverybody => false;
+    public virtual bool IncludesAllWorkers => false;
 
     /// <summary>True if a worker without a part in a round may take part at another aggregator, which then answers it.</summary>
     public virtual bool SharesWorkers => false;

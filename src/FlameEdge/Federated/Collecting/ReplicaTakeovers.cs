@@ -11,7 +11,7 @@ namespace FlameEdge.Federated.Collecting;
 internal sealed class ReplicaTakeovers(OpenRound round, ChannelInbox inbox, ModelDelivery delivery)
 {
     // A group without trainers abstains every time, and so does a replica of a version without takeovers.
-    private const int MostTakeovers = 3;
+    private const int MaxTakeovers = 3;
     private readonly Dictionary<IReadOnlyList<WorkerId>, int> _counts = [];
 
     /// <summary>
@@ -30,7 +30,7 @@ internal sealed class ReplicaTakeovers(OpenRound round, ChannelInbox inbox, Mode
     {
         foreach (var replicas in round.Updates.Replicas?.All ?? [])
         {
-            if (IsUnanswered(replicas) && _counts.GetValueOrDefault(replicas) < MostTakeovers)
+            if (IsUnanswered(replicas) && _counts.GetValueOrDefault(replicas) < MaxTakeovers)
             {
                 Start(replicas);
             }

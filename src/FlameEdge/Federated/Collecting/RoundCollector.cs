@@ -51,7 +51,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
 
         // Nothing of this round can be stored while the previous round is being written. So updates must wait, and so must the model unless
         // all workers take part.
-        var isAhead = !model.Until.IsCompleted && _participation.IsEverybody;
+        var isAhead = !model.Until.IsCompleted && _participation.IncludesAllWorkers;
         if (isAhead)
         {
             terms = await PaceAsync(terms, Members.All, cancellationToken);
@@ -87,7 +87,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         round.ReportProgress();
         if (round.HasReachedGoal)
         {
-            Idle.Tell(round.Awaited, terms.Round, VerdictHead.NotNeeded);
+            Idle.Notify(round.Awaited, terms.Round, VerdictHead.NotNeeded);
         }
 
         return round.Updates;
@@ -181,7 +181,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
 
     private void SendModel(OpenRound round, ModelDelivery delivery)
     {
-        if (_participation.IsEverybody)
+        if (_participation.IncludesAllWorkers)
         {
             delivery.SendToAll(round.Updates, Members.All.Count);
         }
@@ -276,7 +276,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
                 }
 
                 // A large update is stored at once: a crash would cost a long transfer.
-                if (arrived.Message.Body.Length > UpdateBody.MostBytesInRow)
+                if (arrived.Message.Body.Length > UpdateBody.MaxBytesInRow)
                 {
                     await verdicts.ConfirmAsync(cancellationToken);
                 }

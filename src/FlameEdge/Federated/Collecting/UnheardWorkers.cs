@@ -8,9 +8,9 @@ namespace FlameEdge.Federated.Collecting;
 internal static class UnheardWorkers
 {
     /// <summary>Adds the verdict Unheard for each such worker to a round's verdicts, and sorts them by worker.</summary>
-    public static IReadOnlyList<WorkerVerdict> AddTo(IReadOnlyList<WorkerVerdict> heard, RoleContext context)
+    public static IReadOnlyList<WorkerVerdict> AddTo(IReadOnlyList<WorkerVerdict> reported, RoleContext context)
     {
-        var names = heard.Select(verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
+        var names = reported.Select(verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
         var plan = context.LatestPlan?.Invoke() ?? context.Plan;
         var experiment = plan.Experiment(plan.Find(context.Worker.Id) ?? context.Worker);
         var uploaders = context
@@ -25,6 +25,6 @@ internal static class UnheardWorkers
                 Verdict = Verdict.Unheard,
                 Reason = "the aggregator above it was not counted",
             });
-        return [.. heard.Concat(unheard).OrderBy(verdict => verdict.Worker, StringComparer.Ordinal)];
+        return [.. reported.Concat(unheard).OrderBy(verdict => verdict.Worker, StringComparer.Ordinal)];
     }
 }

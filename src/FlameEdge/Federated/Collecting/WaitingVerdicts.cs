@@ -7,7 +7,7 @@ namespace FlameEdge.Federated.Collecting;
 internal sealed class WaitingVerdicts(UpdateIntake intake, ModelDelivery delivery, CollectedRound round, TimeProvider time) : IDisposable
 {
     // Limits a commit to about 1 MB, and limits how long a busy channel can delay it.
-    private const int MostEvents = 64;
+    private const int MaxEvents = 64;
 
     private readonly List<(WorkerId Worker, int Round, VerdictHead Verdict)> _verdicts = [];
     private int _events;
@@ -20,7 +20,7 @@ internal sealed class WaitingVerdicts(UpdateIntake intake, ModelDelivery deliver
 
     /// <summary>Call it after each event. It confirms unless another event waits.</summary>
     public Task ReviewAsync(bool hasNext, CancellationToken cancellationToken) =>
-        IsEmpty || (hasNext && ++_events < MostEvents) ? Task.CompletedTask : ConfirmAsync(cancellationToken);
+        IsEmpty || (hasNext && ++_events < MaxEvents) ? Task.CompletedTask : ConfirmAsync(cancellationToken);
 
     /// <summary>Stores the updates, then sends their verdicts.</summary>
     public async Task ConfirmAsync(CancellationToken cancellationToken)

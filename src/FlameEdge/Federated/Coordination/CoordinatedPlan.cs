@@ -27,7 +27,7 @@ internal sealed class CoordinatedPlan : Participation
     private readonly BackgroundSends _sends;
     private readonly bool _isTop;
     private FollowedPlan? _plan;
-    private CollectedRound? _told;
+    private CollectedRound? _reportedRound;
     private Dictionary<string, double?> _seconds = new(StringComparer.Ordinal);
     private IReadOnlyDictionary<string, double>? _waiting;
     private bool _isGivenUp;
@@ -75,19 +75,19 @@ internal sealed class CoordinatedPlan : Participation
     /// <inheritdoc cref="Participation.Report"/>
     public override void Report(CollectedRound round)
     {
-        if (round.Choice is not { } choice || ReferenceEquals(_told, round))
+        if (round.Choice is not { } choice || ReferenceEquals(_reportedRound, round))
         {
             return;
         }
 
-        _told = round;
+        _reportedRound = round;
         if (_isTop)
         {
             _waiting = round.Unanswered;
 
             // In an asynchronous step, an aggregator without an update may still send one later.
             _seconds = choice
-                .Chosen.Where(worker => !round.WaitsForNobody || round.IsCounted(worker))
+                .Chosen.Where(worker => !round.IsAsynchronous || round.IsCounted(worker))
                 .ToDictionary(worker => worker.Value, worker => round.UpdateOf(worker)?.Effort?.Seconds, StringComparer.Ordinal);
             return;
         }
@@ -117,7 +117,7 @@ internal sealed class CoordinatedPlan : Participation
             _sends.Send(
                 peer.Worker,
                 () => message,
-                () => ReferenceEquals(_told, round) && _channel.Peers.Any(present => present.Worker == peer.Worker)
+                () => ReferenceEquals(_reportedRound, round) && _channel.Peers.Any(present => present.Worker == peer.Worker)
             );
         }
     }
@@ -149,7 +149,7 @@ internal sealed class CoordinatedPlan : Participation
         await LoadAsync(terms.Run, cancellationToken);
         if (!_isTop)
         {
-            await HearAsync(
+            await RequestPlanAsync(
                 answer => answer.Number == terms.Plan,
                 new()
                 {
@@ -174,7 +174,7 @@ internal sealed class CoordinatedPlan : Participation
                 Seconds = _seconds,
                 Waiting = _waiting,
             };
-            var isHeard = await HearAsync(
+            var isAnswered = await RequestPlanAsync(
                 answer => answer.Round == terms.Round,
                 question,
                 _plan is null ? _context.Job.Rounds.Patience : Bound(),
@@ -191,7 +191,7 @@ internal sealed class CoordinatedPlan : Participation
                 };
             }
 
-            if (!isHeard)
+            if (!isAnswered)
             {
                 _context.Observer.Say(
                     _context.Worker.Id,
@@ -231,7 +231,7 @@ internal sealed class CoordinatedPlan : Participation
             : s_longestWait;
     }
 
-    private async Task<bool> HearAsync(
+    private async Task<bool> RequestPlanAsync(
         Func<CoordinationMessage, bool> isAnswer,
         CoordinationMessage question,
         TimeSpan bound,
@@ -291,19 +291,19 @@ internal sealed class CoordinatedPlan : Participation
 
         try
         {
-            var heard = CoordinationMessage.Read(message);
+            var received = CoordinationMessage.Read(message);
             if (
-                heard is { Step: CoordinationMessage.Plan, Number: > 0, Members: { } members }
-                && heard.Run == run
-                && heard.Number >= (_plan?.Number ?? 0)
+                received is { Step: CoordinationMessage.Plan, Number: > 0, Members: { } members }
+                && received.Run == run
+                && received.Number >= (_plan?.Number ?? 0)
             )
             {
                 await KeepAsync(
                     new()
                     {
-                        Run = heard.Run,
-                        Round = heard.Round,
-                        Number = heard.Number,
+                        Run = received.Run,
+                        Round = received.Round,
+                        Number = received.Number,
                         Members = members,
                     },
                     cancellationToken

@@ -12,14 +12,14 @@ internal static class CoordinationEvents
     /// <summary>
     /// Publishes one event for each aggregator, including those that are left out. Long lists of trainers are split into several events.
     /// </summary>
-    public static void Tell(RoleContext context, CoordinatorState state, IReadOnlyDictionary<string, double> delays)
+    public static void Publish(RoleContext context, CoordinatorState state, IReadOnlyDictionary<string, double> delays)
     {
         foreach (var (name, known) in state.Aggregators.OrderBy(entry => entry.Key, StringComparer.Ordinal))
         {
             var trainers = state.Assignment.GetValueOrDefault(name) ?? [];
             foreach (var page in trainers.Chunk(TrainersPerEvent).DefaultIfEmpty([]))
             {
-                var told = new AssignmentEvent(
+                var assignment = new AssignmentEvent(
                     "assignment",
                     state.Round,
                     state.Plan,
@@ -33,7 +33,7 @@ internal static class CoordinationEvents
                 );
                 context.Observer.Happened(
                     context.Worker.Id,
-                    new JobEvent(JsonSerializer.SerializeToUtf8Bytes(told, CoordinationJson.Default.AssignmentEvent))
+                    new JobEvent(JsonSerializer.SerializeToUtf8Bytes(assignment, CoordinationJson.Default.AssignmentEvent))
                 );
             }
 

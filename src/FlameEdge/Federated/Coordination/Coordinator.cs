@@ -20,14 +20,14 @@ public sealed class Coordinator(RoleContext context) : IRole
     // A slow aggregator must not delay the others. An aggregator that misses a plan asks for it.
     private static readonly TimeSpan s_delivery = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_settling = TimeSpan.FromSeconds(2);
-    private readonly CoordinatorChannels _seats = new(context);
+    private readonly CoordinatorChannels _channels = new(context);
     private readonly Dictionary<string, CoordinationMessage> _measured = new(StringComparer.Ordinal);
     private readonly Dictionary<string, double> _delays = new(StringComparer.Ordinal);
     private readonly HashSet<string> _delivered = new(StringComparer.Ordinal);
     private Planner? _planner;
     private BackgroundSends? _answers;
     private CoordinatorState? _state;
-    private long _heard;
+    private long _lastReceivedAt;
     private bool _isOver;
 
     private RoundSpec Rounds => context.Job.Rounds;
@@ -48,33 +48,33 @@ public sealed class Coordinator(RoleContext context) : IRole
             await _answers.DisposeAsync();
         }
 
-        await _seats.DisposeAsync();
+        await _channels.DisposeAsync();
     }
 
     private async Task InitializeAsync(CancellationToken cancellationToken)
     {
-        _planner = new Planner(CoordinationSettings.Of(context.Role, _seats.IsAsynchronous));
-        _answers = new BackgroundSends(_seats.Top, context.Time, context.Logger, cancellationToken);
+        _planner = new Planner(CoordinationSettings.Of(context.Role, _channels.IsAsynchronous));
+        _answers = new BackgroundSends(_channels.Top, context.Time, context.Logger, cancellationToken);
         if (await context.State.ReadAsync(Collection, Self.Value, cancellationToken) is { } json)
         {
             _state = FederatedJson.Read(json, PlanJson.Default.CoordinatorState);
         }
 
-        _heard = context.Time.GetTimestamp();
-        await _seats.JoinAsync(cancellationToken);
+        _lastReceivedAt = context.Time.GetTimestamp();
+        await _channels.JoinAsync(cancellationToken);
     }
 
     private async Task CoordinateAsync(CancellationToken cancellationToken)
     {
-        var (channel, item) = await _seats.NextAsync(Left(), cancellationToken);
+        var (channel, item) = await _channels.NextAsync(Left(), cancellationToken);
         if (item is null)
         {
             return;
         }
 
-        if (channel == _seats.Top)
+        if (channel == _channels.Top)
         {
-            _heard = context.Time.GetTimestamp();
+            _lastReceivedAt = context.Time.GetTimestamp();
         }
 
         if (item is MessageArrived arrived)
@@ -89,12 +89,12 @@ public sealed class Coordinator(RoleContext context) : IRole
     // A whole round passes between two questions. If the top aggregator is offline, only the patience applies.
     private TimeSpan Left()
     {
-        var bound = _seats.Top.Peers.Count > 0 ? (Rounds.Deadline * 2) + Rounds.Patience : Rounds.Patience;
-        var left = bound - context.Time.GetElapsedTime(_heard);
+        var bound = _channels.Top.Peers.Count > 0 ? (Rounds.Deadline * 2) + Rounds.Patience : Rounds.Patience;
+        var left = bound - context.Time.GetElapsedTime(_lastReceivedAt);
         return left > TimeSpan.Zero
             ? left
             : throw new JobFailedException(
-                $"{Self} received nothing from {_seats.Top.Endpoint.OtherRole} for {bound.TotalSeconds:0} s. Start it, or raise rounds.patience."
+                $"{Self} received nothing from {_channels.Top.Endpoint.OtherRole} for {bound.TotalSeconds:0} s. Start it, or raise rounds.patience."
             )
             {
                 IsTimeout = true,
@@ -105,7 +105,7 @@ public sealed class Coordinator(RoleContext context) : IRole
     {
         if (arrived.Message.Kind == MessageKind.End)
         {
-            _isOver |= channel == _seats.Top;
+            _isOver |= channel == _channels.Top;
             return;
         }
 
@@ -117,15 +117,15 @@ public sealed class Coordinator(RoleContext context) : IRole
         try
         {
             var message = CoordinationMessage.Read(arrived.Message);
-            if (message.Step == CoordinationMessage.Ask && channel == _seats.Top)
+            if (message.Step == CoordinationMessage.Ask && channel == _channels.Top)
             {
                 await AnswerAsync(arrived.Worker, message, cancellationToken);
             }
-            else if (channel == _seats.Middle && message.Step == CoordinationMessage.Ask)
+            else if (channel == _channels.Middle && message.Step == CoordinationMessage.Ask)
             {
                 await RepeatAsync(arrived.Worker, message, cancellationToken);
             }
-            else if (channel == _seats.Middle && message.Step == CoordinationMessage.Measured)
+            else if (channel == _channels.Middle && message.Step == CoordinationMessage.Measured)
             {
                 _measured[arrived.Worker.Value] = message;
             }
@@ -149,7 +149,7 @@ public sealed class Coordinator(RoleContext context) : IRole
         {
             if (_state.Assignment.Count == 0)
             {
-                await _seats.SettleAsync(s_settling, cancellationToken);
+                await _channels.SettleAsync(s_settling, cancellationToken);
             }
 
             var before = _state;
@@ -161,8 +161,8 @@ public sealed class Coordinator(RoleContext context) : IRole
                     question.Waiting
                 ),
                 question.Round,
-                _seats.Groups(),
-                _seats.Present()
+                _channels.Groups(),
+                _channels.Present()
             );
             await context.State.CommitAsync(
                 [new StateChange(Collection, Self.Value, FederatedJson.Write(next, PlanJson.Default.CoordinatorState), IsManifest: true)],
@@ -180,7 +180,7 @@ public sealed class Coordinator(RoleContext context) : IRole
         await DeliverAsync(cancellationToken);
         if (isNew)
         {
-            CoordinationEvents.Tell(context, _state, _delays);
+            CoordinationEvents.Publish(context, _state, _delays);
         }
 
         var current = _state;
@@ -192,7 +192,7 @@ public sealed class Coordinator(RoleContext context) : IRole
             Number = current.Plan,
             Members = [.. current.Assignment.Keys],
         }.ToMessage();
-        _answers!.Send(top, () => answer, () => ReferenceEquals(_state, current) && _seats.Top.Peers.Any(peer => peer.Worker == top));
+        _answers!.Send(top, () => answer, () => ReferenceEquals(_state, current) && _channels.Top.Peers.Any(peer => peer.Worker == top));
         CrashPoint.Reach("plan-answered");
     }
 
@@ -212,7 +212,7 @@ public sealed class Coordinator(RoleContext context) : IRole
         var start = context.Time.GetTimestamp();
         try
         {
-            await _seats.Middle.SendAsync(aggregator, PartOf(aggregator), deadline.Token);
+            await _channels.Middle.SendAsync(aggregator, PartOf(aggregator), deadline.Token);
             lock (_delivered)
             {
                 _delivered.Add(aggregator.Value);
@@ -253,7 +253,7 @@ public sealed class Coordinator(RoleContext context) : IRole
         Farewell.SendAsync(
             Farewell.Short,
             context.Time,
-            _seats.LeaveAsync,
+            _channels.LeaveAsync,
             cause => context.Observer.Say(Self, $"could not notify the other workers that it leaves: {cause}"),
             cancellationToken
         );

@@ -16,13 +16,13 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
     public CoordinatorChannels(RoleContext context)
     {
         _context = context;
-        (Top, Middle, Trainers) = (Towards(Seat.Top), Towards(Seat.Middle), Towards(Seat.Trainer));
+        (Top, Middle, Trainers) = (Towards(Tier.Top), Towards(Tier.Middle), Towards(Tier.Trainer));
         IsAsynchronous =
             context.Job.Graph.Roles.First(role => role.Name == Top.Endpoint.OtherRole).Program == Programs.AsynchronousAggregator;
         _inboxes = [.. new[] { Top, Middle, Trainers }.Select(channel => new ChannelInbox(channel, context.Time))];
     }
 
-    private enum Seat
+    private enum Tier
     {
         Top,
         Middle,
@@ -106,13 +106,13 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
         }
     }
 
-    private IChannel Towards(Seat seat)
+    private IChannel Towards(Tier tier)
     {
         var graph = _context.Job.Graph;
         ChannelSpec[] found =
         [
             .. graph.Channels.Where(channel =>
-                _context.Channels.ContainsKey(channel.Name) && SeatOf(channel.OtherThan(_context.Worker.Role)) == seat
+                _context.Channels.ContainsKey(channel.Name) && TierOf(channel.OtherThan(_context.Worker.Role)) == tier
             ),
         ];
         return found is [var only]
@@ -120,12 +120,12 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
             : throw new TopologyException(
                 $"role '{_context.Worker.Role}' coordinates and needs one channel each to the top aggregator, "
                     + "the aggregators in the middle and the trainers; "
-                    + $"it has {found.Length} to the {(seat == Seat.Top ? "top aggregator" : seat == Seat.Middle ? "middle aggregators" : "trainers")}"
+                    + $"it has {found.Length} to the {(tier == Tier.Top ? "top aggregator" : tier == Tier.Middle ? "middle aggregators" : "trainers")}"
             );
 
-        Seat SeatOf(RoleName role) =>
-            !graph.Channels.Any(channel => channel.Has(role, FunctionTags.Distribute)) ? Seat.Trainer
-            : graph.Channels.Any(channel => channel.Has(role, FunctionTags.Fetch)) ? Seat.Middle
-            : Seat.Top;
+        Tier TierOf(RoleName role) =>
+            !graph.Channels.Any(channel => channel.Has(role, FunctionTags.Distribute)) ? Tier.Trainer
+            : graph.Channels.Any(channel => channel.Has(role, FunctionTags.Fetch)) ? Tier.Middle
+            : Tier.Top;
     }
 }

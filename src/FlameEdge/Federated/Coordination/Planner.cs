@@ -18,12 +18,12 @@ internal sealed class Planner(CoordinationSettings settings)
     private const double Newest = 0.5;
 
     // A smaller gap, in seconds, does not count as slow, because schedulers and timers are not exact.
-    private const double LeastGap = 0.1;
-    private const double LeastPace = 1e-3;
+    private const double MinGap = 0.1;
+    private const double MinPace = 1e-3;
 
     // A moved trainer costs its new aggregator an extra model transfer, so the move must save enough time.
     private const double WorthMoving = 0.9;
-    private const int FewAreAQuarter = 4;
+    private const int TrialShareDivisor = 4;
 
     /// <summary>
     /// Records a round's times. Aggregators that were far slower than the others, or not counted, are left out for some rounds.
@@ -47,7 +47,7 @@ internal sealed class Planner(CoordinationSettings settings)
             if (seconds.GetValueOrDefault(name) is { } whole and >= 0 && double.IsFinite(whole))
             {
                 var report =
-                    measured.GetValueOrDefault(name) is { } told && told.Run == state.Run && told.Number == state.Plan ? told : null;
+                    measured.GetValueOrDefault(name) is { } reported && reported.Run == state.Run && reported.Number == state.Plan ? reported : null;
                 took[name] = (whole, PaceOf(name, members, whole, report, trainers));
             }
         }
@@ -149,19 +149,19 @@ internal sealed class Planner(CoordinationSettings settings)
                 .OfType<MeasuredUpdate>()
                 .Where(update => own.Contains(update.Worker) && double.IsFinite(update.Seconds) && update.Seconds >= 0),
         ];
-        var usual = Median([.. updates.Select(Way)]);
+        var usual = Median([.. updates.Select(TransferSeconds)]);
         foreach (var update in updates)
         {
             var known = trainers.GetValueOrDefault(update.Worker);
 
             // A transfer time that is long for all trainers is due to the aggregator. If it is long for one trainer only, that trainer is
             // slow everywhere or far from this aggregator.
-            var excess = updates.Count > 1 && Way(update) > 2 * usual ? Way(update) - usual : 0;
+            var excess = updates.Count > 1 && TransferSeconds(update) > 2 * usual ? TransferSeconds(update) - usual : 0;
             trainers[update.Worker] = new()
             {
                 Trained = Mean(known?.Trained, Trained(update)),
                 Bytes = Math.Max(0, update.Bytes),
-                BytesPerSecond = Math.Max(0, update.Bytes) / Math.Max(Way(update), 1e-6),
+                BytesPerSecond = Math.Max(0, update.Bytes) / Math.Max(TransferSeconds(update), 1e-6),
                 Excess = (known?.Excess ?? new Dictionary<string, double>(StringComparer.Ordinal))
                     .Where(entry => entry.Key != name)
                     .Append(new(name, Mean(known?.Excess.TryGetValue(name, out var former) == true ? former : null, excess)))
@@ -172,13 +172,13 @@ internal sealed class Planner(CoordinationSettings settings)
         // The time that remains after subtracting the slowest trainer is the aggregator's own share: its links, disk and processor.
         var longest = members.Select(member => trainers.GetValueOrDefault(member)?.ReadyAt(name) ?? 0).DefaultIfEmpty().Max();
         var busy = report is { Busy: >= 0 } && double.IsFinite(report.Busy) ? Math.Min(report.Busy, whole) : 0;
-        return Math.Max(LeastPace, Math.Max(whole - longest, busy) / Math.Max(1, report is null ? members.Count : updates.Count));
+        return Math.Max(MinPace, Math.Max(whole - longest, busy) / Math.Max(1, report is null ? members.Count : updates.Count));
     }
 
     private static double Trained(MeasuredUpdate update) =>
         double.IsFinite(update.Trained) ? Math.Clamp(update.Trained, 0, update.Seconds) : 0;
 
-    private static double Way(MeasuredUpdate update) => update.Seconds - Trained(update);
+    private static double TransferSeconds(MeasuredUpdate update) => update.Seconds - Trained(update);
 
     private static double Mean(double? former, double newest) => former is { } before ? before + (Newest * (newest - before)) : newest;
 
@@ -202,7 +202,7 @@ internal sealed class Planner(CoordinationSettings settings)
         return
             others.Count > 0
             && own.Seconds > settings.StragglerFactor * usual
-            && own.Seconds - usual > LeastGap
+            && own.Seconds - usual > MinGap
             && own.Pace > settings.StragglerFactor * pace
             ? LeftOut(
                 measured,
@@ -221,7 +221,7 @@ internal sealed class Planner(CoordinationSettings settings)
         others.Count > 0
         && Median([.. others.Select(other => other.Seconds)]) is var usual
         && seconds > 2 * settings.StragglerFactor * usual
-        && seconds - usual > LeastGap;
+        && seconds - usual > MinGap;
 
     private KnownAggregator LeftOut(KnownAggregator known, int round, string why)
     {
@@ -321,7 +321,7 @@ internal sealed class Planner(CoordinationSettings settings)
         List<WorkerId> trial
     )
     {
-        var few = Math.Max(1, trainers.Count / (FewAreAQuarter * Math.Max(1, group.Aggregators.Count)));
+        var few = Math.Max(1, trainers.Count / (TrialShareDivisor * Math.Max(1, group.Aggregators.Count)));
         var quick = new Queue<WorkerId>(
             trainers
                 .OrderBy(name => state.Trainers.GetValueOrDefault(name.Value)?.ReadyAt(string.Empty) ?? 0)

@@ -31,7 +31,7 @@ internal static class BlobSweep
             Note(key, () => [FederatedJson.Read(json, FederatedJson.Default.StoredUpdate).Blob]);
         }
 
-        if (await state.ReadAsync(Outbox.Collection, owner.Value, cancellationToken) is { } entry)
+        if (await state.ReadAsync(LastUpdateStore.Collection, owner.Value, cancellationToken) is { } entry)
         {
             var last = FederatedJson.Read(entry, FederatedJson.Default.OutboxEntry);
             named.UnionWith(

@@ -18,7 +18,7 @@ internal sealed class IdleNotices(RoleContext context, IChannel channel) : IAsyn
     public static bool Is(VerdictHead verdict) => verdict.Answer is VerdictHead.NotSelected or VerdictHead.NotNeeded;
 
     /// <summary>Sends a notice to those of <paramref name="workers"/> that are online.</summary>
-    public void Tell(IEnumerable<WorkerId> workers, int round, string answer)
+    public void Notify(IEnumerable<WorkerId> workers, int round, string answer)
     {
         var head = FederatedJson.Write(new VerdictHead(answer, null), FederatedJson.Default.VerdictHead);
         lock (_gate)
@@ -46,7 +46,7 @@ internal sealed class IdleNotices(RoleContext context, IChannel channel) : IAsyn
     {
         if (Is(verdict))
         {
-            Tell([.. channel.Peers.Select(peer => peer.Worker)], round, verdict.Answer);
+            Notify([.. channel.Peers.Select(peer => peer.Worker)], round, verdict.Answer);
         }
     }
 

@@ -46,7 +46,7 @@ internal sealed class ModelFeed : IAsyncDisposable
     private CancellationTokenSource _work = new();
     private bool _isUploading;
     private Exception? _fault;
-    private long _heard;
+    private long _lastReceivedAt;
 
     /// <param name="channel">The lower end of a channel.</param>
     /// <param name="time">The clock for timeouts.</param>
@@ -125,7 +125,7 @@ internal sealed class ModelFeed : IAsyncDisposable
             alone = _channel.Peers.Count > 0 ? null : alone ?? _time.GetTimestamp();
             var left = alone is { } since
                 ? patience - _time.GetElapsedTime(since)
-                : silence - _time.GetElapsedTime(Math.Max(start, Volatile.Read(ref _heard)));
+                : silence - _time.GetElapsedTime(Math.Max(start, Volatile.Read(ref _lastReceivedAt)));
             if (left <= TimeSpan.Zero)
             {
                 throw new JobFailedException(
@@ -229,7 +229,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         }
 
         var isKept = false;
-        Volatile.Write(ref _heard, _time.GetTimestamp());
+        Volatile.Write(ref _lastReceivedAt, _time.GetTimestamp());
         try
         {
             isKept = Read(arrived);

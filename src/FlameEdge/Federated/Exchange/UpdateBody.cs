@@ -12,7 +12,7 @@ namespace FlameEdge.Federated.Exchange;
 internal readonly record struct UpdateBody(string Blob, byte[]? InRow)
 {
     /// <summary>Above this size a file is cheaper: the database writes a row twice, and as text.</summary>
-    public const int MostBytesInRow = 16 * 1024;
+    public const int MaxBytesInRow = 16 * 1024;
 
     /// <summary>Writes a large update to its file, and copies a small one.</summary>
     public static async Task<UpdateBody> PlaceAsync(
@@ -21,7 +21,7 @@ internal readonly record struct UpdateBody(string Blob, byte[]? InRow)
         ReadOnlySequence<byte> body,
         CancellationToken cancellationToken
     ) =>
-        body.Length <= MostBytesInRow
+        body.Length <= MaxBytesInRow
             ? new(FileBlobStore.HashOf(body), body.ToArray())
             : new(await IChecksumBlobStore.PutAsync(state.BlobsOf(owner), body, cancellationToken), null);
 }

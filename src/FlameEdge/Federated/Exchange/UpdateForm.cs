@@ -9,7 +9,7 @@ namespace FlameEdge.Federated.Exchange;
 internal sealed record UpdateForm(int Length, string Signature)
 {
     // Limits what a received head can make its reader allocate. The sums of a single tree have up to 74 times the values of that tree.
-    private const int MostPerModelValue = 128;
+    private const int MaxPerModelValue = 128;
     private const int SignatureLength = 64;
 
     /// <summary>The form of <paramref name="update"/>; null if updates have the layout of the model.</summary>
@@ -20,7 +20,7 @@ internal sealed record UpdateForm(int Length, string Signature)
     /// <exception cref="PayloadException">No update of this model can have it.</exception>
     public ParameterLayout LayoutFor(ParameterLayout model) =>
         Length > 0
-        && Length <= (long)model.Length * MostPerModelValue
+        && Length <= (long)model.Length * MaxPerModelValue
         && Signature is { Length: SignatureLength }
         && Signature.All(char.IsAsciiHexDigitLower)
             ? ParameterLayout.Opaque(new(Signature), Length)

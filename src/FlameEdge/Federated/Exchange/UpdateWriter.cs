@@ -15,7 +15,7 @@ namespace FlameEdge.Federated.Exchange;
 /// </remarks>
 internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerId owner)
 {
-    private readonly Outbox _outbox = new(state, owner);
+    private readonly LastUpdateStore _outbox = new(state, owner);
     private ArrayBufferWriter<byte>? _output;
 
     /// <summary>Encodes a change and stores it in place of the previous one.</summary>

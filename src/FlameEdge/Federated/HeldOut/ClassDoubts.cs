@@ -11,20 +11,20 @@ namespace FlameEdge.Federated.HeldOut;
 internal static class ClassDoubts
 {
     /// <summary>Fewest scored rows to judge a class by. A model with a recall of 0.5 misses all five in 3 % of the runs.</summary>
-    public const int LeastRows = 5;
+    public const int MinRows = 5;
 
     // A mean recall this near to that of guessing is of no use.
     private const double Margin = 0.05;
 
     // The sum of recalls is rounded.
     private const double Rounding = 1e-9;
-    private const int MostNamed = 3;
+    private const int MaxNamed = 3;
     private const int LongestName = 30;
     private const string WindowHint = ". If the rows are samples of a signal, add window: { samples: 256 }.";
 
     /// <summary>Names the classes that the model never finds; null if there is none.</summary>
     public static string? NeverFound(ConfusionMatrix matrix) =>
-        Listed("the model never finds", matrix.Classes.Where(static one => one is { Rows: >= LeastRows, Right: 0 }));
+        Listed("the model never finds", matrix.Classes.Where(static one => one is { Rows: >= MinRows, Right: 0 }));
 
     /// <summary>Names the classes with too few scored rows; null if there is none.</summary>
     /// <param name="matrix">The scores.</param>
@@ -35,7 +35,7 @@ internal static class ClassDoubts
         var labels = data?.Datasets.Values.SelectMany(static dataset => dataset.Classes.Keys).ToHashSet(StringComparer.Ordinal) ?? [];
         var named = data?.Description is { Labels: LabelKind.Names } description ? description.Classes.Count : 0;
         var classes = matrix.Classes.Where((one, index) => one.Rows + one.Predicted > 0 || index < named || labels.Contains(one.Name));
-        return Listed("too few rows were scored to judge", classes.Where(static one => one.Rows < LeastRows));
+        return Listed("too few rows were scored to judge", classes.Where(static one => one.Rows < MinRows));
     }
 
     /// <summary>Reports a model that guesses; null for a better one, and if only one class was scored.</summary>
@@ -64,9 +64,9 @@ internal static class ClassDoubts
     private static string? Listed(string what, IEnumerable<ClassScore> classes)
     {
         var all = classes.OrderByDescending(static one => one.Rows).ToList();
-        var names = all.Take(MostNamed)
+        var names = all.Take(MaxNamed)
             .Select(static one => $"'{RetainedForm.Cut(one.Name, LongestName)}' ({one.Rows} {(one.Rows == 1 ? "row" : "rows")})");
-        var more = all.Count > MostNamed ? $" and {all.Count - MostNamed} more" : string.Empty;
+        var more = all.Count > MaxNamed ? $" and {all.Count - MaxNamed} more" : string.Empty;
         return all.Count == 0 ? null : $"{what} {string.Join(", ", names)}{more}";
     }
 }

@@ -28,7 +28,7 @@ internal static class EvaluationData
     {
         if (context.Worker.Id == (context.Plan.Top ?? context.Plan.Workers[0]).Id && Doubt(context.Plan) is { } doubt)
         {
-            Say(context, doubt);
+            ReportDoubt(context, doubt);
         }
 
         if (SpecOf(context.Plan) is { } named)
@@ -70,7 +70,7 @@ internal static class EvaluationData
             : null;
     }
 
-    private static void Say(RoleContext context, string doubt)
+    private static void ReportDoubt(RoleContext context, string doubt)
     {
         if (context.HasAllData)
         {

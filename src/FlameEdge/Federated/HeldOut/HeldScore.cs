@@ -18,11 +18,11 @@ namespace FlameEdge.Federated.HeldOut;
 internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss, ConfusionMatrix? Matrix)
 {
     private const string Step = "score";
-    private const int MostLabels = 8;
+    private const int MaxLabels = 8;
 
     // 256 classes have 65 536 counts.
     private const int MaxBytes = 4 << 20;
-    private const long MostRows = 1L << 40;
+    private const long MaxRows = 1L << 40;
 
     /// <summary>
     /// The error sums of each measured value. Null if the labels are classes; empty if the model's outputs are not finite.
@@ -74,12 +74,12 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
             return
                 message.Body.Length <= MaxBytes
                 && JsonSerializer.Deserialize(message.Body.ToArray(), HeldScoreJson.Default.HeldScore)
-                    is { Rows: > 0 and <= MostRows, Right: >= 0 } score
+                    is { Rows: > 0 and <= MaxRows, Right: >= 0 } score
                 && score.Right <= score.Rows
                 && (score.Matrix is null || score.Matrix.Rows == score.Rows)
                 && (
                     score.Numbers is null
-                    || (score.Numbers.Count <= MostLabels && score.Numbers.All(sums => sums?.AreOf(score.Rows) == true))
+                    || (score.Numbers.Count <= MaxLabels && score.Numbers.All(sums => sums?.AreOf(score.Rows) == true))
                 )
                 ? score
                 : throw new PayloadException("the score is too large, or its counts are invalid");

@@ -9,7 +9,7 @@ namespace FlameEdge.Federated.HeldOut;
 internal static class ModelDoubts
 {
     // On fewer rows an accuracy of 0.9 is uncertain by more than 0.1, at a confidence of 95 %.
-    private const int LeastRows = 30;
+    private const int MinRows = 30;
     private const string OnlyOnDevices =
         "the model has no score, because devices send none with privacy or secureAggregation: see their logs, or name an 'evaluation'";
 
@@ -54,9 +54,9 @@ internal static class ModelDoubts
     )
     {
         List<string?> doubts = [.. (numbers ?? []).Select(static number => number.Doubt)];
-        if (rows < LeastRows)
+        if (rows < MinRows)
         {
-            doubts.Add($"the score is of only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {LeastRows}");
+            doubts.Add($"the score is of only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {MinRows}");
         }
         else if (matrix is not null)
         {

@@ -21,7 +21,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     private readonly RoleContext _context;
     private readonly LocalTraining _training;
     private readonly GroupUplink _uplink;
-    private GroupMemberState? _holding;
+    private GroupMemberState? _state;
     private ParameterSet _values;
 
     private GroupLearner(RoleContext context, LocalTraining training, GroupUplink uplink)
@@ -33,19 +33,19 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public RingStanding Standing => _holding?.Standing ?? new(string.Empty, 0, string.Empty);
+    public RingStanding Standing => _state?.Standing ?? new(string.Empty, 0, string.Empty);
 
     /// <inheritdoc/>
     public int Length => _training.Layout.Length;
 
     /// <inheritdoc/>
-    public bool CanTrain => _holding is { Part: null };
+    public bool CanTrain => _state is { Part: null };
 
     /// <inheritdoc/>
     public TimeSpan Deadline =>
-        _holding is null
+        _state is null
             ? _context.Job.Rounds.Deadline
-            : TimeSpan.FromSeconds(Math.Clamp(_holding.Terms.RemainingSeconds, 0, _context.Job.Rounds.Deadline.TotalSeconds))
+            : TimeSpan.FromSeconds(Math.Clamp(_state.Terms.RemainingSeconds, 0, _context.Job.Rounds.Deadline.TotalSeconds))
                 * ShareOfDeadline;
 
     /// <inheritdoc/>
@@ -71,10 +71,10 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
 
     /// <inheritdoc/>
     public Task<RingChange> TrainAsync(CancellationToken cancellationToken) =>
-        _training.TrainAsync(_values, _holding!.Round, cancellationToken); // not null: it can train.
+        _training.TrainAsync(_values, _state!.Round, cancellationToken); // not null: it can train.
 
     /// <inheritdoc/>
-    public ReadOnlySequence<byte> Snapshot() => _holding is null ? default : GroupSnapshot.Write(_holding, _values);
+    public ReadOnlySequence<byte> Snapshot() => _state is null ? default : GroupSnapshot.Write(_state, _values);
 
     /// <inheritdoc/>
     public async Task AdoptAsync(RingStanding standing, ReadOnlySequence<byte> snapshot, CancellationToken cancellationToken)
@@ -85,7 +85,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
             throw new PayloadException($"the received state does not match its sender's state after {standing.Round} steps");
         }
 
-        await StandAsync(taken, of, cancellationToken);
+        await SetStateAsync(taken, of, cancellationToken);
         CrashPoint.Reach("group-adopted");
     }
 
@@ -103,16 +103,16 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
             await _uplink.JoinAsync(samples.Value, cancellationToken);
         }
 
-        if (await _uplink.LookAsync() is not { } request)
+        if (await _uplink.PollAsync() is not { } request)
         {
             return;
         }
 
-        if (_holding?.Answers(request) != true)
+        if (_state?.Answers(request) != true)
         {
             await TakeAsync(request, cancellationToken);
         }
-        else if (_holding is { Part: { } part, Report: { } report })
+        else if (_state is { Part: { } part, Report: { } report })
         {
             _uplink.Send(part, _values, report);
         }
@@ -121,7 +121,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     /// <inheritdoc/>
     public async Task<(string Hash, byte[] Body)> AgreeAsync(RingOutcome outcome, CancellationToken cancellationToken)
     {
-        var terms = _holding!.Terms; // not null: the sum is of changes of its model.
+        var terms = _state!.Terms; // not null: the sum is of changes of its model.
         var head = new UpdateHead
         {
             Run = terms.Run,
@@ -140,7 +140,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     public async Task FollowAsync(RingOutcome outcome, string hash, ReadOnlySequence<byte> body, CancellationToken cancellationToken)
     {
         var part = FederatedJson.Read(body.ToArray(), HybridJson.Default.GroupPart);
-        var terms = _holding!.Terms; // not null: the sum is of changes of its model.
+        var terms = _state!.Terms; // not null: the sum is of changes of its model.
         if (
             hash != outcome.Attempt.Hash()
             || part.Head.Run != terms.Run
@@ -150,7 +150,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
         )
         {
             throw new PayloadException(
-                $"{outcome.Attempt.Coordinator} and {_context.Worker.Id} computed different updates in round {_holding.Round}"
+                $"{outcome.Attempt.Coordinator} and {_context.Worker.Id} computed different updates in round {_state.Round}"
             );
         }
 
@@ -176,7 +176,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
 
         var terms = request.Head with { Against = null };
         var name = $"{request.Round}.{terms.Ticket}.{terms.Base}";
-        await StandAsync(
+        await SetStateAsync(
             new()
             {
                 Standing = new(terms.Run, Standing.Round + 1, name),
@@ -190,8 +190,8 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     }
 
     private Task DoneAsync(RingOutcome outcome, GroupPart part, CancellationToken cancellationToken) =>
-        StandAsync(
-            _holding! with
+        SetStateAsync(
+            _state! with
             {
                 Standing = Standing with { Round = outcome.Round, Base = outcome.Attempt.Hash() },
                 Part = part.Head,
@@ -202,7 +202,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
         );
 
     // Only the group's mean is stored. A model can be fetched again from any member or from the aggregator.
-    private async Task StandAsync(GroupMemberState next, ParameterSet of, CancellationToken cancellationToken)
+    private async Task SetStateAsync(GroupMemberState next, ParameterSet of, CancellationToken cancellationToken)
     {
         if (next.Part is not null)
         {
@@ -226,7 +226,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
             await BlobSweep.RunAsync(_context.State, _context.Worker.Id, cancellationToken);
         }
 
-        _holding = next;
+        _state = next;
         _values = of;
     }
 
@@ -244,7 +244,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
         if (content is not null)
         {
             UpdateCodec.Plain.Decode(content.Bytes, _training.Layout, _values.Values);
-            _holding = kept;
+            _state = kept;
             _context.Observer.Say(_context.Worker.Id, $"resuming after its group's part in round {kept.Round}");
         }
     }

@@ -46,7 +46,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
     /// <summary>How the job ended; null while it has not.</summary>
     public EndHead? End => _feed.End;
 
-    /// <summary>Completes when <see cref="LookAsync"/> has something new.</summary>
+    /// <summary>Completes when <see cref="PollAsync"/> has something new.</summary>
     public Task? News => _sending.Completion ?? _asking.Completion ?? _superseded;
 
     private RoundSpec Rounds => _context.Job.Rounds;
@@ -78,7 +78,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
 
     /// <summary>The current request for the group; null if there is none, or while its update is being sent.</summary>
     /// <exception cref="JobFailedException">The aggregator is offline or silent for too long.</exception>
-    public async Task<ModelRequest?> LookAsync()
+    public async Task<ModelRequest?> PollAsync()
     {
         if (_sending.IsCompleted)
         {

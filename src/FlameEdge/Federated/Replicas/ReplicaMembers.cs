@@ -14,9 +14,9 @@ namespace FlameEdge.Federated.Replicas;
 internal sealed class ReplicaMembers : Participation
 {
     /// <summary>The longest time that a trainer needs to notice a new replica and change to it.</summary>
-    public static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan SwitchTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_longestWait = TimeSpan.FromSeconds(10);
-    private const int MostDoublings = 6;
+    private const int MaxDoublings = 6;
     private readonly RoleContext _context;
     private readonly ChannelInbox _inbox;
     private HashSet<(WorkerId Worker, long Incarnation)> _awaitedInVain = [];
@@ -95,19 +95,19 @@ internal sealed class ReplicaMembers : Participation
 
         // No trainer is awaited twice. One that trains long for another replica would delay every round.
         _awaitedInVain = [.. Coming(terms).Select(peer => (peer.Worker, peer.Incarnation))];
-        var chosen = _inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().ToHashSet();
+        var chosen = _inbox.Present.Values.Select(peer => ReplicaOf(peer, terms)).OfType<WorkerId>().ToHashSet();
         return chosen.Contains(Self)
             ?
             [
                 .. group.Where(worker =>
-                    (_inbox.Present.TryGetValue(worker, out var peer) ? SeatOf(peer, terms) : Rendezvous.Of(worker, chosen)) == Self
+                    (_inbox.Present.TryGetValue(worker, out var peer) ? ReplicaOf(peer, terms) : Rendezvous.Of(worker, chosen)) == Self
                 ),
             ]
             : [];
 
         TimeSpan WaitFor() =>
             _inbox.Present.Values.Any(peer => HasToChoose(peer, terms)) ? bound
-            : Coming(terms).Any(peer => !_awaitedInVain.Contains((peer.Worker, peer.Incarnation))) ? Sooner(Moment, bound)
+            : Coming(terms).Any(peer => !_awaitedInVain.Contains((peer.Worker, peer.Incarnation))) ? Sooner(SwitchTime, bound)
             : TimeSpan.Zero;
     }
 
@@ -119,7 +119,7 @@ internal sealed class ReplicaMembers : Participation
     {
         if (
             _context.Replay is not null
-            || !_inbox.Present.Values.Any(peer => peer.Card.Replica?.With == Self.Value && SeatOf(peer, terms) != Self)
+            || !_inbox.Present.Values.Any(peer => peer.Card.Replica?.With == Self.Value && ReplicaOf(peer, terms) != Self)
         )
         {
             return null;
@@ -134,19 +134,19 @@ internal sealed class ReplicaMembers : Participation
             _behind = _behind with { Ticket = terms.Ticket, Times = _behind.Times + 1 };
         }
 
-        return Moment * (1 << Math.Min(_behind.Times, MostDoublings));
+        return SwitchTime * (1 << Math.Min(_behind.Times, MaxDoublings));
     }
 
     /// <summary>True if the trainer is online and belongs to this replica in this round.</summary>
     public override bool Has(WorkerId worker, RoundTerms terms) =>
         _context.Replay is not null
             ? Had(worker, terms.Round)
-            : _inbox.Present.TryGetValue(worker, out var peer) && SeatOf(peer, terms) == Self;
+            : _inbox.Present.TryGetValue(worker, out var peer) && ReplicaOf(peer, terms) == Self;
 
     // The trainers that work with another replica but, as far as this one knows, would choose this one.
     private List<Peer> Coming(RoundTerms terms)
     {
-        var replicas = _inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().Append(Self).ToHashSet();
+        var replicas = _inbox.Present.Values.Select(peer => ReplicaOf(peer, terms)).OfType<WorkerId>().Append(Self).ToHashSet();
         return
         [
             .. _inbox.Present.Values.Where(peer =>
@@ -163,7 +163,7 @@ internal sealed class ReplicaMembers : Participation
         _context.Replay?.Round(round)?.Verdicts.Any(verdict => verdict.Worker == worker.Value && verdict.Via == Self.Value) == true;
 
     // A trainer that has sent its update of this round belongs to the replica that has the update.
-    private static WorkerId? SeatOf(Peer peer, RoundTerms terms) =>
+    private static WorkerId? ReplicaOf(Peer peer, RoundTerms terms) =>
         peer.Card.Replica is not { } choice ? null : new(IsGiven(choice, terms) ? choice.Given!.To : choice.With);
 
     // An update that went to a lost replica is free again in a takeover.

@@ -51,10 +51,10 @@ internal sealed record RingOutcome(string Run, RingAttempt Attempt, IReadOnlyLis
     {
         get
         {
-            var said = Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Loss: not null }).ToList();
-            return said.Count == 0
+            var reported = Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Loss: not null }).ToList();
+            return reported.Count == 0
                 ? null
-                : said.Sum(verdict => verdict.Loss!.Value * verdict.Samples) / said.Sum(verdict => verdict.Samples);
+                : reported.Sum(verdict => verdict.Loss!.Value * verdict.Samples) / reported.Sum(verdict => verdict.Samples);
         }
     }
 }

@@ -212,7 +212,7 @@ internal sealed class RingCircle : IAsyncDisposable
         {
             Report();
             await CoordinateAsync(cancellationToken);
-            if (_link.Others.TrueForAll(member => _reports.Table[member] is { IsSaid: true } place && place.Standing == _work.Standing))
+            if (_link.Others.TrueForAll(member => _reports.Table[member] is { IsReported: true } place && place.Standing == _work.Standing))
             {
                 return;
             }

@@ -192,7 +192,7 @@ internal sealed class RingCoordinator(
         {
             link.Send(member, head with { Hash = result }, new ReadOnlySequence<byte>(body), () => work.Standing == standing);
             var place = table[member]!; // Not null: it took part.
-            table[member] = place with { Standing = standing, IsReady = false, Refusal = null, IsSaid = false };
+            table[member] = place with { Standing = standing, IsReady = false, Refusal = null, IsReported = false };
         }
 
         CrashPoint.Reach("ring-told");

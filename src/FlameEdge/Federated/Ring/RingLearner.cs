@@ -183,7 +183,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
     }
 
     /// <summary>Reports the end of the job. A null reason means that the job completed.</summary>
-    public EndHead Tell(string? reason)
+    public EndHead ReportEnd(string? reason)
     {
         var state = reason is null ? "completed" : "failed";
         Trainer.Load(_model.Values);

@@ -8,7 +8,7 @@ namespace FlameEdge.Federated.Ring;
 /// <param name="Refusal">The reason why it has no usable change; otherwise null.</param>
 /// <param name="Loss">Mean training loss, nats.</param>
 /// <param name="Number">The sequence number of the report.</param>
-/// <param name="IsSaid">True if the member reported this status; false if it is only expected after a commit.</param>
+/// <param name="IsReported">True if the member reported this status; false if it is only expected after a commit.</param>
 internal sealed record RingPlace(
     RingStanding Standing,
     long Incarnation,
@@ -17,5 +17,5 @@ internal sealed record RingPlace(
     string? Refusal,
     double? Loss,
     int Number = 0,
-    bool IsSaid = true
+    bool IsReported = true
 );

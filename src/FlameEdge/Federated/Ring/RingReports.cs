@@ -11,13 +11,13 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
     private (WorkerId Worker, long Incarnation)? _receiver;
     private int _number;
     private long _reportedAt;
-    private long _heardAt = time.GetTimestamp();
+    private long _lastReceivedAt = time.GetTimestamp();
 
     /// <summary>The last known status of each member.</summary>
     public RingTable Table { get; } = new();
 
     /// <summary>The time since the coordinator's last message, or since it was first sent the current status.</summary>
-    public TimeSpan Silence => time.GetElapsedTime(_heardAt);
+    public TimeSpan Silence => time.GetElapsedTime(_lastReceivedAt);
 
     /// <summary>True if this member coordinates, and has not asked the others since its status or the coordinator changed.</summary>
     public bool IsCallDue => link.IsCoordinator && _receiver?.Worker != link.Self;
@@ -33,7 +33,7 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
     }
 
     /// <summary>Restarts <see cref="Silence"/>.</summary>
-    public void ResetSilence() => _heardAt = time.GetTimestamp();
+    public void ResetSilence() => _lastReceivedAt = time.GetTimestamp();
 
     /// <summary>
     /// Sends a report if the status or the coordinator is new, or after <see cref="Repeat"/>. A coordinator asks the others instead.

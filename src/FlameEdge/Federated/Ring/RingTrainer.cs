@@ -20,7 +20,7 @@ public sealed class RingTrainer(RoleContext context) : IRole
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("join", token => _circle!.JoinAsync(_learner!.Samples, token))
         >> Loop.Until(() => _learner?.CanTrain == false || _circle?.End is not null, new Tasklet("round", token => RoundAsync(token)))
-        >> new Tasklet("finish", token => _circle!.FinishAsync(() => _learner!.Tell(null), token));
+        >> new Tasklet("finish", token => _circle!.FinishAsync(() => _learner!.ReportEnd(null), token));
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -55,7 +55,7 @@ public sealed class RingTrainer(RoleContext context) : IRole
         }
         catch (FlameEdgeException error) when (error is JobFailedException or UserCodeException && _circle!.IsCoordinator)
         {
-            _learner!.Tell(error.Message);
+            _learner!.ReportEnd(error.Message);
             throw;
         }
     }

@@ -11,7 +11,7 @@ namespace FlameEdge.Federated.Sampling;
 /// </summary>
 /// <remarks>
 /// All rows are measured before the first training. Later, only the chosen rows are measured, under the model that is about to be trained.
-/// The state is stored with its update (<see cref="CarriedVectors"/>). Only <see cref="Tell"/> is thread-safe.
+/// The state is stored with its update (<see cref="CarriedVectors"/>). Only <see cref="RecordTransferTime"/> is thread-safe.
 /// </remarks>
 internal sealed class BalancedSamples : IDisposable
 {
@@ -25,7 +25,7 @@ internal sealed class BalancedSamples : IDisposable
     private readonly Dataset _data;
     private readonly SampleLosses _measure;
     private readonly float[] _losses;
-    private readonly float[] _story = new float[3];
+    private readonly float[] _speedState = new float[3];
     private double _secondsPerRow;
     private double _onTheWay = -1;
     private int _rows;
@@ -41,7 +41,7 @@ internal sealed class BalancedSamples : IDisposable
         _training = training;
         _measure = new SampleLosses(trainer, training);
         _losses = new float[data.Count];
-        State = [new StateVector("sample-losses", _losses), new StateVector("sample-speed", _story)];
+        State = [new StateVector("sample-losses", _losses), new StateVector("sample-speed", _speedState)];
     }
 
     /// <summary>What a client carries from round to round.</summary>
@@ -51,7 +51,7 @@ internal sealed class BalancedSamples : IDisposable
     public FedBalancerReport? Report { get; private set; }
 
     /// <summary>Records the seconds that a model and its update spent in transfer, as the aggregator measured them.</summary>
-    public void Tell(double? seconds)
+    public void RecordTransferTime(double? seconds)
     {
         if (seconds is >= 0 and <= float.MaxValue)
         {
@@ -67,7 +67,7 @@ internal sealed class BalancedSamples : IDisposable
     /// <param name="cancellationToken">Stops it.</param>
     public TrainingResult Train(ITrainer trainer, double threshold, TimeSpan? left, ulong seed, CancellationToken cancellationToken)
     {
-        var isFirst = _story[Measured] == 0;
+        var isFirst = _speedState[Measured] == 0;
         if (isFirst)
         {
             _measure.Measure(_data, cancellationToken).CopyTo(_losses, 0);
@@ -91,7 +91,7 @@ internal sealed class BalancedSamples : IDisposable
             }
         }
 
-        _story[Measured] = 1;
+        _speedState[Measured] = 1;
         Report = ReportOn(chosen);
         return trainer.Train(learned, seed, cancellationToken);
     }
@@ -108,7 +108,7 @@ internal sealed class BalancedSamples : IDisposable
             _rows = 0;
         }
 
-        (_story[PerRow], _story[OnTheWay]) = ((float)_secondsPerRow, (float)Math.Max(0, Volatile.Read(ref _onTheWay)));
+        (_speedState[PerRow], _speedState[OnTheWay]) = ((float)_secondsPerRow, (float)Math.Max(0, Volatile.Read(ref _onTheWay)));
     }
 
     /// <inheritdoc/>
@@ -119,7 +119,7 @@ internal sealed class BalancedSamples : IDisposable
     {
         if (_secondsPerRow == 0)
         {
-            _secondsPerRow = _story[PerRow];
+            _secondsPerRow = _speedState[PerRow];
         }
 
         var known = Volatile.Read(ref _onTheWay);
@@ -129,7 +129,7 @@ internal sealed class BalancedSamples : IDisposable
                 Math.Min(_data.Count, _training.BatchSize ?? 1),
                 FedBalancerSampler.Trainable(
                     deadline,
-                    TimeSpan.FromSeconds(known < 0 ? _story[OnTheWay] : known),
+                    TimeSpan.FromSeconds(known < 0 ? _speedState[OnTheWay] : known),
                     _secondsPerRow,
                     _training.Epochs
                 )

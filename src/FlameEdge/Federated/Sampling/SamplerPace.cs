@@ -86,7 +86,7 @@ internal sealed class SamplerPace : IRoundPace
     private void Take(CollectedRound round, SamplingState former)
     {
         // Always in the same order, so that the order of arrival changes no digit.
-        List<StoredUpdate> told =
+        List<StoredUpdate> reported =
         [
             .. round
                 .Counted.Where(update => update is { Sampled: not null, Effort: not null })
@@ -95,17 +95,17 @@ internal sealed class SamplerPace : IRoundPace
         var speeds = former
             .Speeds.Where(known => round.Cohort.Any(worker => worker.Value == known.Key))
             .ToDictionary(StringComparer.Ordinal);
-        foreach (var update in told)
+        foreach (var update in reported)
         {
             speeds[update.Member] = SpeedOf(update.Effort!);
         }
 
-        if (told.Count > 0)
+        if (reported.Count > 0)
         {
             // The first round has no deadline, because no speed is known. It is judged by the deadline that its measured speeds give.
             _control.Complete(
-                [.. told.Select(update => update.Sampled!)],
-                round.Terms.Pace?.Deadline ?? DeadlineOf([.. told.Select(update => speeds[update.Member])])
+                [.. reported.Select(update => update.Sampled!)],
+                round.Terms.Pace?.Deadline ?? DeadlineOf([.. reported.Select(update => speeds[update.Member])])
             );
         }
 

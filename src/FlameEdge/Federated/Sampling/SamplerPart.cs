@@ -19,11 +19,11 @@ internal sealed class SamplerPart(LocalModel local, BalancedSamples samples) : T
             : null;
 
     /// <summary>Reads the update's transfer time from a verdict.</summary>
-    public override void Hear(MessageArrived message)
+    public override void OnMessage(MessageArrived message)
     {
         if (message.Message.Kind == MessageKind.Verdict)
         {
-            samples.Tell(FederatedJson.Read(message.Message.Head.Span, FederatedJson.Default.VerdictHead).OnTheWay);
+            samples.RecordTransferTime(FederatedJson.Read(message.Message.Head.Span, FederatedJson.Default.VerdictHead).OnTheWay);
         }
     }
 

@@ -53,7 +53,7 @@ internal sealed partial class MaskedUpload : TrainerPart
         local.Context.Job.SecureAggregation is { } spec ? new(local.Context, channel, spec, local.Update) : null;
 
     /// <summary>Queues the aggregator's protocol messages.</summary>
-    public override void Hear(MessageArrived message)
+    public override void OnMessage(MessageArrived message)
     {
         if (message.Message.Kind == MessageKind.Secure)
         {

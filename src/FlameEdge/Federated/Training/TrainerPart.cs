@@ -5,7 +5,7 @@ using FlameEdge.Models;
 namespace FlameEdge.Federated.Training;
 
 /// <summary>
-/// A feature's hooks into a trainer's rounds. The default hooks do nothing. Calls never overlap, except for <see cref="Hear"/>. A part is
+/// A feature's hooks into a trainer's rounds. The default hooks do nothing. Calls never overlap, except for <see cref="OnMessage"/>. A part is
 /// disposed before the trainer's model.
 /// </summary>
 internal abstract class TrainerPart : IAsyncDisposable
@@ -17,7 +17,7 @@ internal abstract class TrainerPart : IAsyncDisposable
 
     /// <summary>Called at any time with each message from an aggregator. It must return quickly.</summary>
     /// <exception cref="Diagnostics.PayloadException">It cannot be read.</exception>
-    public virtual void Hear(MessageArrived message) { }
+    public virtual void OnMessage(MessageArrived message) { }
 
     /// <summary>Checks the values of a model that has come, before any part uses them.</summary>
     /// <exception cref="Diagnostics.PayloadException">The model is damaged.</exception>

@@ -109,7 +109,7 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
     }
 
     /// <summary>Publishes an event once. It is lost if the broker does not take it within the limit.</summary>
-    public Task SayAsync(BulletinTopic topic, AgentEvent happened, TimeSpan limit, CancellationToken cancellationToken) =>
+    public Task PublishEventAsync(BulletinTopic topic, AgentEvent happened, TimeSpan limit, CancellationToken cancellationToken) =>
         Setup
             .TryPostAsync(topic, FleetJson.Write(happened, FleetJson.Default.AgentEvent), limit, cancellationToken)
             .IgnoreCancellationAsync();

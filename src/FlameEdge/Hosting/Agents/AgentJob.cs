@@ -21,7 +21,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
     private readonly Lock _gate = new();
     private readonly Dictionary<string, AgentWorker> _workers = new(StringComparer.Ordinal);
     private readonly Task _running;
-    private volatile Wish _wish;
+    private volatile TaskEntry _entry;
     private CancellationTokenSource _fetching = new();
     private volatile JobContent? _content;
     private IStateStore? _state;
@@ -41,7 +41,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
     {
         _core = core;
         Key = key;
-        _wish = new Wish(job, controller);
+        _entry = new TaskEntry(job, controller);
         _logger = core.Setup.Loggers.CreateLogger<AgentJob>();
         _running = RunAsync(before);
     }
@@ -62,40 +62,40 @@ internal sealed partial class AgentJob : IAsyncDisposable
     }
 
     /// <summary>Without a message from the broker, the job's leased workers stop within this time.</summary>
-    public TimeSpan Lease => TimeSpan.FromSeconds(_wish.Job.LeaseSeconds);
+    public TimeSpan Lease => TimeSpan.FromSeconds(_entry.Job.LeaseSeconds);
 
     /// <summary>
     /// A worker's lease in the newest task, which is confirmed even if it is not applied yet. Null if the worker is not leased.
     /// </summary>
     public TimeSpan? LeaseOf(WorkerId worker) =>
-        _wish.Job is var job && job.Leased.Contains(worker.Value) ? TimeSpan.FromSeconds(job.LeaseSeconds) : null;
+        _entry.Job is var job && job.Leased.Contains(worker.Value) ? TimeSpan.FromSeconds(job.LeaseSeconds) : null;
 
     /// <summary>Applies the job's entry from a new task.</summary>
     public void Set(TaskJob job, AgentId controller)
     {
         lock (_gate)
         {
-            if (_wish.Job.Document != job.Document || _wish.Controller != controller)
+            if (_entry.Job.Document != job.Document || _entry.Controller != controller)
             {
                 _fetching.Cancel();
                 _fetching = new CancellationTokenSource();
             }
 
-            _wish = new Wish(job, controller);
+            _entry = new TaskEntry(job, controller);
         }
 
         _pulse.Send();
     }
 
     /// <summary>Makes the workers check their gates and limits again.</summary>
-    public void LookAgain()
+    public void Recheck()
     {
         _pulse.Send();
         lock (_gate)
         {
             foreach (var worker in _workers.Values)
             {
-                worker.LookAgain();
+                worker.Recheck();
             }
         }
     }
@@ -108,8 +108,8 @@ internal sealed partial class AgentJob : IAsyncDisposable
 
     /// <summary>Notifies the controller of a snapshot.</summary>
     /// <exception cref="ChannelException">The controller is offline.</exception>
-    public Task TellAsync(CheckpointNote note, CancellationToken cancellationToken) =>
-        _content?.TellAsync(note, cancellationToken)
+    public Task OfferCheckpointAsync(CheckpointNote note, CancellationToken cancellationToken) =>
+        _content?.OfferCheckpointAsync(note, cancellationToken)
         ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
 
     /// <summary>Stops the job. Its folder stays, so it continues when the task is read again.</summary>
@@ -170,7 +170,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
     // True if nothing is missing.
     private async Task<bool> StepAsync()
     {
-        var (task, controller) = _wish;
+        var (task, controller) = _entry;
         try
         {
             _state ??= _core.Setup.Folders.Open(Key);
@@ -218,7 +218,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
             await open.DisposeAsync();
         }
 
-        _content ??= await JobContent.OpenAsync(_core, Key.Job, controller, Find, Difference, TellAgain, either.Token);
+        _content ??= await JobContent.OpenAsync(_core, Key.Job, controller, Find, Difference, RepeatOffers, either.Token);
         if (_read == task.Document)
         {
             return;
@@ -313,7 +313,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
         return all.Select(handover => handover?.Difference(hash, known)).FirstOrDefault(found => found is not null);
     }
 
-    private void TellAgain()
+    private void RepeatOffers()
     {
         lock (_gate)
         {
@@ -352,5 +352,5 @@ internal sealed partial class AgentJob : IAsyncDisposable
     [LoggerMessage(Level = LogLevel.Error, Message = "Starting the workers of job {Job} has failed; the agent tries again")]
     private partial void LogFailed(string job, Exception error);
 
-    private sealed record Wish(TaskJob Job, AgentId Controller);
+    private sealed record TaskEntry(TaskJob Job, AgentId Controller);
 }

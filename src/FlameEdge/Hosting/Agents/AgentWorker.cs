@@ -17,12 +17,12 @@ namespace FlameEdge.Hosting.Agents;
 internal sealed partial class AgentWorker : IAsyncDisposable
 {
     private const string Ended = "ended";
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_prompt = TimeSpan.FromSeconds(5);
 
     // A worker that exceeds the memory limit this often, each time soon after its start, does not fit. More restarts would only keep the
     // gateway busy.
-    private const int MostOverruns = 3;
+    private const int MaxOverruns = 3;
     private static readonly TimeSpan s_soon = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_diskPatience = TimeSpan.FromMinutes(1);
@@ -86,7 +86,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     }
 
     /// <summary>Makes the worker check its gates and limits again.</summary>
-    public void LookAgain() => _pulse.Send();
+    public void Recheck() => _pulse.Send();
 
     /// <summary>Stops it; its state is kept.</summary>
     public async ValueTask DisposeAsync()
@@ -103,7 +103,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         {
             if (await EndedBeforeAsync() is { } before)
             {
-                Tell(_report with { Phase = before.Phase, Reason = before.Reason, Round = before.Round });
+                SetReport(_report with { Phase = before.Phase, Reason = before.Reason, Round = before.Round });
                 return;
             }
 
@@ -112,9 +112,9 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 var changed = _pulse.Next;
                 if (_core.Start(_job.Key.Job, Id, () => _judge.Judge(_order)) is { } hold)
                 {
-                    Tell(hold.Phase, hold.Reason);
+                    SetReport(hold.Phase, hold.Reason);
                     await (hold.IsOfMemory ? _core.Memory.GiveBackAgainAsync() : Task.CompletedTask);
-                    await Signal.AnyAsync(s_look, _core.Setup.Time, _stopping.Token, changed);
+                    await Signal.AnyAsync(s_checkInterval, _core.Setup.Time, _stopping.Token, changed);
                 }
                 else if (await RunAndGiveBackAsync())
                 {
@@ -130,7 +130,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         {
             // One worker's failure must not stop the rest of the agent.
             LogFailed(Id.Value, exception.Message);
-            Tell(WorkPhase.Failed, ReasonOf(exception));
+            SetReport(WorkPhase.Failed, ReasonOf(exception));
         }
     }
 
@@ -148,7 +148,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 _overruns = 0;
             }
 
-            if (isOver || _overruns < MostOverruns)
+            if (isOver || _overruns < MaxOverruns)
             {
                 return isOver;
             }
@@ -174,7 +174,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         IReadOnlyList<IChannelBackend> backends = [];
         try
         {
-            Tell(WorkPhase.Starting, null);
+            SetReport(WorkPhase.Starting, null);
             backends = _core.Setup.OpenBackends();
             await TakeCheckpointAsync(started);
             var start = await StartOfAsync(started, plan);
@@ -183,7 +183,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             _handover = watch.Handover;
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token);
             var runner = new JobRunner(SetupOf(plan, started, backends, log, watch) with { Start = start });
-            Tell(WorkPhase.Running, null);
+            SetReport(WorkPhase.Running, null);
             var run = ReadingBudget.Within(_core.Facts.Birth.Limits.MemoryBytes, () => runner.RunAsync(stop.Token), stop.Token);
             await GuardAsync(run, runner, plan, stop);
             return await OutcomeAsync(run, watch, stop.Token);
@@ -201,8 +201,8 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             )
         {
             // Without its checkpoint or model, the worker would start from the beginning. So wait for the controller to return.
-            Tell(WorkPhase.Starting, $"waiting for its {(started.Checkpoint is null ? "model" : "checkpoint")}: {exception.Message}");
-            await Signal.AnyAsync(s_look, _core.Setup.Time, _stopping.Token);
+            SetReport(WorkPhase.Starting, $"waiting for its {(started.Checkpoint is null ? "model" : "checkpoint")}: {exception.Message}");
+            await Signal.AnyAsync(s_checkInterval, _core.Setup.Time, _stopping.Token);
             return false;
         }
         catch (StateException exception) when (MayWaitForDisk(plan))
@@ -213,7 +213,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 LogWaits(Id.Value, exception.Message);
             }
 
-            Tell(WorkPhase.Waiting, exception.Message);
+            SetReport(WorkPhase.Waiting, exception.Message);
             await Signal.AnyAsync(s_diskPause, _core.Setup.Time, _stopping.Token);
             return false;
         }
@@ -231,19 +231,19 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private async Task WaitForBrokerAsync(string refusal)
     {
         var time = _core.Setup.Time;
-        var pause = _brokerWait is var (last, endedAt) && time.GetElapsedTime(endedAt) < s_soon ? last * 2 : s_look;
+        var pause = _brokerWait is var (last, endedAt) && time.GetElapsedTime(endedAt) < s_soon ? last * 2 : s_checkInterval;
         if (!(pause < s_longestBrokerPause))
         {
             pause = s_longestBrokerPause;
         }
 
-        if (pause == s_look)
+        if (pause == s_checkInterval)
         {
             LogWaits(Id.Value, refusal);
         }
 
         var changed = _pulse.Next;
-        Tell(WorkPhase.Waiting, refusal);
+        SetReport(WorkPhase.Waiting, refusal);
         await Signal.AnyAsync(pause, time, _stopping.Token, changed);
         _brokerWait = (pause, time.GetTimestamp());
     }
@@ -277,7 +277,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 await runner.PlaceAsync(latest, stop.Token);
             }
 
-            await Signal.AnyAsync(_judge.Left < s_look ? _judge.Left.Value : s_look, _core.Setup.Time, _stopping.Token, run, changed);
+            await Signal.AnyAsync(_judge.Left < s_checkInterval ? _judge.Left.Value : s_checkInterval, _core.Setup.Time, _stopping.Token, run, changed);
             if (_stopping.IsCancellationRequested)
             {
                 await StopAsync(run, null, stop);
@@ -306,13 +306,13 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         if (await Task.WhenAny(run, Task.Delay(s_prompt, _core.Setup.Time, CancellationToken.None)) != run)
         {
             LogSlow(Id.Value, s_prompt.TotalSeconds);
-            Tell(hold?.Phase ?? _report.Phase, $"{hold?.Reason ?? "stops"}; its current step has not ended yet");
+            SetReport(hold?.Phase ?? _report.Phase, $"{hold?.Reason ?? "stops"}; its current step has not ended yet");
             await Task.WhenAny(run);
         }
 
         if (hold is not null)
         {
-            Tell(hold.Phase, hold.Reason);
+            SetReport(hold.Phase, hold.Reason);
         }
     }
 
@@ -357,7 +357,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             LoadAsync = (spec, token) => shared.GuardAsync(() => _core.Setup.LoadAsync(data.Resolve(spec), token)),
             Datasets = _core.Setup.Datasets is { } datasets ? new DeviceDatasets(datasets, data, shared) { Lacks = LacksData } : null,
             Lacks = Lacks,
-            Knows = known => Tell(_report with { Known = known }),
+            Knows = known => SetReport(_report with { Known = known }),
             State = _state,
             Backends = backends.ToDictionary(backend => backend.Name, StringComparer.Ordinal),
             Observer = watch.Observer,
@@ -373,7 +373,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     {
         if (_report.Phase == WorkPhase.Running)
         {
-            Tell(WorkPhase.Running, need);
+            SetReport(WorkPhase.Running, need);
         }
     }
 
@@ -469,7 +469,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             ],
             CancellationToken.None
         );
-        Tell(phase, reason);
+        SetReport(phase, reason);
     }
 
     /// <summary>
@@ -482,9 +482,9 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         _core.HasNewRounds = true;
     }
 
-    private void Tell(WorkPhase phase, string? reason) => Tell(_report with { Phase = phase, Reason = NoticeSize.Short(reason) });
+    private void SetReport(WorkPhase phase, string? reason) => SetReport(_report with { Phase = phase, Reason = NoticeSize.Short(reason) });
 
-    private void Tell(WorkReport latest)
+    private void SetReport(WorkReport latest)
     {
         if (latest != _report)
         {

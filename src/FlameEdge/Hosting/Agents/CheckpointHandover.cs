@@ -15,19 +15,19 @@ namespace FlameEdge.Hosting.Agents;
 /// </summary>
 /// <param name="state">The aggregator's state.</param>
 /// <param name="worker">The aggregator.</param>
-/// <param name="tell">Notifies the controller. It throws <see cref="ChannelException"/> while the controller is offline.</param>
+/// <param name="notify">Notifies the controller. It throws <see cref="ChannelException"/> while the controller is offline.</param>
 /// <param name="time">The clock.</param>
 internal sealed class CheckpointHandover(
     IStateStore state,
     WorkerId worker,
-    Func<CheckpointNote, CancellationToken, Task> tell,
+    Func<CheckpointNote, CancellationToken, Task> notify,
     TimeProvider time
 ) : IJobObserver
 {
     // The shortest time between two offers, because a model may be large and its link slow. The next offer also waits for the current one.
     // An aggregator that moves repeats the rounds of this time.
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(5);
 
     // An answer may be lost on its way: then the controller still has an earlier one.
@@ -123,7 +123,7 @@ internal sealed class CheckpointHandover(
                 var next = _pulse.Next;
                 if (!IsFetched())
                 {
-                    await Signal.AnyAsync(s_look, time, deadline.Token, next);
+                    await Signal.AnyAsync(s_checkInterval, time, deadline.Token, next);
                     deadline.Token.ThrowIfCancellationRequested();
                 }
             }
@@ -214,7 +214,7 @@ internal sealed class CheckpointHandover(
 
         try
         {
-            await tell(new CheckpointNote(worker.Value, offered.Hash, offered.Round, offered.Run), cancellationToken);
+            await notify(new CheckpointNote(worker.Value, offered.Hash, offered.Round, offered.Run), cancellationToken);
             return true;
         }
         catch (ChannelException)

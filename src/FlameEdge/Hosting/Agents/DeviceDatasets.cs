@@ -19,8 +19,8 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
         Followed(dataset).FollowAsync(access.Resolve(dataset), learner, withPast, cancellationToken);
 
     /// <inheritdoc/>
-    public Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        Followed(dataset).TellAnswersAsync(access.Resolve(dataset), cancellationToken);
+    public Task PassAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+        Followed(dataset).PassAnswersAsync(access.Resolve(dataset), cancellationToken);
 
     /// <inheritdoc/>
     public Task<string?> AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>

@@ -26,7 +26,7 @@ public sealed partial class FleetAgent : IDisposable
 
     // The birth of an earlier run arrives at once. A later one comes from a second agent with the same name. Two such agents answer each
     // other at most this often.
-    private static readonly TimeSpan s_lookingBack = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_formerBirthWindow = TimeSpan.FromSeconds(10);
 
     // A second agent publishes its birth at each connect, which takes up to a minute. After this time without one, it is gone.
     private static readonly TimeSpan s_alarmStays = TimeSpan.FromMinutes(5);
@@ -39,7 +39,7 @@ public sealed partial class FleetAgent : IDisposable
     private readonly AgentMemory _memory;
     private readonly AgentCore _core;
     private readonly TaskReconciler _tasks;
-    private readonly RetainedAgentNotices _board;
+    private readonly RetainedAgentNotices _notices;
     private readonly AsyncLock _changing = new();
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly string _session = Guid.NewGuid().ToString("N")[..12];
@@ -50,7 +50,7 @@ public sealed partial class FleetAgent : IDisposable
     private volatile bool _isBirthOverwritten;
     private long _lastTurn;
     private long _started;
-    private long _bytesTold;
+    private long _reportedBytes;
 
     /// <param name="setup">The agent's dependencies and settings.</param>
     public FleetAgent(FleetAgentSetup setup)
@@ -59,8 +59,8 @@ public sealed partial class FleetAgent : IDisposable
         _time = setup.Time;
         _logger = setup.Loggers.CreateLogger<FleetAgent>();
         _memory = new AgentMemory(setup.State);
-        _board = new RetainedAgentNotices(setup, () => Birth, StateNow);
-        _core = new AgentCore(setup, new ComputeGate(setup.Facts.Birth.Limits.Threads), _board.Changed);
+        _notices = new RetainedAgentNotices(setup, () => Birth, StateNow);
+        _core = new AgentCore(setup, new ComputeGate(setup.Facts.Birth.Limits.Threads), _notices.Changed);
         _tasks = new TaskReconciler(_core, _memory);
         _lastTurn = _time.GetTimestamp();
     }
@@ -96,8 +96,8 @@ public sealed partial class FleetAgent : IDisposable
     public void Change(AgentFacts facts)
     {
         _core.Facts = facts;
-        _board.Changed();
-        _tasks.LookAgain();
+        _notices.Changed();
+        _tasks.Recheck();
     }
 
     /// <inheritdoc/>
@@ -110,7 +110,7 @@ public sealed partial class FleetAgent : IDisposable
         await _memory.LoadAsync(cancellationToken);
         await KeepAsync(known => Named(known) with { Incarnation = known.Incarnation + 1 }, cancellationToken);
         _core.Incarnation = _memory.Known.Incarnation;
-        _bytesTold = _setup.Bytes?.BytesToday ?? 0;
+        _reportedBytes = _setup.Bytes?.BytesToday ?? 0;
         _started = _time.GetTimestamp();
         try
         {
@@ -128,9 +128,9 @@ public sealed partial class FleetAgent : IDisposable
 
     private async Task ServeAsync(CancellationToken cancellationToken)
     {
-        await _board.PostAsync(cancellationToken);
+        await _notices.PostAsync(cancellationToken);
         var heartbeat = new Heartbeat(_core, _tasks);
-        await TaskGroup.RunAsync(cancellationToken, _board.RunAsync, WatchTaskAsync, heartbeat.RunAsync, TurnAsync, FetchModelsAsync);
+        await TaskGroup.RunAsync(cancellationToken, _notices.RunAsync, WatchTaskAsync, heartbeat.RunAsync, TurnAsync, FetchModelsAsync);
     }
 
     private Task FetchModelsAsync(CancellationToken cancellationToken) =>
@@ -175,7 +175,7 @@ public sealed partial class FleetAgent : IDisposable
                 continue;
             }
 
-            if (_time.GetElapsedTime(_started) < s_lookingBack)
+            if (_time.GetElapsedTime(_started) < s_formerBirthWindow)
             {
                 await KeepAsync(known => known with { Incarnation = seen.Incarnation + 1 }, cancellationToken);
                 _core.Incarnation = _memory.Known.Incarnation;
@@ -189,7 +189,7 @@ public sealed partial class FleetAgent : IDisposable
                 LogAlarm(_alarm);
             }
 
-            _board.Changed();
+            _notices.Changed();
         }
     }
 
@@ -203,7 +203,7 @@ public sealed partial class FleetAgent : IDisposable
         {
             var next = notices.MoveNextAsync().AsTask();
             _ready.TrySetResult();
-            _board.Changed();
+            _notices.Changed();
             while (await next)
             {
                 await TakeAsync(notices.Current, cancellationToken);
@@ -239,26 +239,26 @@ public sealed partial class FleetAgent : IDisposable
             if (_core.HasNewRounds)
             {
                 _core.HasNewRounds = false;
-                _board.Changed();
+                _notices.Changed();
             }
 
             if ((_setup.Contact.LastLoss, _setup.Contact.Alert) is var found && found != contact)
             {
                 contact = found;
-                _board.Changed();
+                _notices.Changed();
             }
 
             if (_alarm is not null && _time.GetElapsedTime(Interlocked.Read(ref _alarmed)) >= s_alarmStays)
             {
                 _alarm = null;
-                _board.Changed();
+                _notices.Changed();
             }
 
-            if (_isBirthOverwritten && _time.GetElapsedTime(repeated) >= s_lookingBack)
+            if (_isBirthOverwritten && _time.GetElapsedTime(repeated) >= s_formerBirthWindow)
             {
                 _isBirthOverwritten = false;
                 repeated = _time.GetTimestamp();
-                _board.RepeatBirth();
+                _notices.RepeatBirth();
             }
 
             if (_time.GetElapsedTime(kept) >= s_countKept)
@@ -278,7 +278,7 @@ public sealed partial class FleetAgent : IDisposable
         {
             _core.MustReadTask = false;
             await TakeAsync(notice, cancellationToken);
-            _tasks.LookAgain();
+            _tasks.Recheck();
         }
     }
 
@@ -295,8 +295,8 @@ public sealed partial class FleetAgent : IDisposable
                 // Counting continues in memory, and the count is stored when the disk has room.
             }
 
-            _bytesTold = bytes.BytesToday;
-            _board.Changed();
+            _reportedBytes = bytes.BytesToday;
+            _notices.Changed();
         }
     }
 
@@ -315,7 +315,7 @@ public sealed partial class FleetAgent : IDisposable
         try
         {
             await KeepCountAsync(bound.Token);
-            await _board.PostAsync(bound.Token);
+            await _notices.PostAsync(bound.Token);
         }
         catch (Exception exception) when (exception is OperationCanceledException or StateException)
         {
@@ -339,7 +339,7 @@ public sealed partial class FleetAgent : IDisposable
             Revision = revision,
             Work = work,
             Config = _core.Facts.Config,
-            BytesToday = _bytesTold,
+            BytesToday = _reportedBytes,
             LastLoss = _setup.Contact.LastLoss,
         };
     }

@@ -27,11 +27,11 @@ internal sealed class Heartbeat(AgentCore core, TaskReconciler tasks)
             }
 
             // Waits in small steps, because a job with a shorter lease may arrive meanwhile.
-            var spoken = time.GetTimestamp();
+            var postedAt = time.GetTimestamp();
             do
             {
                 await Task.Delay(TimeSpan.FromSeconds(Math.Min(1, Interval.TotalSeconds)), time, cancellationToken);
-            } while (time.GetElapsedTime(spoken) < Interval);
+            } while (time.GetElapsedTime(postedAt) < Interval);
         }
     }
 

@@ -108,7 +108,7 @@ internal sealed class JobContent : IAsyncDisposable
 
     /// <summary>Notifies the controller of a snapshot that it can fetch.</summary>
     /// <exception cref="ChannelException">The controller is offline.</exception>
-    public Task TellAsync(CheckpointNote note, CancellationToken cancellationToken) =>
+    public Task OfferCheckpointAsync(CheckpointNote note, CancellationToken cancellationToken) =>
         _exchange.TellAsync(ContentEndpoint.Controller, FleetJson.Write(note, FleetJson.Default.CheckpointNote), cancellationToken);
 
     public ValueTask DisposeAsync() => CloseAsync(_exchange, _backends);

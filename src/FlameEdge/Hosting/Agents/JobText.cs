@@ -11,7 +11,7 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Builds a job's plan from the controller's document.</summary>
 internal static class JobText
 {
-    private const int MostWorkers = 1_000_000;
+    private const int MaxWorkers = 1_000_000;
 
     /// <summary>The job with its workers as they are placed.</summary>
     /// <param name="document">The document.</param>
@@ -58,7 +58,7 @@ internal static class JobText
         foreach (var worker in document.Workers)
         {
             var fault =
-                document.Workers.Count > MostWorkers ? "there are too many workers"
+                document.Workers.Count > MaxWorkers ? "there are too many workers"
                 : !seen.Add(worker.Id) ? "it is listed twice"
                 : !roles.Contains(worker.Id[..Math.Max(0, worker.Id.LastIndexOf('_'))]) ? "the job has no such role"
                 : !SafeName.IsSafe(worker.Agent) ? $"its agent '{worker.Agent}' is not valid"

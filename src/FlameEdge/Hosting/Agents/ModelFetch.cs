@@ -9,7 +9,7 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Fetches from the controller the models that the agent uses on live data, including those of jobs with no worker here.</summary>
 internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, JobModels models)
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(30);
     private readonly ILogger _logger = core.Setup.Loggers.CreateLogger<ModelFetch>();
 
@@ -25,7 +25,7 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
                 areAllHere &= await TryFetchAsync(new(LearnedModelName.Read(model)!.Job), hash, cancellationToken); // not null: the task was checked
             }
 
-            await Task.Delay(areAllHere ? s_look : s_retry, core.Setup.Time, cancellationToken);
+            await Task.Delay(areAllHere ? s_checkInterval : s_retry, core.Setup.Time, cancellationToken);
         }
     }
 

@@ -12,8 +12,8 @@ namespace FlameEdge.Hosting.Agents;
 /// </summary>
 internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
 {
-    private static readonly TimeSpan s_lastWord = TimeSpan.FromSeconds(20);
-    private static readonly TimeSpan s_partingWord = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_finishTimeout = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_restartAfter = TimeSpan.FromSeconds(10);
     private readonly AgentWorker _worker;
     private readonly JobNotices? _notices;
@@ -26,7 +26,7 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
         List<IJobObserver> all = [this, log];
         if (plan.Find(worker.Id) is { } own && plan.IsTop(own))
         {
-            Handover = new CheckpointHandover(state, worker.Id, job.TellAsync, core.Setup.Time);
+            Handover = new CheckpointHandover(state, worker.Id, job.OfferCheckpointAsync, core.Setup.Time);
             _notices = new JobNotices(core.Setup.Bulletin, plan, core.Agent, announcesSpec: false);
             all.AddRange([_notices, Handover]);
             if (core.Setup.ResultsOf(plan, own) is { } results)
@@ -35,9 +35,9 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
             }
         }
 
-        if (plan.Find(worker.Id) is { } teller && JobEvents.AreToldBy(plan, teller))
+        if (plan.Find(worker.Id) is { } publisher && JobEvents.AreToldBy(plan, publisher))
         {
-            _events = new JobEvents(core.Setup.Bulletin, plan.Job.Name, teller, core.Agent);
+            _events = new JobEvents(core.Setup.Bulletin, plan.Job.Name, publisher, core.Agent);
             all.Add(_events);
         }
 
@@ -81,7 +81,7 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
         await _handing.DisposeAsync();
         if (Handover is not null)
         {
-            await Handover.FinishAsync(isDone ? s_lastWord : s_partingWord, cancellationToken);
+            await Handover.FinishAsync(isDone ? s_finishTimeout : s_stopTimeout, cancellationToken);
         }
     }
 

@@ -8,7 +8,7 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Applies an agent's tasks: checks their sender, and keeps each listed job running. Calls must not overlap.</summary>
 internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
 {
-    private static readonly TimeSpan s_sayBound = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_publishTimeout = TimeSpan.FromSeconds(5);
     private readonly Dictionary<JobKey, AgentJob> _jobs = [];
     private readonly Dictionary<JobId, (AgentJob Job, Task Over)> _ending = [];
     private readonly Lock _gate = new();
@@ -92,11 +92,11 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     }
 
     /// <summary>Makes every job check its gates and limits again.</summary>
-    public void LookAgain()
+    public void Recheck()
     {
         foreach (var job in Jobs)
         {
-            job.LookAgain();
+            job.Recheck();
         }
     }
 
@@ -208,7 +208,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     private async Task RefuseAsync(string why, CancellationToken cancellationToken)
     {
         LogRefused(why);
-        await core.SayAsync(
+        await core.PublishEventAsync(
             BulletinTopic.OfFleet(core.Agent, BulletinKind.Event),
             new AgentEvent
             {
@@ -216,7 +216,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
                 Level = "warning",
                 Text = NoticeSize.Short($"task refused: {why}"),
             },
-            s_sayBound,
+            s_publishTimeout,
             cancellationToken
         );
     }

@@ -35,7 +35,7 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
         _pump = PumpAsync();
     }
 
-    public void Say(WorkerId speaker, string line) => Tell(LogLevel.Information, line);
+    public void Say(WorkerId speaker, string line) => Enqueue(LogLevel.Information, line);
 
     public void RoundEnded(WorkerId speaker, RoundResult round)
     {
@@ -60,17 +60,17 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
     }
 
     /// <summary>Queues one line, or counts it as dropped if the queue is full.</summary>
-    public void Tell(LogLevel level, string line)
+    public void Enqueue(LogLevel level, string line)
     {
         var text = line.ReplaceLineEndings(" ");
-        var said = new AgentEvent
+        var entry = new AgentEvent
         {
             Event = "log",
             Worker = _worker.Value,
             Level = level.ToString().ToLowerInvariant(),
             Text = text.Length > LongestLine ? text[..LongestLine] : text,
         };
-        if (!_lines.Writer.TryWrite(said))
+        if (!_lines.Writer.TryWrite(entry))
         {
             Interlocked.Increment(ref _dropped);
             Queues.CountDrop("log lines");
@@ -99,12 +99,12 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
             {
                 for (var sent = 0; sent < LinesPerSecond && _lines.Reader.TryRead(out var line); sent++)
                 {
-                    await _core.SayAsync(_topic, line, s_postBound, _stopping.Token);
+                    await _core.PublishEventAsync(_topic, line, s_postBound, _stopping.Token);
                 }
 
                 if (Interlocked.Exchange(ref _dropped, 0) is > 0 and var count)
                 {
-                    await _core.SayAsync(
+                    await _core.PublishEventAsync(
                         _topic,
                         new AgentEvent
                         {
@@ -143,7 +143,7 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
         {
             if (logLevel >= LogLevel.Warning)
             {
-                log.Tell(logLevel, formatter(state, exception));
+                log.Enqueue(logLevel, formatter(state, exception));
             }
 
             if (own.IsEnabled(logLevel))

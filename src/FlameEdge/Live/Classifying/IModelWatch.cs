@@ -7,11 +7,11 @@ internal interface IModelWatch
 {
     /// <summary>Returns a new model to use from now on; null if nothing has changed.</summary>
     /// <exception cref="ModelMismatchException">The new model cannot be used. The current one stays.</exception>
-    Task<IWindowClassifier?> LookAsync(CancellationToken cancellationToken);
+    Task<IWindowClassifier?> PollAsync(CancellationToken cancellationToken);
 
     /// <summary>Makes the next check return the last model again, because it could not be used yet.</summary>
     void Again();
 
     /// <summary>Adds this source's details to the published description of the model.</summary>
-    LiveModel Describe(LiveModel told) => told;
+    LiveModel Describe(LiveModel description) => description;
 }

@@ -29,19 +29,19 @@ internal sealed class JobModelWatch(
     private readonly HashSet<string> _unfit = new(StringComparer.Ordinal);
     private ModelMemory? _memory;
     private string? _opened;
-    private bool _isMissingTold;
+    private bool _isMissingReported;
     private bool _namesOneClass;
 
     /// <inheritdoc/>
     public void Again() => _opened = null;
 
     /// <inheritdoc/>
-    public LiveModel Describe(LiveModel told) =>
+    public LiveModel Describe(LiveModel description) =>
         _memory is null
-            ? told
-            : told with
+            ? description
+            : description with
             {
-                Model = _memory.Current is { } current ? NameOf(current) : told.Model,
+                Model = _memory.Current is { } current ? NameOf(current) : description.Model,
                 Waiting =
                     _memory.Current is null && name.Version is null
                         ? $"there is no model of '{name}' yet: it comes when the job has completed, or while it learns here"
@@ -51,7 +51,7 @@ internal sealed class JobModelWatch(
             };
 
     /// <inheritdoc/>
-    public async Task<IWindowClassifier?> LookAsync(CancellationToken cancellationToken)
+    public async Task<IWindowClassifier?> PollAsync(CancellationToken cancellationToken)
     {
         _memory ??= await models.RecallAsync(dataset, name.ToString(), cancellationToken);
         if (_memory.Current is { } current && _opened != current)
@@ -75,7 +75,7 @@ internal sealed class JobModelWatch(
 
         return _memory switch
         {
-            { Current: null } when newest is null => _isMissingTold || name.Version is null ? null : throw Missing(),
+            { Current: null } when newest is null => _isMissingReported || name.Version is null ? null : throw Missing(),
             { Current: null } => await SwitchAsync(newest, cancellationToken),
             _ when _namesOneClass && newest is not null => await SwitchAsync(newest, cancellationToken), // Any model is better.
             { Previous: { } previous } when previous == newest => await SwitchAsync(newest, cancellationToken), // An operator has brought it back.
@@ -88,7 +88,7 @@ internal sealed class JobModelWatch(
 
     private ModelMismatchException Missing()
     {
-        _isMissingTold = true;
+        _isMissingReported = true;
         return new($"the controller has no model '{name}': it keeps the last two of a job");
     }
 

@@ -9,18 +9,18 @@ namespace FlameEdge.Live.Classifying;
 /// <param name="time">The clock.</param>
 internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IModelWatch stored, TimeProvider time) : IModelWatch
 {
-    private static readonly TimeSpan s_news = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan s_figuresInterval = TimeSpan.FromMinutes(1);
     private IWindowLearner? _current;
     private int _classes;
-    private (LiveLearning? Figures, long At) _told;
+    private (LiveLearning? Figures, long At) _published;
 
     /// <inheritdoc/>
-    public async Task<IWindowClassifier?> LookAsync(CancellationToken cancellationToken)
+    public async Task<IWindowClassifier?> PollAsync(CancellationToken cancellationToken)
     {
         var present = learner() is { } found && found.Job == job ? found : null;
         if (present == _current && (present?.Classes.Count ?? 0) == _classes)
         {
-            return _current is null ? await stored.LookAsync(cancellationToken) : null;
+            return _current is null ? await stored.PollAsync(cancellationToken) : null;
         }
 
         _classes = present?.Classes.Count ?? 0;
@@ -30,8 +30,8 @@ internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IM
         }
 
         _current = present;
-        _told = default;
-        return present is null ? await stored.LookAsync(cancellationToken) : new LearnerClassifier(present);
+        _published = default;
+        return present is null ? await stored.PollAsync(cancellationToken) : new LearnerClassifier(present);
     }
 
     /// <inheritdoc/>
@@ -46,15 +46,15 @@ internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IM
         }
 
         // The figures change with each label, which is too often for a retained message.
-        if (_told.Figures is null || time.GetElapsedTime(_told.At) >= s_news)
+        if (_published.Figures is null || time.GetElapsedTime(_published.At) >= s_figuresInterval)
         {
-            _told = (live.Figures is { } figures ? Of(figures) : null, time.GetTimestamp());
+            _published = (live.Figures is { } figures ? Of(figures) : null, time.GetTimestamp());
         }
 
         return now with
         {
             Model = job,
-            Live = _told.Figures,
+            Live = _published.Figures,
         };
     }
 

@@ -16,7 +16,7 @@ internal sealed class ModelFileWatch(string folder, string name, Func<byte[], IW
 
     /// <summary>Returns the model if the file is new; null if nothing has changed.</summary>
     /// <exception cref="ModelMismatchException">It cannot be used; it is not tried again before the file changes.</exception>
-    public async Task<IWindowClassifier?> LookAsync(CancellationToken cancellationToken)
+    public async Task<IWindowClassifier?> PollAsync(CancellationToken cancellationToken)
     {
         var file = new FileInfo(Path.GetFullPath(name, folder));
         var found = file.Exists ? (file.LastWriteTimeUtc, file.Length) : default((DateTime, long)?);

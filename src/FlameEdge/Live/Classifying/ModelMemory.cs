@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Classifying;
 /// <summary>The stored record of the models that a monitor has used. Each is named by its file's SHA-256.</summary>
 internal sealed record ModelMemory
 {
-    private const int MostLeft = 16;
+    private const int MaxLeft = 16;
 
     /// <summary>The model as the configuration names it.</summary>
     public required string Model { get; init; }
@@ -50,7 +50,7 @@ internal sealed record ModelMemory
     /// <summary>Returns the record after the model on trial is rejected.</summary>
     public ModelMemory WithoutTrial() => this with { Trial = null, Left = LeftWith(Trial?.Hash) };
 
-    private IReadOnlyList<string> LeftWith(string? hash) => hash is null ? Left : [hash, .. Left.Take(MostLeft - 1)];
+    private IReadOnlyList<string> LeftWith(string? hash) => hash is null ? Left : [hash, .. Left.Take(MaxLeft - 1)];
 }
 
 /// <summary>A model that is tried beside the one in use.</summary>

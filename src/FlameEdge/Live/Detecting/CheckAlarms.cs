@@ -26,7 +26,7 @@ internal sealed class CheckAlarms
     public bool IsOn => Array.Exists(_states, static state => state.IsOn);
 
     /// <summary>True if any check is on or about to go on.</summary>
-    public bool IsInDoubt => Array.Exists(_states, static state => state.IsOn || state.IsSo);
+    public bool IsInDoubt => Array.Exists(_states, static state => state.IsOn || state.IsConditionMet);
 
     /// <summary>True while checks wait for the first window after a silence.</summary>
     public bool IsSuspended => _suspended.Length > 0;
@@ -74,11 +74,11 @@ internal sealed class CheckAlarms
     public HeldState this[Check check] => _states[(int)check];
 
     /// <summary>Records whether a check's cause is present now. <paramref name="step"/> is the usual time between windows.</summary>
-    public void Update(Check check, bool isSo, TimeSpan step, TimeSpan now)
+    public void Update(Check check, bool isConditionMet, TimeSpan step, TimeSpan now)
     {
         var state = this[check];
         state.ClearAfter = _settings.ClearAfter ?? new(Math.Clamp(ClearWindows * step.Ticks, s_soonestClear.Ticks, s_latestClear.Ticks));
-        state.Update(isSo, now);
+        state.Update(isConditionMet, now);
     }
 
     /// <summary>The values have stopped: all checks are off until <see cref="Resume"/>.</summary>

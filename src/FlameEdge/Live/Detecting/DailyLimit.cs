@@ -94,7 +94,7 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
         if (_highest > 0)
         {
             _days.Add(Math.Log(_highest));
-            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MostDays));
+            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MaxDays));
             Value = Of(_days, settings);
             Ordinary = OrdinaryOf(_days);
         }

@@ -21,7 +21,7 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
     public TimeSpan? ChangingSince => _changing;
 
     /// <summary>The condition at the last update.</summary>
-    public bool IsSo => IsOn ? _changing is null : _changing is not null;
+    public bool IsConditionMet => IsOn ? _changing is null : _changing is not null;
 
     /// <summary>The time at which the state changes if the condition stays as it is; null if no change is pending.</summary>
     public TimeSpan? ChangesAt => _changing + (IsOn ? ClearAfter : raiseAfter);
@@ -37,21 +37,21 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
     /// <summary>
     /// Records the current condition and returns <see cref="IsOn"/>. The previous condition counts as lasting until this call.
     /// </summary>
-    /// <param name="isSo">The condition.</param>
+    /// <param name="isConditionMet">The condition.</param>
     /// <param name="now">The time on a monotonic clock.</param>
-    public bool Update(bool isSo, TimeSpan now)
+    public bool Update(bool isConditionMet, TimeSpan now)
     {
-        if (isSo == IsOn)
+        if (isConditionMet == IsOn)
         {
             _changing = null;
             return IsOn;
         }
 
         _changing ??= now;
-        if (now - _changing >= (isSo ? raiseAfter : ClearAfter))
+        if (now - _changing >= (isConditionMet ? raiseAfter : ClearAfter))
         {
-            Since = isSo ? _changing : null;
-            IsOn = isSo;
+            Since = isConditionMet ? _changing : null;
+            IsOn = isConditionMet;
             _changing = null;
         }
 

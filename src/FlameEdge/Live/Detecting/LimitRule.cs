@@ -11,7 +11,7 @@ namespace FlameEdge.Live.Detecting;
 internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedDays, double Caution, double Tail)
 {
     /// <summary>Older days do not count.</summary>
-    public const int MostDays = 28;
+    public const int MaxDays = 28;
 
     /// <summary>For <see cref="Check.Range"/>.</summary>
     public static readonly LimitRule Range = new(Part: 1, AssumedSpread: 0.5, AssumedDays: 4, Caution: 0, Tail: 1);

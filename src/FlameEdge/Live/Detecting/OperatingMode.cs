@@ -12,7 +12,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     private const double Least = 3e-6;
 
     // Far beyond every limit.
-    private const double MostScore = 1e6;
+    private const double MaxScore = 1e6;
 
     /// <summary>The lower end of the usual range of each value.</summary>
     public float[] Lows => lows;
@@ -85,7 +85,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
             }
         }
 
-        return score < 0 ? null : Math.Min(score, MostScore);
+        return score < 0 ? null : Math.Min(score, MaxScore);
     }
 
     private static (float Low, float High) RangeOf(float[] column, double outside)

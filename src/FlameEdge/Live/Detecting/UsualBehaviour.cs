@@ -9,7 +9,7 @@ internal sealed class UsualBehaviour
     /// <summary>A range of fewer windows is far too narrow.</summary>
     public const int FewestForRange = 30;
 
-    private const int MostModes = 4;
+    private const int MaxModes = 4;
 
     // Limits the windows of a fit, so that learning is quick for a history of any length.
     private const int EnoughForFit = 2000;
@@ -141,7 +141,7 @@ internal sealed class UsualBehaviour
         if (history.Count > 0)
         {
             var kept = Array.FindAll(_modes, mode => mode.IsKept);
-            _modes = [.. kept, .. ModeFinder.Find(history, _valueCount, MostModes - kept.Length, _settings.UsualPart)];
+            _modes = [.. kept, .. ModeFinder.Find(history, _valueCount, MaxModes - kept.Length, _settings.UsualPart)];
         }
     }
 
@@ -156,8 +156,8 @@ internal sealed class UsualBehaviour
         }
 
         // Leave one place for a mode from the history.
-        var kept = _modes.Where(mode => mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MostModes - 2).ToArray();
-        var found = _modes.Where(mode => !mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MostModes - 1 - kept.Length);
+        var kept = _modes.Where(mode => mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MaxModes - 2).ToArray();
+        var found = _modes.Where(mode => !mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MaxModes - 1 - kept.Length);
         var accepted = OperatingMode.Of(ModeFinder.Columns(windows, _valueCount), windows.Count, _settings.UsualPart, isKept: true);
         if (MostCommon is { } common)
         {

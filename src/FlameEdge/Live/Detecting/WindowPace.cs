@@ -3,14 +3,14 @@ namespace FlameEdge.Live.Detecting;
 /// <summary>The usual time from one window of a device to the next: the median of the last ones, so that breaks do not count.</summary>
 internal sealed class WindowPace
 {
-    private const int MostGaps = 15;
+    private const int MaxGaps = 15;
 
     // A gap of more than this many steps is a break.
     private const double LongestGap = 2;
 
     // Windows of one message, or of one backlog, arrive together.
     private static readonly TimeSpan s_together = TimeSpan.FromMilliseconds(100);
-    private readonly long[] _gaps = new long[MostGaps];
+    private readonly long[] _gaps = new long[MaxGaps];
     private long _count;
     private TimeSpan? _arrivedAt;
 
@@ -47,8 +47,8 @@ internal sealed class WindowPace
 
     private void Add(TimeSpan gap)
     {
-        _gaps[_count++ % MostGaps] = gap.Ticks;
-        Span<long> sorted = stackalloc long[(int)Math.Min(_count, MostGaps)];
+        _gaps[_count++ % MaxGaps] = gap.Ticks;
+        Span<long> sorted = stackalloc long[(int)Math.Min(_count, MaxGaps)];
         _gaps.AsSpan(0, sorted.Length).CopyTo(sorted);
         sorted.Sort();
         Step = new(sorted[(sorted.Length - 1) / 2]);

@@ -9,7 +9,7 @@ namespace FlameEdge.Live.Devices;
 /// <param name="daily">The other checks; null for none.</param>
 internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ranges, DailyChecks? daily)
 {
-    private const int MostReasons = 3;
+    private const int MaxReasons = 3;
     private const int FewestDigits = 4;
 
     /// <summary>Up to three different values: first the most deviating value of each active check, then the next ones.</summary>
@@ -19,9 +19,9 @@ internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ran
     {
         // The usual range is more informative than the bands.
         var checks = on.Each().OrderByDescending(begun.Has).ThenBy(static check => check == Check.Range ? Check.Relation : check);
-        var found = checks.SelectMany(check => FindingsOf(check).Take(MostReasons).Index()).OrderBy(static one => one.Index).ToList();
+        var found = checks.SelectMany(check => FindingsOf(check).Take(MaxReasons).Index()).OrderBy(static one => one.Index).ToList();
         var chosen = found.Count > 0 ? found.Select(static one => one.Item) : FindingsOf(Check.Range);
-        return [.. chosen.DistinctBy(static finding => finding.Value).Take(MostReasons).Select(ReasonOf)];
+        return [.. chosen.DistinctBy(static finding => finding.Value).Take(MaxReasons).Select(ReasonOf)];
     }
 
     /// <summary>Each value with its usual range.</summary>

@@ -17,7 +17,7 @@ internal static class AlarmWords
     public const string Offline = "is offline";
 
     private const int FewestDigits = 3;
-    private const int MostFields = 3;
+    private const int MaxFields = 3;
     private const int LongestField = 60;
 
     /// <summary>The text for a device that sends nothing.</summary>
@@ -61,7 +61,7 @@ internal static class AlarmWords
 
     private static string Lacking(IReadOnlyList<string> fields)
     {
-        var named = string.Join(", ", fields.Take(MostFields).Select(static field => $"no {RetainedForm.Cut(field, LongestField)}"));
-        return fields.Count > MostFields ? $"{named} and {fields.Count - MostFields} more" : named;
+        var named = string.Join(", ", fields.Take(MaxFields).Select(static field => $"no {RetainedForm.Cut(field, LongestField)}"));
+        return fields.Count > MaxFields ? $"{named} and {fields.Count - MaxFields} more" : named;
     }
 }

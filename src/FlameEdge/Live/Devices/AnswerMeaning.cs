@@ -9,7 +9,7 @@ internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClas
 {
     /// <summary>Interprets an answer. Returns its meaning, or the reason why it is rejected.</summary>
     /// <param name="classes">The classes that the answer may name.</param>
-    public static (AnswerMeaning? Meaning, string? Why) Of(AnswerText written, IReadOnlyList<string> classes, MonitorTerms terms)
+    public static (AnswerMeaning? Meaning, string? Why) Of(AnswerText written, IReadOnlyList<string> classes, MonitorRules terms)
     {
         var names = new ClassNames([.. classes.Select(ComposedText.Of)]);
         var before = written.Before is { } word && names.Find(word) is { } place ? classes[place] : null;
@@ -55,6 +55,6 @@ internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClas
             Before = Before,
         };
 
-    private static bool RaisesAlarm(string? name, MonitorTerms terms) =>
+    private static bool RaisesAlarm(string? name, MonitorRules terms) =>
         name is not null && terms.AlarmClasses.Select(ComposedText.Of).Contains(ComposedText.Of(name));
 }

@@ -5,7 +5,7 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.Devices;
 
 /// <summary>Finds the devices, the period and the class that an answer refers to. Not thread-safe.</summary>
-internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
+internal sealed class AnswerReader(WatchedDevices devices, MonitorRules terms)
 {
     /// <summary>Answers that wait to be stored. The queue has room for two answers per device.</summary>
     public RequestQueue<GivenAnswer> Given { get; } = new(2 * Math.Max(DeviceLimit.Few, terms.MaxDevices));

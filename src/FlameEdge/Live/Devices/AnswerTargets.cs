@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Devices;
 internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch changes)
 {
     // An answer to an alarm always covers the newest windows, including those from before the alarm was raised.
-    private const int MostRecent = 16;
+    private const int MaxRecentWindows = 16;
     private readonly Queue<HistoryRow> _recent = [];
 
     /// <summary>The open question; null for none.</summary>
@@ -25,7 +25,7 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
     {
         Last = row;
         _recent.Enqueue(row);
-        if (_recent.Count > MostRecent)
+        if (_recent.Count > MaxRecentWindows)
         {
             _recent.Dequeue();
         }

@@ -4,7 +4,7 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.Devices;
 
 /// <summary>Describes the devices that a monitor cannot see, for the log, <c>doctor</c> and the dataset's alarm. Not thread-safe.</summary>
-internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, DevicePosts posts)
+internal sealed class BlindSpots(MonitorRules terms, WatchedDevices devices, DevicePosts posts)
 {
     // The texts of all datasets must fit into the agent's retained birth message.
     private const int LongestText = 120;

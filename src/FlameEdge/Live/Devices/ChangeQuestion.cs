@@ -11,7 +11,7 @@ internal static class ChangeQuestion
     private const string Mean = " mean";
 
     /// <summary>The question. It has a guess, because clients of the released versions drop a question without one.</summary>
-    public static LiveQuestion Of(string id, string value, ValueChange change, MonitorTerms terms)
+    public static LiveQuestion Of(string id, string value, ValueChange change, MonitorRules terms)
     {
         var name = value.EndsWith(Mean, StringComparison.Ordinal) ? value[..^Mean.Length] : value;
         var digits = NumberWords.DigitsFor(DigitsOfText, change.Before, change.After);

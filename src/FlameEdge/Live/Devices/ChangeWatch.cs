@@ -5,9 +5,9 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Asks about large changes of a device while no alarm can report them, and follows the last one. Not thread-safe.</summary>
 /// <param name="stored">The last change of an earlier run; null for none.</param>
-internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
+internal sealed class ChangeWatch(MonitorRules terms, AskedChange? stored)
 {
-    private const int MostOfDay = 3;
+    private const int MaxQuestionsPerDay = 3;
     private static readonly TimeSpan s_day = TimeSpan.FromDays(1);
 
     // Further values that follow within this time, as a temperature follows the load, belong to the same change.
@@ -89,7 +89,7 @@ internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
         }
 
         _moved.UnionWith(found.Select(static one => one.Value));
-        if (isSame || asked.Length >= Math.Min(MostOfDay, terms.QuestionsPerDay))
+        if (isSame || asked.Length >= Math.Min(MaxQuestionsPerDay, terms.QuestionsPerDay))
         {
             return null;
         }

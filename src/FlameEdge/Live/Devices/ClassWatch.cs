@@ -10,7 +10,7 @@ internal sealed class ClassWatch
 {
     // On a slow sensor one window lasts longer than raiseAfter, and a borrowed specialist sometimes misclassifies a healthy window.
     private const int FewestUnconfirmed = 3;
-    private readonly MonitorTerms _terms;
+    private readonly MonitorRules _terms;
     private readonly Dictionary<string, HeldState> _states = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Resemblance?> _resemblances = new(StringComparer.Ordinal);
     private int _inRow;
@@ -19,7 +19,7 @@ internal sealed class ClassWatch
     /// <param name="terms">Which classes raise an alarm.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>, like all other times here.</param>
-    public ClassWatch(MonitorTerms terms, DeviceMemory? memory, TimeSpan now)
+    public ClassWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
     {
         _terms = terms;
         var last = memory is null ? new() : memory.Classes ?? OfReleased(memory);

@@ -14,7 +14,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     private const int FewDevices = 64;
 
     private readonly Lock _gate = new();
-    private readonly MonitorTerms _terms;
+    private readonly MonitorRules _terms;
     private readonly TimeProvider _time;
     private readonly long _start;
     private readonly DevicePosts _posts;
@@ -31,7 +31,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <param name="announcement">
     /// Builds a device's discovery message from its level, its name and the model's outputs; null for no discovery.
     /// </param>
-    public DatasetMonitor(MonitorTerms terms, TimeProvider time, Func<string, string, ModelOutputs, byte[]>? announcement = null)
+    public DatasetMonitor(MonitorRules terms, TimeProvider time, Func<string, string, ModelOutputs, byte[]>? announcement = null)
     {
         _terms = terms;
         _time = time;
@@ -50,7 +50,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <summary>The monitor's rules.</summary>
-    public MonitorTerms Terms => _terms;
+    public MonitorRules Terms => _terms;
 
     /// <inheritdoc/>
     public long AnsweredAt => Requests.AnsweredAt;
@@ -102,7 +102,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     public ModelSlot Model { get; }
 
     /// <summary>People's answers and commands.</summary>
-    public PeoplesRequests Requests { get; }
+    public OperatorRequests Requests { get; }
 
     /// <summary>The present state of the devices.</summary>
     public DeviceOverview Overview { get; }
@@ -131,7 +131,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <summary>Records that a device has sent a value for every field.</summary>
-    public void Hear(string device) => Hear(device, FieldSigns.All);
+    public void NoteMessage(string device) => NoteMessage(device, FieldSigns.All);
 
     /// <inheritdoc/>
     public void Impair(string? why)
@@ -145,21 +145,21 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <inheritdoc/>
-    public void Hear(string device, FieldSigns fields)
+    public void NoteMessage(string device, FieldSigns fields)
     {
         lock (_gate)
         {
             // A sender that has never sent a value is another kind of device, such as a lamp among thermometers.
             var now = Now;
-            var heard = _devices.Named(device) ?? (fields.Valued == 0 ? null : Meet(device, now));
-            var wasBlind = heard?.IsBlind == true;
-            heard?.Hear(fields, now);
-            if (!wasBlind || heard is not { IsBlind: false })
+            var sender = _devices.Named(device) ?? (fields.Valued == 0 ? null : GetOrAdd(device, now));
+            var wasBlind = sender?.IsBlind == true;
+            sender?.NoteMessage(fields, now);
+            if (!wasBlind || sender is not { IsBlind: false })
             {
                 return;
             }
 
-            _turns.Note(heard);
+            _turns.Note(sender);
         }
 
         Hurry();
@@ -175,13 +175,13 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <inheritdoc/>
-    public void HearOffline(string device)
+    public void NoteOffline(string device)
     {
         lock (_gate)
         {
             if (_devices.Named(device) is { } gone)
             {
-                gone.HearOffline();
+                gone.NoteOffline();
                 _turns.Note(gone);
             }
         }
@@ -219,7 +219,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         lock (_gate)
         {
             var utc = _time.GetUtcNow();
-            if (Meet(device, Now) is { } sender && sender.Visible(features) is { } window)
+            if (GetOrAdd(device, Now) is { } sender && sender.Visible(features) is { } window)
             {
                 var named = _model.ClassOf(window, sender.Level);
                 sender.Use(_model.Numbers, Now);
@@ -290,7 +290,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <summary>The present state of a device; null for an unknown device.</summary>
-    public DeviceGlance? Glance(string device)
+    public DeviceSnapshot? Glance(string device)
     {
         lock (_gate)
         {
@@ -308,9 +308,9 @@ internal sealed class DatasetMonitor : IWindowObserver
         Hurry();
     }
 
-    private WatchedDevice? Meet(string name, TimeSpan now)
+    private WatchedDevice? GetOrAdd(string name, TimeSpan now)
     {
-        var device = _devices.Meet(name, now, _time.GetUtcNow());
+        var device = _devices.GetOrAdd(name, now, _time.GetUtcNow());
         if (device is null)
         {
             _blind.Refuse(name, now);

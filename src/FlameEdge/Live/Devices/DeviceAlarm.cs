@@ -4,7 +4,7 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>The single alarm of a device. In order of priority, it reports silence, a class, unusual behaviour or a test.</summary>
 /// <param name="shown">The device's name in messages.</param>
-internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch silence, ClassWatch classes, UsualWatch usual)
+internal sealed class DeviceAlarm(MonitorRules terms, string shown, SilenceWatch silence, ClassWatch classes, UsualWatch usual)
 {
     // An additional check publishes the alarm again only if the last message is at least this old.
     private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);

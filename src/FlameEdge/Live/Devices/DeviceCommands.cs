@@ -11,10 +11,10 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
     /// <summary>Clients stop asking when they receive this reason.</summary>
     public const string HistoryIsOff = "the device's policy does not allow 'history'; only its owner can change that";
 
-    private const int MostHistoryRequests = 16;
+    private const int MaxHistoryRequests = 16;
 
     /// <summary>The pending requests for a device's history.</summary>
-    public RequestQueue<HistoryRequest> HistoryRequests { get; } = new(MostHistoryRequests);
+    public RequestQueue<HistoryRequest> HistoryRequests { get; } = new(MaxHistoryRequests);
 
     /// <summary>Executes a command. Returns null, or the reason why it is rejected.</summary>
     /// <param name="level">The device's topic level, or <c>all</c>.</param>
@@ -48,7 +48,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             case ["history", .. var rest] when HistoryRequest.Read(meant[0].Level, rest) is { } request:
                 return meant.Count > 1 ? "ask one device for its history, not all"
                     : HistoryRequests.TryAdd(request) ? null
-                    : $"{MostHistoryRequests} others wait for a history; ask again in a moment";
+                    : $"{MaxHistoryRequests} others wait for a history; ask again in a moment";
             default:
                 return "write pause 8h, resume, test, forget or history 8h a1";
         }

@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Queues a message for a dataset's devices whenever a retained message is out of date. Not thread-safe.</summary>
 /// <param name="begun">When watching began.</param>
-internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
+internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
 {
     private readonly Dictionary<string, LiveAlarm?> _alarms = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OpenQuestion?> _questions = new(StringComparer.Ordinal);

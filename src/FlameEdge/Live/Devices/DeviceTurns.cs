@@ -27,7 +27,7 @@ internal sealed class DeviceTurns(
     // The last period that counted as silence.
     private (TimeSpan From, TimeSpan To) _counted;
 
-    /// <inheritdoc cref="MonitorTerms.IsReplayed"/>
+    /// <inheritdoc cref="MonitorRules.IsReplayed"/>
     public bool IsReplayed { get; init; }
 
     /// <summary>When the last turn of all devices was.</summary>
@@ -49,9 +49,9 @@ internal sealed class DeviceTurns(
     }
 
     /// <summary>Excludes the time since the broker's last byte from silence. The ended connection may have been dead since then.</summary>
-    public void ExcuseSince(TimeSpan heardAt)
+    public void ExcuseSince(TimeSpan lastByteAt)
     {
-        var from = heardAt > _counted.From ? heardAt : _counted.From;
+        var from = lastByteAt > _counted.From ? lastByteAt : _counted.From;
         if (from >= _counted.To)
         {
             return;
@@ -68,9 +68,9 @@ internal sealed class DeviceTurns(
     /// <summary>
     /// True while a device has passed its silence limit but the broker has sent nothing since. That time does not count as silence.
     /// </summary>
-    public bool WaitsForBroker(TimeSpan now, TimeSpan heardAt)
+    public bool WaitsForBroker(TimeSpan now, TimeSpan lastByteAt)
     {
-        if (_askedAt is { } askedAt ? heardAt >= askedAt : !devices.All.Any(IsUnproven))
+        if (_askedAt is { } askedAt ? lastByteAt >= askedAt : !devices.All.Any(IsUnproven))
         {
             _askedAt = null;
             return false;
@@ -80,7 +80,7 @@ internal sealed class DeviceTurns(
         Excuse(now);
         return true;
 
-        bool IsUnproven(WatchedDevice device) => device.UntilSilent(now) is var left && left < TimeSpan.Zero && now + left > heardAt;
+        bool IsUnproven(WatchedDevice device) => device.UntilSilent(now) is var left && left < TimeSpan.Zero && now + left > lastByteAt;
     }
 
     /// <summary>Evaluates all devices. The last turn before a stop stores all of them.</summary>

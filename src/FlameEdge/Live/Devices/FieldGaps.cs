@@ -33,7 +33,7 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
     }
 
     /// <summary>Records which fields a message contained. Returns true if this ends a gap.</summary>
-    public bool Hear(FieldSigns signs, TimeSpan now)
+    public bool NoteMessage(FieldSigns signs, TimeSpan now)
     {
         Valued |= signs.Valued;
         Blind &= ~signs.Valued;

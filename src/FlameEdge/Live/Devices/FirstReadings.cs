@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Devices;
 internal sealed class FirstReadings(IReadOnlyList<string> fields)
 {
     // Fast devices have a window by then, and so never show single readings.
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_showAfter = TimeSpan.FromSeconds(10);
     private readonly SortedDictionary<int, double> _values = [];
     private TimeSpan? _since;
 
@@ -15,7 +15,7 @@ internal sealed class FirstReadings(IReadOnlyList<string> fields)
     /// <summary>The readings by the names of their fields.</summary>
     public IReadOnlyDictionary<string, double> Shown =>
         _values
-            .Take(ShownValues.Most)
+            .Take(ShownValues.MaxCount)
             .ToDictionary(
                 one => fields[one.Key],
                 static one => NumberWords.Round(one.Value, ShownValues.Digits) ?? 0,
@@ -31,5 +31,5 @@ internal sealed class FirstReadings(IReadOnlyList<string> fields)
         }
     }
 
-    public void Tick(TimeSpan now) => AreShown = now - _since >= s_patience;
+    public void Tick(TimeSpan now) => AreShown = now - _since >= s_showAfter;
 }

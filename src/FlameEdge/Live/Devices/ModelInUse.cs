@@ -25,7 +25,7 @@ internal sealed class ModelInUse
     public bool IsUnjudged { get; set; }
 
     /// <summary>The classes that answers can name. A dataset without classes may have a model that knows some.</summary>
-    public IReadOnlyList<string> AnswerClasses(MonitorTerms terms) => terms.Classes.Count > 0 ? terms.AllClasses : Classes;
+    public IReadOnlyList<string> AnswerClasses(MonitorRules terms) => terms.Classes.Count > 0 ? terms.AllClasses : Classes;
 
     /// <summary>Switches to this model, or to none for null, and disposes of the previous one.</summary>
     public void Use(IWindowClassifier? model)

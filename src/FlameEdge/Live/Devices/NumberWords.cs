@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Devices;
 internal static class NumberWords
 {
     // Nine digits distinguish any two floats.
-    private const int MostDigits = 9;
+    private const int MaxDigits = 9;
     private const double Smallest = 1e-3;
     private const double Largest = 1e9;
 
@@ -15,7 +15,7 @@ internal static class NumberWords
     {
         var different = numbers.OfType<double>().Where(double.IsFinite).Distinct().ToList();
         var digits = least;
-        while (digits < MostDigits && different.DistinctBy(number => Round(number, digits)).Count() < different.Count)
+        while (digits < MaxDigits && different.DistinctBy(number => Round(number, digits)).Count() < different.Count)
         {
             digits++;
         }

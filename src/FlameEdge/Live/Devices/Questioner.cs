@@ -9,9 +9,9 @@ namespace FlameEdge.Live.Devices;
 /// </summary>
 /// <param name="terms">How many questions a day may have.</param>
 /// <param name="devices">The devices.</param>
-internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
+internal sealed class Questioner(MonitorRules terms, WatchedDevices devices)
 {
-    private const int MostWindows = 30;
+    private const int MaxWindows = 30;
     private const int IgnoredAfter = 10;
 
     // A burst of uncertain windows makes one question, about the least certain of them.
@@ -81,8 +81,8 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
         {
             Number = _memory.Number + 1,
             Unanswered = _memory.Unanswered + 1,
-            AskedAt = [.. _memory.AskedAt.TakeLast(MostWindows - 1), utc],
-            Windows = [.. _memory.Windows.TakeLast(MostWindows - 1), found.Question.Window],
+            AskedAt = [.. _memory.AskedAt.TakeLast(MaxWindows - 1), utc],
+            Windows = [.. _memory.Windows.TakeLast(MaxWindows - 1), found.Question.Window],
         };
         _isChanged = true;
         device.Ask(found.Question with { Text = found.Question.Text with { Id = $"w{_memory.Number}" } });

@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Chooses the values of a window that a device's state shows.</summary>
 internal static class ShownValues
 {
-    public const int Most = 8;
+    public const int MaxCount = 8;
     public const int Digits = 4;
 
     /// <summary>First a value that has changed, then those outside their usual range, then the first feature of each field.</summary>
@@ -13,7 +13,7 @@ internal static class ShownValues
     /// <param name="window">The last window.</param>
     /// <param name="usual">What is usual for its values, as far as that is known.</param>
     /// <param name="changed">The place of a value that people were asked about; null for none.</param>
-    public static IReadOnlyDictionary<string, double> Of(MonitorTerms terms, float[] window, IReadOnlyList<UsualRange> usual, int? changed)
+    public static IReadOnlyDictionary<string, double> Of(MonitorRules terms, float[] window, IReadOnlyList<UsualRange> usual, int? changed)
     {
         var distances = usual.ToDictionary(static range => range.Value, AlarmReasons.DistanceOf);
         return Enumerable
@@ -23,7 +23,7 @@ internal static class ShownValues
             .ThenByDescending(value => double.MaxNumber(0, distances.GetValueOrDefault(value)))
             .ThenBy(value => value % Math.Max(1, terms.ValuesOfField))
             .DistinctBy(value => terms.Values[value], StringComparer.Ordinal)
-            .Take(Most)
+            .Take(MaxCount)
             .ToDictionary(value => terms.Values[value], value => NumberWords.Round(window[value], Digits) ?? 0, StringComparer.Ordinal);
     }
 }

@@ -6,13 +6,13 @@ namespace FlameEdge.Live.Devices;
 /// </summary>
 internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = null)
 {
-    private const int MostDays = 8; // Seven whole days and the present one.
+    private const int MaxDays = 8; // Seven whole days and the present one.
 
     // An outage becomes a usual pause when there were three of about that length. Four weeks hold three weekends.
     private const int OutagesOfHabit = 3;
     private const double AboutAsLong = 1.5;
     private const int OutageDays = 28;
-    private const int MostOutages = 12;
+    private const int MaxOutages = 12;
     private static readonly TimeSpan s_least = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_firstDay = TimeSpan.FromHours(1);
     private readonly List<double> _longest = [.. memory?.LongestSeconds is { Length: > 0 } known ? known : [0]];
@@ -60,7 +60,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
         {
             _day = today;
             _longest.Add(0);
-            _longest.RemoveRange(0, Math.Max(0, _longest.Count - MostDays));
+            _longest.RemoveRange(0, Math.Max(0, _longest.Count - MaxDays));
         }
 
         _longest[^1] = Math.Max(_longest[^1], seconds);
@@ -71,7 +71,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     {
         _outages.RemoveAll(outage => today - outage.Day > OutageDays);
         _outages.Add(new(today, seconds));
-        _outages.RemoveRange(0, Math.Max(0, _outages.Count - MostOutages));
+        _outages.RemoveRange(0, Math.Max(0, _outages.Count - MaxOutages));
         var alike = _outages.FindAll(outage => outage.Seconds <= seconds * AboutAsLong && seconds <= outage.Seconds * AboutAsLong);
         return alike.Count >= OutagesOfHabit ? alike.Max(static outage => outage.Seconds) : 0;
     }

@@ -18,7 +18,7 @@ internal sealed class SilenceWatch
     private readonly FieldGaps _fields;
     private bool _isOffline;
     private bool _isInterrupted;
-    private bool _isHeard;
+    private bool _hasReceived;
 
     // The longest pause since the last turn. Only the turn can detect that the agent has stalled.
     private SendingPause? _pause;
@@ -28,7 +28,7 @@ internal sealed class SilenceWatch
     /// <param name="terms">The limit and the fields.</param>
     /// <param name="memory">What an earlier run knew; null for a new device.</param>
     /// <param name="now">The monitor's clock.</param>
-    public SilenceWatch(MonitorTerms terms, DeviceMemory? memory, TimeSpan now)
+    public SilenceWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
     {
         var sight = memory is null ? new() : memory.Sight ?? OfReleased(memory, terms);
         _rule = new(terms.SilentAfter, memory?.Silence);
@@ -86,10 +86,10 @@ internal sealed class SilenceWatch
         };
 
     /// <summary>Records a message.</summary>
-    public void Hear(FieldSigns signs, TimeSpan now)
+    public void NoteMessage(FieldSigns signs, TimeSpan now)
     {
         _isOffline = false;
-        _isStoredOutdated |= _fields.Hear(signs, now) && _stored.Gap > TimeSpan.Zero;
+        _isStoredOutdated |= _fields.NoteMessage(signs, now) && _stored.Gap > TimeSpan.Zero;
         if (signs.Valued == 0)
         {
             _quiet.Confirm(now);
@@ -106,12 +106,12 @@ internal sealed class SilenceWatch
         _isStoredOutdated |= _stored.Quiet > _rule.Limit / SavesOfLimit;
         _quiet.Restart(now);
         _isInterrupted = false;
-        _isHeard = true;
+        _hasReceived = true;
         IsSilent = false;
     }
 
     /// <summary>The device, or the broker for it, reports that it is offline.</summary>
-    public void HearOffline() => _isOffline = true;
+    public void NoteOffline() => _isOffline = true;
 
     /// <inheritdoc cref="Absence.Excuse"/>
     public void Excuse(TimeSpan from, TimeSpan to)
@@ -167,7 +167,7 @@ internal sealed class SilenceWatch
 
         // Devices with the same limit are written in the same turn.
         var step = TimeSpan.FromTicks(Math.Clamp(_rule.Limit.Ticks / SavesOfLimit, s_shortestStep.Ticks, s_longestStep.Ticks));
-        var usual = _isHeard ? _rule.Longest : TimeSpan.Zero;
+        var usual = _hasReceived ? _rule.Longest : TimeSpan.Zero;
         return now.Ticks / step.Ticks != _stored.At.Ticks / step.Ticks
             && (HasGrown(Lasted(now), _stored.Quiet) || HasGrown(_fields.Longest(~BlindFields, now), _stored.Gap));
 
@@ -191,7 +191,7 @@ internal sealed class SilenceWatch
     }
 
     // In the state of a released agent, the fields that have had values are those with a usual range.
-    private static SightMemory OfReleased(DeviceMemory memory, MonitorTerms terms)
+    private static SightMemory OfReleased(DeviceMemory memory, MonitorRules terms)
     {
         var hasAlarm = memory.Alarm?.Kind == "silent";
         var modes = (memory.Usual?.Modes ?? []).Where(mode => mode.Lows.Length >= terms.Values.Count).ToList();

@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Detects unusual behaviour of one device. It combines the detector with people's answers and the stored state.</summary>
 internal sealed class UsualWatch
 {
-    private readonly MonitorTerms _terms;
+    private readonly MonitorRules _terms;
     private readonly DetectorSettings _settings;
     private readonly UsualBehaviour _usual;
     private readonly CheckAlarms _alarms;
@@ -29,7 +29,7 @@ internal sealed class UsualWatch
     /// <param name="terms">What the device is watched for.</param>
     /// <param name="memory">What an earlier run knew; null for a new device.</param>
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>.</param>
-    public UsualWatch(MonitorTerms terms, DeviceMemory? memory, TimeSpan now)
+    public UsualWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
     {
         _terms = terms;
         _settings = terms.Detector;
@@ -149,7 +149,7 @@ internal sealed class UsualWatch
         {
             for (var check = Check.Stuck; check <= Check.Range; check++)
             {
-                _alarms.Update(check, _alarms[check].IsSo, _pace.Step, now);
+                _alarms.Update(check, _alarms[check].IsConditionMet, _pace.Step, now);
             }
         }
 

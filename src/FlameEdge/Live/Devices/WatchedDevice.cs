@@ -9,10 +9,10 @@ namespace FlameEdge.Live.Devices;
 /// <summary>One device of a monitor, with its state and its alarm. Times come from a monotonic clock.</summary>
 internal sealed class WatchedDevice
 {
-    private const double MostShown = 999;
+    private const double MaxShownScore = 999;
     private const int LongestShown = 100;
     private static readonly TimeSpan s_day = TimeSpan.FromDays(1);
-    private readonly MonitorTerms _terms;
+    private readonly MonitorRules _terms;
     private readonly SilenceWatch _silence;
     private readonly DeviceAlarm _alarm;
     private readonly AnswerTargets _targets;
@@ -25,8 +25,8 @@ internal sealed class WatchedDevice
     private readonly FitSchedule _fits;
     private readonly PendingAlarms _pending;
     private readonly MinuteChoice _minute;
-    private readonly DateTimeOffset? _heardBefore;
-    private TimeSpan? _heardAt;
+    private readonly DateTimeOffset? _receivedBefore;
+    private TimeSpan? _receivedAt;
     private OpenQuestion? _savedQuestion;
     private TimeSpan? _pausedUntil;
     private DateTimeOffset _since;
@@ -38,7 +38,7 @@ internal sealed class WatchedDevice
     /// <param name="name">The device's name; empty for the only device of a dataset.</param>
     /// <param name="level">The device's topic level.</param>
     /// <param name="memory">What an earlier run knew of it; null for a new device.</param>
-    public WatchedDevice(string name, string level, MonitorTerms terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
+    public WatchedDevice(string name, string level, MonitorRules terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
     {
         Name = name;
         Level = level;
@@ -57,7 +57,7 @@ internal sealed class WatchedDevice
         _first = new(terms.Fields);
         _targets = new(level, _alarm, _changes) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
         _savedQuestion = Question;
-        _heardBefore = memory?.Heard ?? memory?.Unusual?.Time;
+        _receivedBefore = memory?.Heard ?? memory?.Unusual?.Time;
         if (memory?.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
         {
             _targets.Restore(new(time, window[..terms.Values.Count], IsUnusual: false));
@@ -119,7 +119,7 @@ internal sealed class WatchedDevice
     /// <inheritdoc cref="SilenceWatch.Left"/>
     public TimeSpan UntilSilent(TimeSpan now) => _silence.Left(now);
 
-    /// <inheritdoc cref="DeviceGlance.UntilDue"/>
+    /// <inheritdoc cref="DeviceSnapshot.UntilDue"/>
     public TimeSpan UntilDue(TimeSpan now)
     {
         var due = _silence.Left(now);
@@ -157,19 +157,19 @@ internal sealed class WatchedDevice
         return _targets.Newest is null;
     }
 
-    /// <inheritdoc cref="SilenceWatch.Hear"/>
-    public void Hear(FieldSigns fields, TimeSpan now)
+    /// <inheritdoc cref="SilenceWatch.NoteMessage"/>
+    public void NoteMessage(FieldSigns fields, TimeSpan now)
     {
         if (fields.Valued != 0)
         {
-            _heardAt = now;
+            _receivedAt = now;
         }
 
-        _silence.Hear(fields, now);
+        _silence.NoteMessage(fields, now);
     }
 
-    /// <inheritdoc cref="SilenceWatch.HearOffline"/>
-    public void HearOffline() => _silence.HearOffline();
+    /// <inheritdoc cref="SilenceWatch.NoteOffline"/>
+    public void NoteOffline() => _silence.NoteOffline();
 
     /// <summary>Removes the outdated values of missing fields from a window. Returns null if the device is silent.</summary>
     public float[]? Visible(float[] window) => IsSilent ? null : _terms.Without(window, _silence.BlindFields);
@@ -393,10 +393,10 @@ internal sealed class WatchedDevice
             Class = _classes.Class,
             Confidence = _classes.Confidence is { } sure ? Math.Round(sure, 2) : null,
             From = _classes.From,
-            Unusual = _usual.OfLimit is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MostShown), 2) : null,
+            Unusual = _usual.OfLimit is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MaxShownScore), 2) : null,
             Numbers = IsSilent ? null : _numbers.Shown,
             LearningUntil = _usual.IsLearning ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
-            Heard = HeardAt(now, utc),
+            Heard = LastValueTime(now, utc),
             Silent = IsSilent,
             Alarm = Alarm is not null,
             Text = _alarm.Text,
@@ -435,7 +435,7 @@ internal sealed class WatchedDevice
             CorrectedClass = _classes.Corrected,
             Question = Question,
             Change = _changes.Last,
-            Heard = HeardAt(now, utc),
+            Heard = LastValueTime(now, utc),
             IsJudged = _alarm.IsJudged,
             Since = _since,
             Paused = utc + (_pausedUntil - now),
@@ -443,7 +443,7 @@ internal sealed class WatchedDevice
         };
     }
 
-    private DateTimeOffset? HeardAt(TimeSpan now, DateTimeOffset utc) => utc - (now - _heardAt) ?? _heardBefore;
+    private DateTimeOffset? LastValueTime(TimeSpan now, DateTimeOffset utc) => utc - (now - _receivedAt) ?? _receivedBefore;
 
     // The window that showed the cause raiseAfter ago came before that time. On a slow sensor it is the only one.
     private void UpdateAlarm(TimeSpan now, TimeSpan seen, DateTimeOffset utc)

@@ -9,7 +9,7 @@ namespace FlameEdge.Live.Devices;
 /// <summary>The devices of a dataset, and which of them have changed since they were written. Not thread-safe.</summary>
 /// <param name="posts">Announces new devices, and deletes the retained messages of forgotten ones.</param>
 /// <param name="recent">Their last windows.</param>
-internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, RecentWindows recent)
+internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, RecentWindows recent)
 {
     private readonly Dictionary<string, WatchedDevice> _byName = new(StringComparer.Ordinal);
     private readonly Dictionary<string, WatchedDevice> _byLevel = new(StringComparer.Ordinal);
@@ -74,7 +74,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     }
 
     /// <summary>Gets or adds the device of this name; null if the dataset is full.</summary>
-    public WatchedDevice? Meet(string name, TimeSpan now, DateTimeOffset utc)
+    public WatchedDevice? GetOrAdd(string name, TimeSpan now, DateTimeOffset utc)
     {
         var device = Named(name);
         if (device is null && !IsFull)

@@ -6,7 +6,7 @@ namespace FlameEdge.Live.History;
 internal static class GivenLabels
 {
     // They fit into three messages.
-    private const int Most = 100;
+    private const int MaxCount = 100;
 
     /// <summary>The newest labels that reach into a time, the oldest first. An answer inside another one splits that one.</summary>
     /// <param name="answers">The kept answers of one device.</param>
@@ -32,6 +32,6 @@ internal static class GivenLabels
             last = row.Answer;
         }
 
-        return [.. labels.Where(label => label.To >= from && label.From <= to).TakeLast(Most)];
+        return [.. labels.Where(label => label.To >= from && label.From <= to).TakeLast(MaxCount)];
     }
 }

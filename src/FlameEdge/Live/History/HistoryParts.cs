@@ -13,9 +13,9 @@ namespace FlameEdge.Live.History;
 internal static class HistoryParts
 {
     /// <summary>The maximum number of rows in a reply. If there are more, this many are chosen evenly over time.</summary>
-    public const int MostRows = 500;
+    public const int MaxRows = 500;
 
-    private const int MostBytes = 4096;
+    private const int MaxBytes = 4096;
 
     // Braces, numbers and the client's mark, each letter of which may be escaped.
     private const int FrameBytes = 300;
@@ -46,7 +46,7 @@ internal static class HistoryParts
         var limits = new JsonArray([.. values.Select((_, value) => ranges.GetValueOrDefault(value))]);
         List<JsonObject> parts =
         [
-            .. Share([.. TimeSpread.Of(rows, MostRows).Select(RowOf)], LengthOf(names) + LengthOf(limits))
+            .. Share([.. TimeSpread.Of(rows, MaxRows).Select(RowOf)], LengthOf(names) + LengthOf(limits))
                 .Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) }),
         ];
         parts[0]["values"] = names;
@@ -93,7 +93,7 @@ internal static class HistoryParts
         foreach (var row in rows)
         {
             var length = LengthOf(row);
-            if (taken > 0 && taken + length > MostBytes - FrameBytes)
+            if (taken > 0 && taken + length > MaxBytes - FrameBytes)
             {
                 parts.Add([]);
                 taken = 0;

@@ -22,10 +22,10 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     private const int MinutesOfPart = 10;
     private const int Days = 7;
     private const int Parts = Days * 24 * 60 / MinutesOfPart;
-    private const long MostBytes = 64L << 20;
+    private const long MaxBytes = 64L << 20;
 
     // After a start each device may have hundreds of old parts. Those of thousands of devices do not fit one commit.
-    private const int MostDeletedAtOnce = 8192;
+    private const int MaxDeletedAtOnce = 8192;
 
     // The bytes of a stored row besides its values.
     private const int RowHead = 5;
@@ -142,15 +142,15 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     private static long PartsKept(int devices, int valueCount)
     {
         var bytes = (long)Math.Max(1, devices) * MinutesOfPart * (RowHead + (valueCount * sizeof(float)));
-        var room = MostBytes * Math.Max(devices, DeviceLimit.Few) / DeviceLimit.Few;
-        return Math.Min(Parts, (room - ((long)devices * StateHistory.MostBytes)) / bytes);
+        var room = MaxBytes * Math.Max(devices, DeviceLimit.Few) / DeviceLimit.Few;
+        return Math.Min(Parts, (room - ((long)devices * StateHistory.MaxBytes)) / bytes);
     }
 
     private List<StateChange> TakeOutdated()
     {
         var deletions = new List<StateChange>();
         var kept = PartsKept();
-        foreach (var (level, count) in _outdated.TakeWhile(_ => deletions.Count < MostDeletedAtOnce))
+        foreach (var (level, count) in _outdated.TakeWhile(_ => deletions.Count < MaxDeletedAtOnce))
         {
             for (var back = kept; back < Math.Min(Parts, kept + count); back++)
             {

@@ -6,13 +6,13 @@ namespace FlameEdge.Live.History;
 /// <param name="valueCount">Values of a window.</param>
 internal sealed class RecentWindows(int valueCount)
 {
-    private const int MostBytes = 8 << 20;
+    private const int MaxBytes = 8 << 20;
 
     // The entry, the head of its array, and its place in a queue that may be half empty.
     private const int BytesBesideValues = 104;
     private static readonly TimeSpan s_kept = TimeSpan.FromHours(6);
     private readonly Lock _gate = new();
-    private readonly int _most = Math.Max(1, MostBytes / (BytesBesideValues + (valueCount * sizeof(float))));
+    private readonly int _capacity = Math.Max(1, MaxBytes / (BytesBesideValues + (valueCount * sizeof(float))));
     private Queue<Entry> _entries = [];
 
     /// <summary>Adds a device's newest window.</summary>
@@ -23,7 +23,7 @@ internal sealed class RecentWindows(int valueCount)
     {
         lock (_gate)
         {
-            while (_entries.TryPeek(out var oldest) && (_entries.Count >= _most || now - oldest.At > s_kept))
+            while (_entries.TryPeek(out var oldest) && (_entries.Count >= _capacity || now - oldest.At > s_kept))
             {
                 _entries.Dequeue();
             }

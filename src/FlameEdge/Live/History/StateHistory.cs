@@ -9,10 +9,10 @@ namespace FlameEdge.Live.History;
 internal sealed class StateHistory(IStateStore state, string dataset)
 {
     /// <summary>The approximate maximum size of one device's states on disk.</summary>
-    public const int MostBytes = 32 * 1024;
+    public const int MaxBytes = 32 * 1024;
 
     private const string Collection = "live_states";
-    private const int MostOfDay = 96;
+    private const int MaxPerDay = 96;
     private const int LongestText = 160;
 
     // Today and the seven days before it.
@@ -105,7 +105,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
         }
 
         var isBrief = IsPlain(last) && IsPlain(shown) && shown.Time - last.Time < s_shortest * (1 + (states.Count / 2));
-        return isBrief ? [.. states[..^1], shown with { Time = last.Time }] : [.. states.Count < MostOfDay ? states : states[..^1], shown];
+        return isBrief ? [.. states[..^1], shown with { Time = last.Time }] : [.. states.Count < MaxPerDay ? states : states[..^1], shown];
     }
 
     private static bool IsSame(LiveEarlierState one, LiveEarlierState other) =>

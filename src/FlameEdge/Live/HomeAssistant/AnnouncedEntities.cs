@@ -8,7 +8,7 @@ namespace FlameEdge.Live.HomeAssistant;
 internal sealed class AnnouncedEntities(Dictionary<string, string> platforms)
 {
     // A message has room for fewer than 200. So these are the entities of the present model and of the one before.
-    private const int Most = 400;
+    private const int MaxCount = 400;
 
     private readonly Lock _gate = new();
     private readonly OrderedDictionary<string, string> _platforms = new(platforms, StringComparer.Ordinal);
@@ -27,7 +27,7 @@ internal sealed class AnnouncedEntities(Dictionary<string, string> platforms)
             }
 
             var removed = _platforms.Keys.Where(key => components[key] is JsonObject { Count: 1 });
-            foreach (var key in removed.Take(_platforms.Count - Most).ToList())
+            foreach (var key in removed.Take(_platforms.Count - MaxCount).ToList())
             {
                 _platforms.Remove(key);
             }

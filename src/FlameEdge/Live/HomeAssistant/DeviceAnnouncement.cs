@@ -11,7 +11,7 @@ namespace FlameEdge.Live.HomeAssistant;
 /// <param name="agent">The agent that watches the device.</param>
 /// <param name="terms">What it is watched for.</param>
 /// <seealso href="https://www.home-assistant.io/integrations/mqtt/#device-discovery-payload">Device discovery</seealso>
-internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, MonitorTerms terms)
+internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, MonitorRules terms)
 {
     // Home Assistant shows this as unknown. As a select's state it lets the same answer be given twice.
     private const string Unknown = "None";

@@ -49,7 +49,7 @@ internal sealed class Notifier : IAsyncDisposable
     }
 
     /// <summary>Takes the alarms among the posts of a monitor's turn.</summary>
-    public void Take(IReadOnlyList<LivePost> posts, string agent, MonitorTerms terms)
+    public void Take(IReadOnlyList<LivePost> posts, string agent, MonitorRules terms)
     {
         if (_queues.Length > 0 && PostedAlarms.In(posts, agent, terms) is { Count: > 0 } changes)
         {

@@ -11,7 +11,7 @@ internal static class PostedAlarms
     public const string Unwatched = "it is not watched any more";
 
     /// <summary>The changes in the posts of one turn. A start posts the alarms of all devices, so none is missed after a kill.</summary>
-    public static List<AlarmChange> In(IReadOnlyList<LivePost> posts, string agent, MonitorTerms terms)
+    public static List<AlarmChange> In(IReadOnlyList<LivePost> posts, string agent, MonitorRules terms)
     {
         var changes = new List<AlarmChange>();
         foreach (var device in posts.GroupBy(static post => post.Level, StringComparer.Ordinal))

@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Notifying;
 /// <summary>Extracts a short reason from a server's response. Servers often quote the secret address, so its words are hidden.</summary>
 internal static class RefusalText
 {
-    private const int MostBytes = 1024;
+    private const int MaxBytes = 1024;
     private const int Longest = 100;
 
     // From this length on, a part of a secret word is hidden too.
@@ -21,9 +21,9 @@ internal static class RefusalText
         }
 
         await using var stream = await content.ReadAsStreamAsync(cancellationToken);
-        var start = new byte[MostBytes];
+        var start = new byte[MaxBytes];
         var length = await stream.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, cancellationToken);
-        var pieces = PiecesOf(Uri.UnescapeDataString(Encoding.UTF8.GetString(start, 0, length))).SkipLast(length == MostBytes ? 1 : 0);
+        var pieces = PiecesOf(Uri.UnescapeDataString(Encoding.UTF8.GetString(start, 0, length))).SkipLast(length == MaxBytes ? 1 : 0);
         var secret = Uri.UnescapeDataString($"{address.UserInfo} {address.PathAndQuery} {WebhookAddress.LoginOf(address)}");
         var secrets = PiecesOf(secret).Where(static piece => char.IsAsciiLetterOrDigit(piece[0])).ToList();
         var shown = string.Concat(pieces.Select(piece => secrets.Exists(word => Reveals(piece, word)) ? "***" : piece));

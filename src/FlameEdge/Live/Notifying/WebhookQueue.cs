@@ -9,7 +9,7 @@ namespace FlameEdge.Live.Notifying;
 internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, TimeProvider time)
 {
     /// <summary>The capacity of the queue. When it is full, the oldest message is dropped.</summary>
-    public const int Most = 100;
+    public const int MaxCount = 100;
 
     /// <summary>Older messages are dropped.</summary>
     public static readonly TimeSpan KeptFor = TimeSpan.FromDays(1);
@@ -49,10 +49,10 @@ internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, Time
 
     public void Add(Notification message)
     {
-        if (_waiting.Count >= Most)
+        if (_waiting.Count >= MaxCount)
         {
             var oldest = _waiting[0].Message;
-            Drop(waiting => ReferenceEquals(waiting, oldest), $"more than {Most} messages wait");
+            Drop(waiting => ReferenceEquals(waiting, oldest), $"more than {MaxCount} messages wait");
         }
 
         _waiting.Add((message, Now + KeptFor));

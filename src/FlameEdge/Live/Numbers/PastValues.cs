@@ -4,7 +4,7 @@ namespace FlameEdge.Live.Numbers;
 /// <param name="reach">How far back; zero to remember nothing.</param>
 internal sealed class PastValues(TimeSpan reach)
 {
-    private const int Most = 1024;
+    private const int MaxCount = 1024;
 
     // A value that is a little older or younger serves as well. The history has one of each minute, at any second.
     private const int PartOfAge = 24;
@@ -17,7 +17,7 @@ internal sealed class PastValues(TimeSpan reach)
     /// <summary>Adds the newest values.</summary>
     public void Add(TimeSpan at, float[] values)
     {
-        if (reach == TimeSpan.Zero || (_known.Count > 0 && at - _known[^1].At < reach / Most))
+        if (reach == TimeSpan.Zero || (_known.Count > 0 && at - _known[^1].At < reach / MaxCount))
         {
             return;
         }

@@ -13,7 +13,7 @@ namespace FlameEdge.Live.Playing;
 /// <param name="agent">The state of an agent that does not run.</param>
 internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
 {
-    private readonly MonitorTerms _terms = replay.Terms;
+    private readonly MonitorRules _terms = replay.Terms;
 
     /// <summary>True if the replay has learned a limit for alarms of this device.</summary>
     public static async Task<bool> IsLearnedAsync(Replay replay, string recorded, CancellationToken cancellationToken) =>
@@ -54,7 +54,7 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
 
     private static async Task<DeviceMemory?> FindAsync(
         IStateStore state,
-        MonitorTerms terms,
+        MonitorRules terms,
         string name,
         CancellationToken cancellation
     ) =>

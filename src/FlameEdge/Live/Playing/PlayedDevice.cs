@@ -28,7 +28,7 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
     public bool StillHasLimit { get; private set; }
 
     /// <summary>Records the device's state after a turn. The state is empty if the monitor does not know the device.</summary>
-    public void Look(DeviceGlance glance, DateTimeOffset now)
+    public void Update(DeviceSnapshot glance, DateTimeOffset now)
     {
         for (; NewWindows > 0; NewWindows--)
         {

@@ -24,7 +24,7 @@ internal sealed class Replay
     {
         _clock = new(start);
         _turnedAt = start;
-        Terms = MonitorTerms.Of(plan.Monitor, plan.Dataset) with { Model = null, HasDevices = true, IsReplayed = true };
+        Terms = MonitorRules.Of(plan.Monitor, plan.Dataset) with { Model = null, HasDevices = true, IsReplayed = true };
         _monitor = new(Terms, _clock);
         _intake = new(plan, _monitor, report);
         _devices = [.. plan.Devices.Select((name, place) => new PlayedDevice(place, name, takeWindow))];
@@ -45,7 +45,7 @@ internal sealed class Replay
     }
 
     /// <summary>The monitor's rules.</summary>
-    public MonitorTerms Terms { get; }
+    public MonitorRules Terms { get; }
 
     /// <summary>The windows of the last days.</summary>
     public PlayedHistory History { get; }
@@ -132,7 +132,7 @@ internal sealed class Replay
                 _turns.Add(TurnTimes.After(Now, Terms.ClearAfter));
             }
 
-            device.Look(glance, Now);
+            device.Update(glance, Now);
         }
 
         _turns.Due = TurnTimes.After(Now, wait);

@@ -47,7 +47,7 @@ internal sealed class ReplayIntake
         {
             var seconds = (row.Time - DateTimeOffset.UnixEpoch).TotalSeconds;
             var samples = new TelemetrySamples(seconds, Array.ConvertAll(row.Values, static value => new[] { value }));
-            _monitor.Hear(device.Name, _signs.Of(samples));
+            _monitor.NoteMessage(device.Name, _signs.Of(samples));
             _readings.Take(device, new TimedReading(samples, device.Name, seconds));
             _rows.TakeRows();
         }
@@ -63,7 +63,7 @@ internal sealed class ReplayIntake
             signs = MessageSigns.Join(signs, _signs.Of(value / _monitor.Terms.ValuesOfField, !double.IsNaN(values[value])));
         }
 
-        _monitor.Hear(device, signs);
+        _monitor.NoteMessage(device, signs);
         if (signs.Valued != 0)
         {
             _monitor.Take(device, Array.ConvertAll(values, static value => (float)Math.Clamp(value, float.MinValue, float.MaxValue)));

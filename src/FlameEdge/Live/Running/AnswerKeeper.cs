@@ -11,7 +11,7 @@ namespace FlameEdge.Live.Running;
 /// <param name="history">What the devices showed.</param>
 /// <param name="rows">Where labelled rows are kept.</param>
 /// <param name="usual">Passes answers on to a live site.</param>
-internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory history, PeoplesRows rows, UsualFeed usual, MonitorHost host)
+internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory history, AnswerRows rows, UsualFeed usual, MonitorHost host)
 {
     // A week of all devices takes long to read, and alarms must not wait for it.
     private static readonly TimeSpan s_longestTurn = TimeSpan.FromSeconds(1);
@@ -76,7 +76,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             }
         }
 
-        var kept = await rows.PutAsync(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass), cancellationToken);
+        var kept = await rows.PutAsync(answer, TimeSpread.Of(shown, AnswerRows.MaxPerClass), cancellationToken);
         var keptBefore = await KeepBeforeAsync(answer, shown[^1].Time - shown[0].Time, cancellationToken);
         var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
 
@@ -85,7 +85,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
         var judged = answer.IsUsual == true ? [.. shown.Where(row => row.IsUnusual || meant.Contains(row.Time))] : shown;
         var compared = await ComparedAsync(answer, judged, cancellationToken);
         monitor.Requests.Judge(answer, compared, isMarked, answer.Class is null ? shown.Count : kept, keptBefore);
-        usual.Take(answer, TimeSpread.Of(shown, PeoplesRows.MostOfClass));
+        usual.Take(answer, TimeSpread.Of(shown, AnswerRows.MaxPerClass));
         return null;
     }
 
@@ -108,7 +108,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
 
         HistoryRow[] meant = [.. free.Where(row => free[^1].Time - row.Time <= length)];
         var before = new GivenAnswer(answer.Level, meant[0].Time, meant[^1].Time, []) { Class = name, KeepsOtherClasses = true };
-        return await rows.PutAsync(before, TimeSpread.Of(meant, PeoplesRows.MostOfClass), cancellationToken);
+        return await rows.PutAsync(before, TimeSpread.Of(meant, AnswerRows.MaxPerClass), cancellationToken);
     }
 
     // What a model expects of a window may depend on earlier ones.

@@ -14,11 +14,11 @@ internal sealed class HistoryReplies(
     DatasetMonitor monitor,
     IWindowHistory history,
     StateHistory shown,
-    PeoplesRows labelled,
+    AnswerRows labelled,
     MonitorHost host
 )
 {
-    private const int MostAtOnce = 8;
+    private const int MaxAtOnce = 8;
     private readonly Queue<(LiveTopic Topic, byte[] Payload)> _waiting = new();
 
     /// <summary>Sends what is due.</summary>
@@ -29,7 +29,7 @@ internal sealed class HistoryReplies(
             await ReadAsync(request, cancellationToken);
         }
 
-        for (var sent = 0; sent < MostAtOnce && _waiting.TryDequeue(out var message); sent++)
+        for (var sent = 0; sent < MaxAtOnce && _waiting.TryDequeue(out var message); sent++)
         {
             await host.TryPostAsync(message.Topic, message.Payload, cancellationToken);
         }

@@ -133,7 +133,7 @@ public sealed class LiveMonitors : IAsyncDisposable
     }
 
     /// <summary>Publishes the monitors' results and handles people's answers and commands, until cancelled.</summary>
-    public Task RunAsync(CancellationToken cancellationToken) => TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, LookAsync);
+    public Task RunAsync(CancellationToken cancellationToken) => TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, FindRetainedAsync);
 
     /// <summary>Stores the monitors' state. Their retained messages stay, because the agent is expected to start again.</summary>
     public async ValueTask DisposeAsync()
@@ -159,7 +159,7 @@ public sealed class LiveMonitors : IAsyncDisposable
         LiveMetrics.Unwatch(_host.Agent.Value);
     }
 
-    private MonitorRun Start(MonitorTerms terms, IReadOnlyList<DeviceMemory> known)
+    private MonitorRun Start(MonitorRules terms, IReadOnlyList<DeviceMemory> known)
     {
         DeviceAnnouncement? announcement = null;
         if (_discoveries[terms.Dataset] is ({ } prefix, var id))
@@ -181,7 +181,7 @@ public sealed class LiveMonitors : IAsyncDisposable
     private DatasetMonitor? Of(string dataset) => Array.Find(_monitors, run => run.Monitor.Terms.Dataset == dataset)?.Monitor;
 
     // A device is silent only if its messages could have come.
-    private void ExcuseDeafness(DatasetMonitor monitor, bool hasStalled)
+    private void ExcuseIfNotListening(DatasetMonitor monitor, bool hasStalled)
     {
         if (!_host.IsListening())
         {
@@ -228,7 +228,7 @@ public sealed class LiveMonitors : IAsyncDisposable
                         continue;
                     }
 
-                    ExcuseDeafness(monitor.Monitor, hasStalled: _host.Time.GetElapsedTime(turnedAt) > s_longestStall);
+                    ExcuseIfNotListening(monitor.Monitor, hasStalled: _host.Time.GetElapsedTime(turnedAt) > s_longestStall);
                     await monitor.TurnAsync(cancellationToken);
                 }
 
@@ -277,7 +277,7 @@ public sealed class LiveMonitors : IAsyncDisposable
     }
 
     // The state may be older than what the broker retains: it was lost, or restored from a backup.
-    private async Task LookAsync(CancellationToken cancellationToken)
+    private async Task FindRetainedAsync(CancellationToken cancellationToken)
     {
         await _turned.Task.WaitAsync(cancellationToken);
         IReadOnlyCollection<string> prefixes;
@@ -301,12 +301,12 @@ public sealed class LiveMonitors : IAsyncDisposable
         await Task.Delay(Timeout.InfiniteTimeSpan, _host.Time, cancellationToken);
     }
 
-    private List<MonitorTerms> TermsOf(IReadOnlyList<MonitorSettings> settings, IReadOnlyList<TelemetrySettings> datasets, bool isMetered) =>
+    private List<MonitorRules> TermsOf(IReadOnlyList<MonitorSettings> settings, IReadOnlyList<TelemetrySettings> datasets, bool isMetered) =>
         (
             from monitor in settings
             from dataset in datasets
             where dataset.Name == monitor.Dataset
-            select MonitorTerms.Of(monitor, dataset) with
+            select MonitorRules.Of(monitor, dataset) with
             {
                 IsMetered = isMetered,
                 SendsHistory = _host.SendsHistory,

@@ -16,30 +16,30 @@ internal sealed class MonitorModel
 {
     // This many windows estimate the mean and deviation well enough.
     private const int LeastForScale = 60;
-    private const int MostWindows = 20_000;
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(10);
+    private const int MaxWindows = 20_000;
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(10);
     private readonly DatasetMonitor _monitor;
     private readonly IWindowHistory _history;
-    private readonly PeoplesRows _labelled;
+    private readonly AnswerRows _labelled;
     private readonly MonitorHost _host;
     private readonly IModelWatch? _watch;
-    private long? _lookedAt;
+    private long? _checkedAt;
     private int _addedClasses;
-    private LiveModel _told;
+    private LiveModel _described;
     private byte[] _posted = [];
 
     /// <param name="monitor">The monitor that uses the model.</param>
     /// <param name="history">Windows to take a scale from, and to judge new models on.</param>
     /// <param name="labelled">Windows that people have labelled.</param>
     /// <param name="host">The agent.</param>
-    public MonitorModel(DatasetMonitor monitor, IWindowHistory history, PeoplesRows labelled, MonitorHost host)
+    public MonitorModel(DatasetMonitor monitor, IWindowHistory history, AnswerRows labelled, MonitorHost host)
     {
         _monitor = monitor;
         _history = history;
         _labelled = labelled;
         _host = host;
         var terms = monitor.Terms;
-        _told = new()
+        _described = new()
         {
             Model = terms.Model ?? string.Empty,
             Fields = terms.Fields,
@@ -72,12 +72,12 @@ internal sealed class MonitorModel
     {
         var terms = _monitor.Terms;
         var addedCount = terms.Added?.Count ?? 0;
-        if (_lookedAt is { } last && (_watch is null || (_host.Time.GetElapsedTime(last) < s_look && addedCount == _addedClasses)))
+        if (_checkedAt is { } last && (_watch is null || (_host.Time.GetElapsedTime(last) < s_pollInterval && addedCount == _addedClasses)))
         {
             return;
         }
 
-        _lookedAt = _host.Time.GetTimestamp();
+        _checkedAt = _host.Time.GetTimestamp();
         _addedClasses = addedCount;
         if (_watch is null)
         {
@@ -93,15 +93,15 @@ internal sealed class MonitorModel
         catch (ModelMismatchException exception)
         {
             _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot use its model: {exception.Message}");
-            _told = _told with { Refused = exception.Message };
+            _described = _described with { Refused = exception.Message };
         }
         catch (StateException exception)
         {
             _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot store its model: {exception.Message}");
         }
 
-        var alarms = _told.Classes?.Intersect(terms.AlarmClasses).ToList();
-        var now = _watch.Describe(_told with { Alarms = alarms, DatasetClasses = terms.AllClasses }).Shortened();
+        var alarms = _described.Classes?.Intersect(terms.AlarmClasses).ToList();
+        var now = _watch.Describe(_described with { Alarms = alarms, DatasetClasses = terms.AllClasses }).Shortened();
         var text = JsonSerializer.SerializeToUtf8Bytes(now, LiveJson.Default.LiveModel);
         if (!text.AsSpan().SequenceEqual(_posted))
         {
@@ -112,7 +112,7 @@ internal sealed class MonitorModel
 
     private async Task TakeAsync(IModelWatch from, CancellationToken cancellationToken)
     {
-        if (await from.LookAsync(cancellationToken) is not { } opened)
+        if (await from.PollAsync(cancellationToken) is not { } opened)
         {
             return;
         }
@@ -131,7 +131,7 @@ internal sealed class MonitorModel
         }
 
         _monitor.Model.Use(opened);
-        _told = _told with { Classes = opened is INumberModel ? null : opened.Classes, Refused = null };
+        _described = _described with { Classes = opened is INumberModel ? null : opened.Classes, Refused = null };
         await AddClassesAsync(opened.Classes, cancellationToken);
     }
 
@@ -185,7 +185,7 @@ internal sealed class MonitorModel
             var rows = await _history.ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
             await Task.Run(() => trial.Take(rows, now - JobModelWatch.Trial), cancellationToken);
             count += rows.Count;
-            if (count >= MostWindows)
+            if (count >= MaxWindows)
             {
                 break;
             }
@@ -204,7 +204,7 @@ internal sealed class MonitorModel
             windows.AddRange(
                 (await _history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row => row.Values)
             );
-            if (windows.Count >= MostWindows)
+            if (windows.Count >= MaxWindows)
             {
                 break;
             }

@@ -13,7 +13,7 @@ namespace FlameEdge.Live.Running;
 internal sealed class MonitorRun
 {
     // Each copy is a separate file, and the next alarms must not wait for hundreds of writes.
-    private const int MostCopiesOfTurn = 16;
+    private const int MaxCopiesPerTurn = 16;
 
     // A new device learns every 5 minutes, and a turn comes each second.
     private const int DevicesOfLesson = 128;
@@ -30,7 +30,7 @@ internal sealed class MonitorRun
     private readonly HistoryReplies _replies;
     private readonly AnswerKeeper _answers;
     private readonly UsualFeed _usual;
-    private readonly PeoplesRows _labelled;
+    private readonly AnswerRows _labelled;
     private readonly QuestionStore _questions;
 
     // Devices whose memory is on disk.
@@ -74,7 +74,7 @@ internal sealed class MonitorRun
         }
 
         await PublishAsync(_monitor.TakeDue(), isOfAll: true, cancellationToken);
-        await CopyAsync(MostCopiesOfTurn, cancellationToken);
+        await CopyAsync(MaxCopiesPerTurn, cancellationToken);
         await _replies.SendAsync(cancellationToken);
     }
 

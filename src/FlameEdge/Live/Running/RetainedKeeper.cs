@@ -15,7 +15,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
 {
     private const string Collection = "live_posted";
     private const string Key = "datasets";
-    private const int MostNamed = 10;
+    private const int MaxNamed = 10;
 
     // Hundreds of devices that appear one after the other must not cost hundreds of lists.
     private static readonly TimeSpan s_soonest = TimeSpan.FromSeconds(5);
@@ -184,10 +184,10 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
         ];
         if (names.Length > 0)
         {
-            var more = names.Length > MostNamed ? $" and {names.Length - MostNamed} more" : string.Empty;
+            var more = names.Length > MaxNamed ? $" and {names.Length - MaxNamed} more" : string.Empty;
             host.Tell(
                 "the agent has removed the retained messages of devices that it does not know: "
-                    + $"{string.Join(", ", names.Take(MostNamed))}{more}. "
+                    + $"{string.Join(", ", names.Take(MaxNamed))}{more}. "
                     + "It watches each of them again from its next message on; check that they still send"
             );
         }

@@ -11,7 +11,7 @@ namespace FlameEdge.Live.Running;
 internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, MonitorHost host)
 {
     // For all devices of a dataset together. It matters only for hundreds of devices with wide windows.
-    private const int MostBytes = 16 << 20;
+    private const int MaxBytes = 16 << 20;
     private static readonly TimeSpan s_hour = TimeSpan.FromHours(1);
     private readonly Dictionary<string, Feeding> _fed = new(StringComparer.Ordinal);
     private IWindowLearner? _learner;
@@ -43,9 +43,9 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         if (devices.FirstOrDefault(device => IsDue(device.Level, device.Windows)) is (not null and var level, var windows))
         {
             var most = Math.Clamp(
-                MostBytes / (devices.Count * monitor.Terms.Values.Count * sizeof(float)),
+                MaxBytes / (devices.Count * monitor.Terms.Values.Count * sizeof(float)),
                 2 * UsualWindow.Fewest,
-                UsualWindow.Most
+                UsualWindow.MaxCount
             );
             var usual = await ChooseAsync(level, most, cancellationToken);
             learner.SetUsual(level, usual);

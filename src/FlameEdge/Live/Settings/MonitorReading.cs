@@ -14,9 +14,9 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
     /// <summary>The maximum number of monitors. Further ones are rejected.</summary>
     public const int MaximumCount = 32;
 
-    private const int MostQuestions = 24;
+    private const int MaxQuestions = 24;
     private const double LeastFalseAlarms = 0.05;
-    private const double MostFalseAlarms = 5;
+    private const double MaxFalseAlarms = 5;
     private static readonly string[] s_timeKeys = [".silentAfter", ".alarm.raiseAfter", ".alarm.clearAfter", ".alarm.acceptAfter"];
 
     /// <summary>Reads the list. Errors are returned in the result, and an invalid item does not affect the others.</summary>
@@ -179,17 +179,17 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
             }
         }
 
-        if (!(settings.Alarm.FalseAlarmsPerWeek is >= LeastFalseAlarms and <= MostFalseAlarms))
+        if (!(settings.Alarm.FalseAlarmsPerWeek is >= LeastFalseAlarms and <= MaxFalseAlarms))
         {
             yield return (
                 "alarm.falseAlarmsPerWeek",
-                FormattableString.Invariant($"it must be from {LeastFalseAlarms} to {MostFalseAlarms}")
+                FormattableString.Invariant($"it must be from {LeastFalseAlarms} to {MaxFalseAlarms}")
             );
         }
 
-        if (settings.QuestionsPerDay is < 0 or > MostQuestions)
+        if (settings.QuestionsPerDay is < 0 or > MaxQuestions)
         {
-            yield return ("questionsPerDay", $"it must be from 0 to {MostQuestions}");
+            yield return ("questionsPerDay", $"it must be from 0 to {MaxQuestions}");
         }
 
         if (settings.Model is { } model && !IsFile(model) && LearnedModelName.Read(model) is null)

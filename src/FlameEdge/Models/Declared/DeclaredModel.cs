@@ -11,10 +11,10 @@ namespace FlameEdge.Models.Declared;
 public sealed class DeclaredModel
 {
     /// <summary>Most parameters of one model: they are in one buffer.</summary>
-    internal const int MostValues = int.MaxValue;
+    internal const int MaxValues = int.MaxValue;
 
     // Counts are capped at this value, so that sums of their bytes fit a long.
-    private const long MostCounted = 1L << 44;
+    private const long MaxCounted = 1L << 44;
 
     // Frozen layers are the same on every device without ever being sent.
     private const ulong FrozenSeed = 0;
@@ -55,9 +55,9 @@ public sealed class DeclaredModel
     public static DeclaredModel Of(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
     {
         var count = CountOf(spec, sampleShape, classCount);
-        return count <= MostValues
+        return count <= MaxValues
             ? new DeclaredModel(spec, sampleShape, LayersOf(spec, sampleShape, classCount))
-            : throw new ModelMismatchException($"the model has {count} parameters, and at most {MostValues} are possible; make it smaller");
+            : throw new ModelMismatchException($"the model has {count} parameters, and at most {MaxValues} are possible; make it smaller");
     }
 
     /// <summary>The number of its parameters, also of a model that is too large to build.</summary>
@@ -67,11 +67,11 @@ public sealed class DeclaredModel
         try
         {
             var tensors = LayersOf(spec, sampleShape, classCount).SelectMany(TensorsOf);
-            return (long)Math.Min(MostCounted, tensors.Sum(tensor => tensor.Shape.Aggregate(1.0, (product, size) => product * size)));
+            return (long)Math.Min(MaxCounted, tensors.Sum(tensor => tensor.Shape.Aggregate(1.0, (product, size) => product * size)));
         }
         catch (OverflowException)
         {
-            return MostValues + 1L; // One sample alone has more values.
+            return MaxValues + 1L; // One sample alone has more values.
         }
     }
 

@@ -38,12 +38,12 @@ internal static class WorkerMemory
         var size = SizeOf(model);
         var count = size.Learned + size.Frozen;
         var least = BytesOf(size, role, training);
-        if (least > availableBytes || (least > 0 && count > DeclaredModel.MostValues))
+        if (least > availableBytes || (least > 0 && count > DeclaredModel.MaxValues))
         {
             var limit =
                 least > availableBytes
                     ? $"this program has {availableBytes / Megabyte} MB"
-                    : $"at most {DeclaredModel.MostValues} parameters are possible";
+                    : $"at most {DeclaredModel.MaxValues} parameters are possible";
             throw new TopologyException(
                 $"the model has {count} parameters and needs at least {least / Megabyte} MB in role '{role.Name}', but {limit}; "
                     + "make it smaller, such as with fewer units in 'hidden'"
@@ -83,7 +83,7 @@ internal static class WorkerMemory
             // Sizes that depend on the data are assumed to be as small as the model allows.
             var input = model.Input ?? (model.Kind == "lenet" ? [1, 12, 12] : [1]);
             var classes = model.Classes ?? 1;
-            if (DeclaredModel.CountOf(model, input, classes) is > DeclaredModel.MostValues and var count)
+            if (DeclaredModel.CountOf(model, input, classes) is > DeclaredModel.MaxValues and var count)
             {
                 return new(count, 0);
             }

@@ -6,7 +6,7 @@ namespace FlameEdge.Models.Description;
 internal static class ClassTypos
 {
     // Each pair is compared. People do not write more names than this by hand.
-    private const int MostClasses = 100;
+    private const int MaxClasses = 100;
 
     // In shorter names, one letter distinguishes real classes: hot and hit, type A and type B.
     private const int ShortestName = 5;
@@ -14,7 +14,7 @@ internal static class ClassTypos
     /// <summary>A line for each pair.</summary>
     public static IReadOnlyList<string> Of(IReadOnlyList<SourceReport> reports, IReadOnlyList<string> classes)
     {
-        if (classes.Count > MostClasses)
+        if (classes.Count > MaxClasses)
         {
             return [];
         }

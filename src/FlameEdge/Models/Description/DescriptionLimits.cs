@@ -8,12 +8,12 @@ namespace FlameEdge.Models.Description;
 internal static class DescriptionLimits
 {
     /// <summary>The maximum number of columns that identify a series.</summary>
-    public const int MostSeries = 64;
+    public const int MaxSeries = 64;
 
     // Seconds of 366 days.
     private const double LongestAhead = 366 * 86400.0;
-    private const int MostLabels = 8,
-        MostTimeColumns = 6;
+    private const int MaxLabels = 8,
+        MaxTimeColumns = 6;
 
     private static readonly string[] s_standardizations = ["none", "local", "pooled", "given"];
 
@@ -156,7 +156,7 @@ internal static class DescriptionLimits
     {
         Require(Enum.IsDefined(kind), "its kind of labels is not known; update this program");
         Require(
-            (kind == LabelKind.Measured) == (labels is not null) && labels is null or { Count: >= 1 and <= MostLabels },
+            (kind == LabelKind.Measured) == (labels is not null) && labels is null or { Count: >= 1 and <= MaxLabels },
             "its measured labels are missing, too many, or of another kind"
         );
         foreach (var label in labels ?? [])
@@ -172,14 +172,14 @@ internal static class DescriptionLimits
         }
 
         Require(ahead is null or (> 0 and <= LongestAhead), "its time ahead is not valid");
-        Names(time ?? [], MostTimeColumns, "time column");
+        Names(time ?? [], MaxTimeColumns, "time column");
     }
 
     private static void Series(double? hold, IReadOnlyList<string>? columns, IReadOnlyList<ChosenSeries>? chosen)
     {
         Require(hold is null or (> 0 and <= LongestAhead), "its time to hold a value is not valid");
-        Names(columns ?? [], MostSeries, "series column");
-        Require((chosen?.Count ?? 0) <= MostSeries, $"it chooses more than {MostSeries} series");
+        Names(columns ?? [], MaxSeries, "series column");
+        Require((chosen?.Count ?? 0) <= MaxSeries, $"it chooses more than {MaxSeries} series");
         foreach (var one in chosen ?? [])
         {
             Name(one?.Value, "chosen series");

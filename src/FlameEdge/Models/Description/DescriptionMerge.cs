@@ -32,7 +32,7 @@ internal static class DescriptionMerge
             );
         }
 
-        string[] series = [.. taken.SelectMany(static report => report.Report.Series ?? []).Distinct().Take(DescriptionLimits.MostSeries)];
+        string[] series = [.. taken.SelectMany(static report => report.Report.Series ?? []).Distinct().Take(DescriptionLimits.MaxSeries)];
         var description = new DataDescription
         {
             Label = first.Measured is null ? first.Label : null,

@@ -8,7 +8,7 @@ internal sealed class MomentsCounter
     private const int MantissaBits = 52;
 
     // The square of a mantissa has 106 bits: 2^20 of them fit an Int128.
-    private const int MostBeforeFolding = 1 << 20;
+    private const int MaxBeforeFolding = 1 << 20;
 
     // By the power of two of the mantissas; data has a few dozen.
     private readonly Dictionary<int, (Int128 Sum, Int128 Squares)> _byExponent = [];
@@ -35,7 +35,7 @@ internal sealed class MomentsCounter
         ref var sums = ref CollectionsMarshal.GetValueRefOrAddDefault(_byExponent, Math.Max(stored, 1) + Dyadic.LowestExponent - 1, out _);
         sums.Sum += bits < 0 ? -mantissa : mantissa;
         sums.Squares += (Int128)mantissa * mantissa;
-        if (++_added == MostBeforeFolding)
+        if (++_added == MaxBeforeFolding)
         {
             Fold();
         }

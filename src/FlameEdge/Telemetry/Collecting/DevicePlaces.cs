@@ -10,7 +10,7 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
     public const double GoneAfter = 25 * 3600;
 
     // A message from a device without a place checks at most this many places. The next such message continues the search.
-    private const int MostChecked = 256;
+    private const int MaxChecked = 256;
 
     private readonly Dictionary<string, TelemetryDevice> _devices = new(StringComparer.Ordinal);
     private readonly Dictionary<string, double> _refused = new(StringComparer.Ordinal);
@@ -20,7 +20,7 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
     private readonly Dictionary<string, HashSet<TelemetryDevice>> _byTopic = new(StringComparer.Ordinal);
 
     /// <summary>The number of places.</summary>
-    public int Most => most;
+    public int Capacity => most;
 
     /// <summary>The monitor, which decides when a device is forgotten; null for none.</summary>
     public IWindowObserver? Observer { get; set; }
@@ -70,7 +70,7 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
             _refused.Remove(name);
         }
 
-        device.HeardAt = now;
+        device.LastMessageAt = now;
         return device;
     }
 
@@ -108,11 +108,11 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
 
     private bool TryFreePlace(double now)
     {
-        for (var left = Math.Min(MostChecked, _devices.Count); left > 0; left--)
+        for (var left = Math.Min(MaxChecked, _devices.Count); left > 0; left--)
         {
             if (
                 _devices.TryGetValue(NextUnchecked(), out var device)
-                && (Observer is null ? now - device.HeardAt > GoneAfter : !Observer.Knows(device.Name))
+                && (Observer is null ? now - device.LastMessageAt > GoneAfter : !Observer.Knows(device.Name))
             )
             {
                 Remove(device);

@@ -5,9 +5,9 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="places">The dataset's devices.</param>
 internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
 {
-    private readonly string _full = DeviceLimit.Exceeded(places.Most);
+    private readonly string _full = DeviceLimit.Exceeded(places.Capacity);
     private string? _dropping;
-    private long _strangers;
+    private long _foreignMessages;
 
     /// <summary>The counts of recent readings that were used or lost.</summary>
     public RecentLosses Recent { get; } = new();
@@ -20,15 +20,15 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
 
     /// <summary>The share of recent readings that were lost, from 0 to 100, rounded up.</summary>
     public int DroppedPercent =>
-        HasOnlyStrangers ? 100
+        HasOnlyForeignMessages ? 100
         : Recent.Count == 0 ? 0
         : (int)Math.Ceiling(100.0 * Recent.Lost / Recent.Count);
 
     // If other devices work, senders without the fields are another kind of device. If none works, the settings are wrong.
-    private bool HasOnlyStrangers => _strangers > 0 && !places.HasAny;
+    private bool HasOnlyForeignMessages => _foreignMessages > 0 && !places.HasAny;
 
     /// <summary>Counts a message of a sender that has never had any of the fields.</summary>
-    public void CountStranger() => _strangers++;
+    public void CountForeignMessage() => _foreignMessages++;
 
     /// <summary>Judges the present counts. True if <see cref="Impairment"/> has changed.</summary>
     public bool Update()
@@ -45,7 +45,7 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
 
         var why =
             places.HasRefused ? _full
-            : _strangers >= RecentLosses.Enough && HasOnlyStrangers ? "all messages are dropped, since none has any of the fields"
+            : _foreignMessages >= RecentLosses.Enough && HasOnlyForeignMessages ? "all messages are dropped, since none has any of the fields"
             : _dropping;
         if (why == Impairment)
         {

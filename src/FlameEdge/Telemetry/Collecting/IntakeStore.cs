@@ -20,7 +20,7 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
     // After a longer time, last values and the samples of an open window no longer describe the device.
     private readonly double _longestAway = Math.Max(
         DevicePlaces.GoneAfter,
-        Math.Max(2 * settings.Window.Seconds ?? 0, NumberTerms.TimeOf(settings.Hold)?.TotalSeconds ?? 0)
+        Math.Max(2 * settings.Window.Seconds ?? 0, NumberLabelRules.TimeOf(settings.Hold)?.TotalSeconds ?? 0)
     );
 
     private long _savedChanges;

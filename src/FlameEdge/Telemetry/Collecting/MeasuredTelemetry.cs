@@ -12,7 +12,7 @@ internal static class MeasuredTelemetry
     /// <param name="rows">In the order in which they got their labels.</param>
     public static Dataset DatasetOf(TelemetrySettings settings, IReadOnlyList<TelemetryRow> rows)
     {
-        var terms = NumberTerms.Of(settings)!; // The labels are measured values.
+        var terms = NumberLabelRules.Of(settings)!; // The labels are measured values.
         var labels = terms.Labels;
         return new(
             settings.Name,
@@ -43,7 +43,7 @@ internal static class MeasuredTelemetry
     /// <param name="rows">Which of them.</param>
     public static DescribedLabel[] LabelsOf(TelemetrySettings settings, MeasuredLabels measured, int[] rows) =>
         [
-            .. NumberTerms
+            .. NumberLabelRules
                 .Of(settings)!
                 .Labels.Select(
                     (label, at) =>

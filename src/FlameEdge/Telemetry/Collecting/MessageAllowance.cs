@@ -5,7 +5,7 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class MessageAllowance(double perSecond)
 {
     private const double HeldSeconds = 60;
-    private readonly double _most = Math.Max(1, perSecond * HeldSeconds);
+    private readonly double _capacity = Math.Max(1, perSecond * HeldSeconds);
     private double _left = double.PositiveInfinity;
     private double _filledAt;
 
@@ -13,7 +13,7 @@ internal sealed class MessageAllowance(double perSecond)
     /// <param name="now">Seconds on a monotonic clock.</param>
     public bool TryTake(double now)
     {
-        _left = Math.Min(_most, _left + ((now - _filledAt) * perSecond));
+        _left = Math.Min(_capacity, _left + ((now - _filledAt) * perSecond));
         _filledAt = now;
         if (_left < 1)
         {

@@ -18,8 +18,8 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
         }
 
         // The broker repeats a retained report at each connection, also one that the device's readings have disproved.
-        var isKnown = _reported.TryGetValue(name, out var stands);
-        if (isRetained && isKnown && !stands)
+        var isKnown = _reported.TryGetValue(name, out var isStillOffline);
+        if (isRetained && isKnown && !isStillOffline)
         {
             return;
         }
@@ -62,7 +62,7 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
 
         if (isRetained)
         {
-            places.Observer?.HearOffline(device.Name);
+            places.Observer?.NoteOffline(device.Name);
         }
         else
         {
@@ -75,7 +75,7 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
         var names = places.Under(name).Select(static device => device.Name).Append(name).Distinct(StringComparer.Ordinal);
         foreach (var device in names.Where(places.Knows))
         {
-            places.Observer?.HearOffline(device);
+            places.Observer?.NoteOffline(device);
         }
     }
 }

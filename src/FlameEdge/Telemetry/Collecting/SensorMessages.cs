@@ -20,7 +20,7 @@ internal sealed class SensorMessages(
 )
 {
     // Many devices send other things between their readings. Only a longer run of such messages is a fault.
-    private const int MostWithoutFields = 10;
+    private const int MaxWithoutFields = 10;
 
     private readonly MessageSigns _signs = new(settings);
     private readonly List<TimedReading> _due = [];
@@ -31,7 +31,7 @@ internal sealed class SensorMessages(
     /// <summary>Takes the value on a field's own topic; NaN for a missing one.</summary>
     public void TakeValue(ArrivedMessage message, int field, double value)
     {
-        if (Admit(message.Name, message) is not { } device || !Hear(device, _signs.Of(field, !double.IsNaN(value)), message))
+        if (Admit(message.Name, message) is not { } device || !NoteMessage(device, _signs.Of(field, !double.IsNaN(value)), message))
         {
             return;
         }
@@ -75,10 +75,10 @@ internal sealed class SensorMessages(
             return hasFields;
         }
 
-        if (Admit(name, message) is { } device && Hear(device, signs, message))
+        if (Admit(name, message) is { } device && NoteMessage(device, signs, message))
         {
             device.Latest.Forget(signs.Missing);
-            var isFault = damage != MessageDamage.None || signs.Missing != 0 || device.WithoutFields > MostWithoutFields;
+            var isFault = damage != MessageDamage.None || signs.Missing != 0 || device.WithoutFields > MaxWithoutFields;
             health.Recent.Lose(reason, isFault && reason.Kind != DropKind.Harmless ? 1 : 0);
         }
 
@@ -125,7 +125,7 @@ internal sealed class SensorMessages(
             health.Recent.Use(1);
         }
 
-        if (signs is { } heard && Hear(device, heard, message))
+        if (signs is { } received && NoteMessage(device, received, message))
         {
             UseDue(device);
         }
@@ -172,12 +172,12 @@ internal sealed class SensorMessages(
     }
 
     // After a restart the monitor may be full of devices that have not sent yet.
-    private bool Hear(TelemetryDevice device, FieldSigns signs, ArrivedMessage message)
+    private bool NoteMessage(TelemetryDevice device, FieldSigns signs, ArrivedMessage message)
     {
         device.WithoutFields = signs == default ? device.WithoutFields + 1 : 0;
         if (places.Observer is { } observer)
         {
-            observer.Hear(device.Name, signs);
+            observer.NoteMessage(device.Name, signs);
             if (signs.Valued != 0 && !observer.Knows(device.Name))
             {
                 places.Refuse(device.Name, message.Arrival);
@@ -198,6 +198,6 @@ internal sealed class SensorMessages(
         drops.Add(
             DropReason.TooManyDevices,
             string.Empty,
-            $"more than {places.Most} devices send, and {ReceivedText.Quote(name)} has no place; raise 'maxDevices'"
+            $"more than {places.Capacity} devices send, and {ReceivedText.Quote(name)} has no place; raise 'maxDevices'"
         );
 }

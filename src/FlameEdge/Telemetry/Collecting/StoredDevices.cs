@@ -30,7 +30,7 @@ internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryD
         {
             writer.Write(device.Name);
             writer.Write(device.TopicName);
-            writer.Write(device.HeardAt);
+            writer.Write(device.LastMessageAt);
             writer.Write(labels.OfOpenWindow(device.Name) ?? -1);
             writer.Write(labels.OfOpenWindow(device.TopicName) ?? -1);
             device.Order?.Write(writer, Math.Max(TimesMeanwhile, isEnding ? TimesAtStop / devices.Count : 0));
@@ -63,7 +63,7 @@ internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryD
     {
         var device = create(reader.ReadString());
         device.TopicName = reader.ReadString();
-        device.HeardAt = reader.ReadDouble();
+        device.LastMessageAt = reader.ReadDouble();
         var own = reader.ReadInt32();
         var ofTopic = reader.ReadInt32();
         device.Order?.Restore(reader);

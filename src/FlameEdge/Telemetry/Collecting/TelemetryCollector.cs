@@ -27,7 +27,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <summary>Windows that a live site needs for the common scale. Fewer would give the scale of a moment.</summary>
     internal const int EnoughForScale = 30;
 
-    private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
     private readonly AsyncLock _gate = new();
     private readonly DatasetLoader _loader = new();
     private readonly Dictionary<string, IWindowLearner> _learners = new(StringComparer.Ordinal);
@@ -131,13 +131,13 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                 );
             }
 
-            await Task.Delay(s_look, time, cancellationToken);
+            await Task.Delay(s_pollInterval, time, cancellationToken);
         }
     }
 
     /// <summary>Hands the dataset's learner what people have answered.</summary>
-    internal Task TellAnswersAsync(DatasetId dataset, CancellationToken cancellationToken) =>
-        Find(dataset)?.TellAnswersAsync(cancellationToken) ?? Task.CompletedTask;
+    internal Task PassAnswersAsync(DatasetId dataset, CancellationToken cancellationToken) =>
+        Find(dataset)?.PassAnswersAsync(cancellationToken) ?? Task.CompletedTask;
 
     /// <summary>The classes that were added to a dataset; null if it was never collected.</summary>
     internal AddedClasses? AddedTo(string dataset) => _addedClasses.GetValueOrDefault(dataset);
@@ -223,7 +223,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                 );
             }
 
-            await Task.Delay(s_look, time, cancellationToken);
+            await Task.Delay(s_pollInterval, time, cancellationToken);
         }
     }
 
@@ -251,7 +251,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                 ? $"dataset '{dataset.Id}' has classes as labels, and the job has 'predict: number': remove that, "
                     + "or give the dataset a measured 'label' without 'classes' in the section telemetry of the agent's configuration"
                 : $"dataset '{dataset.Id}' has measured values as labels "
- + $"({string.Join(", ", NumberTerms.Of(source.Settings)!.Labels.Select(static label => label.Column))})"
+ + $"({string.Join(", ", NumberLabelRules.Of(source.Settings)!.Labels.Select(static label => label.Column))})"
  + (dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")
  + " give the dataset 'classes' in the section telemetry of the agent's configuration"
         ); // They are measured.

@@ -67,8 +67,8 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             );
 
     /// <inheritdoc/>
-    Task IFollowedDatasets.TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        collector?.TellAnswersAsync(dataset.Id, cancellationToken) ?? Task.CompletedTask;
+    Task IFollowedDatasets.PassAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+        collector?.PassAnswersAsync(dataset.Id, cancellationToken) ?? Task.CompletedTask;
 
     /// <inheritdoc/>
     Task<string?> IFollowedDatasets.AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>

@@ -15,7 +15,7 @@ internal sealed class TelemetryDevice(string name)
     public string TopicName { get; set; } = name;
 
     /// <summary>When its last message came, in seconds on the clock of arrivals.</summary>
-    public double HeardAt { get; set; }
+    public double LastMessageAt { get; set; }
 
     /// <summary>Its last messages in a row that had none of the fields.</summary>
     public long WithoutFields { get; set; }

@@ -8,7 +8,7 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class TelemetryDrops(string dataset, Action<string> report)
 {
     // Kinds of warnings may be named by what devices send.
-    private const int MostWarnings = 1024;
+    private const int MaxWarnings = 1024;
     private readonly Dictionary<string, long> _byReason = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _byField = new(StringComparer.Ordinal);
     private readonly HashSet<string> _warned = new(StringComparer.Ordinal);
@@ -40,7 +40,7 @@ internal sealed class TelemetryDrops(string dataset, Action<string> report)
     /// <summary>Reports something once.</summary>
     public void Warn(string kind, string text)
     {
-        if (_warned.Count < MostWarnings && _warned.Add(kind))
+        if (_warned.Count < MaxWarnings && _warned.Add(kind))
         {
             Report(text);
         }

@@ -13,7 +13,7 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
     public static TelemetryForm Of(TelemetrySettings settings) =>
         new(
             [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)],
-            NumberTerms.Of(settings) is { } numbers ? [TextOf(numbers) + CountersOf(numbers, settings)] : [.. settings.Classes],
+            NumberLabelRules.Of(settings) is { } numbers ? [TextOf(numbers) + CountersOf(numbers, settings)] : [.. settings.Classes],
             FormattableString.Invariant(
                 $"{RowForm.Of(settings).Sampling}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}"
             )
@@ -57,11 +57,11 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
             : Array.FindIndex(names, other => ComposedText.Of(other) == ComposedText.Of(name));
 
     // The increase of a counter is another label than its value.
-    private static string CountersOf(NumberTerms numbers, TelemetrySettings settings) =>
+    private static string CountersOf(NumberLabelRules numbers, TelemetrySettings settings) =>
         string.Concat(numbers.Labels.Where(one => settings.Counters.Contains(one.Column)).Select(static one => $"\n{one.Column}/h"));
 
     // No class can have such a name.
-    private static string TextOf(NumberTerms numbers) =>
+    private static string TextOf(NumberLabelRules numbers) =>
         $"{string.Join('\n', numbers.Labels.Select(static label => $"{label.Column}\t{label.Unit}"))}\n"
                     + $"{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";
 }

@@ -319,7 +319,7 @@ internal sealed class TelemetryIntake
         faults.Offline.ForEach(device => _offline.Take(device, isOffline: true, message.IsRetained));
         if (!isOfDataset)
         {
-            Health.CountStranger();
+            Health.CountForeignMessage();
         }
 
         if (!isOfDataset && _places.HasAny)

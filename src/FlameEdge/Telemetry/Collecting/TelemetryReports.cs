@@ -49,7 +49,7 @@ internal static class TelemetryReports
                     MeasuredTelemetry.LabelsOf(settings, rows.Measured!, chosen.Rows), // Such rows have values.
                     label => label with { Column = NameOf(label.Column) }
                 ),
-                Ahead = NumberTerms.Of(settings)?.Ahead?.TotalSeconds,
+                Ahead = NumberLabelRules.Of(settings)?.Ahead?.TotalSeconds,
             };
         return dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, chosen.Table, chosen.Rows) : report;
 

@@ -13,18 +13,18 @@ internal sealed class TelemetrySource : IAsyncDisposable
 {
     private const int UnsavedAtMost = 256;
     private static readonly TimeSpan s_unsavedFor = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_restartAfter = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan s_holdingLook = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_holdingInterval = TimeSpan.FromSeconds(1);
 
     private readonly TelemetrySettings _settings;
     private readonly AddedClasses _added;
-    private readonly NumberTerms? _numbers;
+    private readonly NumberLabelRules? _numbers;
     private readonly TelemetryReservoir _reservoir;
     private readonly TelemetryStore _store;
     private readonly TelemetryIntake _intake;
     private readonly IntakeStore _intakeStore;
-    private readonly PeoplesTelemetry _people;
+    private readonly AnswerTelemetry _people;
     private readonly TimeProvider _time;
     private readonly TelemetryFaults _faults;
     private readonly TaskGroup _tasks;
@@ -32,18 +32,18 @@ internal sealed class TelemetrySource : IAsyncDisposable
     private readonly Signal _holding = new();
     private long _savedAt;
 
-    private TelemetrySource(TelemetrySettings settings, AddedClasses added, IStateStore state, TimeProvider time, Action<string> tell)
+    private TelemetrySource(TelemetrySettings settings, AddedClasses added, IStateStore state, TimeProvider time, Action<string> report)
     {
         _settings = settings;
         _added = added;
         _time = time;
-        _numbers = NumberTerms.Of(settings);
+        _numbers = NumberLabelRules.Of(settings);
         _reservoir = new(settings.Reservoir, _numbers is null ? settings.Classes.Count : 1);
         _store = new(state, settings);
-        _intake = new(settings, time, tell);
+        _intake = new(settings, time, report);
         _intakeStore = new(state, settings, _intake, time);
         _people = new(state, settings);
-        _faults = new(settings.Name, tell);
+        _faults = new(settings.Name, report);
         _tasks = new(_faults.ReadingFailed);
         _savedAt = time.GetTimestamp();
     }
@@ -104,12 +104,12 @@ internal sealed class TelemetrySource : IAsyncDisposable
     }
 
     /// <summary>Hands the learner the answers that it lacks.</summary>
-    public async Task TellAnswersAsync(CancellationToken cancellationToken)
+    public async Task PassAnswersAsync(CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
         if (_intake.Learner is { } learner)
         {
-            await _people.TellAsync(learner, _added.After(_settings.Classes), _intake.Observer, cancellationToken);
+            await _people.PassAnswersAsync(learner, _added.After(_settings.Classes), _intake.Observer, cancellationToken);
         }
     }
 
@@ -119,15 +119,15 @@ internal sealed class TelemetrySource : IAsyncDisposable
         AddedClasses added,
         IStateStore state,
         TimeProvider time,
-        Action<string> tell,
+        Action<string> report,
         CancellationToken cancellationToken
     )
     {
-        var source = new TelemetrySource(settings, added, state, time, tell);
+        var source = new TelemetrySource(settings, added, state, time, report);
         if (await source._store.LoadAsync(source._reservoir, source._intake.Taken, cancellationToken) is > 0 and var count)
         {
             var rest = source._reservoir.Count == 0 ? "it starts afresh" : $"{source._reservoir.Count} are kept";
-            tell($"telemetry '{settings.Name}': {count} rows of other settings were deleted; {rest}");
+            report($"telemetry '{settings.Name}': {count} rows of other settings were deleted; {rest}");
         }
 
         await source._intakeStore.LoadAsync(source._reservoir.Seen.Sum(), cancellationToken);
@@ -144,7 +144,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _tasks.DisposeAsync();
-        using var bound = new CancellationTokenSource(s_farewell, _time);
+        using var bound = new CancellationTokenSource(s_stopTimeout, _time);
         using var held = await _gate.EnterAsync(bound.Token);
         Keep(_intake.Tick(isEnding: true));
         await _store.SaveAsync(_reservoir.Seen, _intake.Taken, bound.Token);
@@ -276,7 +276,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
                 isHolding = _intake.IsHolding;
             }
 
-            await (isHolding ? Task.Delay(s_holdingLook, _time, cancellationToken) : next.WaitAsync(cancellationToken));
+            await (isHolding ? Task.Delay(s_holdingInterval, _time, cancellationToken) : next.WaitAsync(cancellationToken));
         }
     }
 

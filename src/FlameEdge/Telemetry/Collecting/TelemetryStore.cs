@@ -18,7 +18,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     private readonly TelemetryForm _form = TelemetryForm.Of(settings);
 
     // 0 where labels are classes.
-    private readonly int _labels = NumberTerms.Of(settings)?.Labels.Count ?? 0;
+    private readonly int _labels = NumberLabelRules.Of(settings)?.Labels.Count ?? 0;
 
     /// <summary>Rows that are not on disk yet.</summary>
     public int UnsavedCount => _changed.Count;

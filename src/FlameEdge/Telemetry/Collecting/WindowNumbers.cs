@@ -16,7 +16,7 @@ internal sealed class WindowNumbers
     public WindowNumbers(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
     {
         _drops = drops;
-        _labels = [.. NumberTerms.Of(settings)!.Labels.Select(static label => label.Column)]; // The caller knows the labels.
+        _labels = [.. NumberLabelRules.Of(settings)!.Labels.Select(static label => label.Column)]; // The caller knows the labels.
         _fields = [.. _labels.Select(label => fields.Index().First(field => field.Item == label).Index)];
         _windows = new(settings, (reason, why, count) => drops.Add(reason, string.Empty, why, count));
     }

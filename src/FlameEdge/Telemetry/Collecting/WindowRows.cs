@@ -8,7 +8,7 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="drops">Counts windows that become no row.</param>
 internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
 {
-    private const int MostLatest = 100;
+    private const int MaxLatest = 100;
     private readonly Queue<float[]> _latest = [];
     private readonly List<TelemetryRow> _rows = [];
     private bool _remembersLatest;
@@ -102,7 +102,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         if (_remembersLatest || (Observer is not null && settings.Classes.Count > 0))
         {
             _latest.Enqueue(features);
-            if (_latest.Count > MostLatest)
+            if (_latest.Count > MaxLatest)
             {
                 _latest.Dequeue();
             }

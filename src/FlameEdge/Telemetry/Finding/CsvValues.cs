@@ -13,7 +13,7 @@ internal static class CsvValues
 
         var separator = ";\t".FirstOrDefault(mark => text.Contains(mark, StringComparison.Ordinal), ',');
         var lines = text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Take(SeenValue.Most)
+            .Take(SeenValue.MaxCount)
             .Select(line => Array.ConvertAll(line.Split(separator), static cell => cell.Trim(' ', '"')))
             .ToList();
         if (lines is not [{ Length: <= TelemetryChecks.MaximumFields } first, ..] || lines.Exists(line => line.Length != first.Length))

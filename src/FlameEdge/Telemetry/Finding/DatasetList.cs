@@ -5,10 +5,10 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>Completes drafts with name, window, classes and monitor, and collects them.</summary>
-internal sealed class DatasetList(SurveyTerms terms)
+internal sealed class DatasetList(SurveyContext context)
 {
     private const string HealthyClass = "ok";
-    private readonly HashSet<string> _names = new(terms.Names, StringComparer.Ordinal);
+    private readonly HashSet<string> _names = new(context.Names, StringComparer.Ordinal);
 
     /// <summary>The datasets added so far.</summary>
     public List<FoundDataset> All { get; } = [];
@@ -18,7 +18,7 @@ internal sealed class DatasetList(SurveyTerms terms)
 
     /// <summary>Why no further dataset can be added; null if one can.</summary>
     public string? WhyFull =>
-        terms.Names.Count + All.Count < TelemetryReading.MaximumCount
+        context.Names.Count + All.Count < TelemetryReading.MaximumCount
             ? null
             : $"an agent has at most {TelemetryReading.MaximumCount} datasets";
 
@@ -30,7 +30,7 @@ internal sealed class DatasetList(SurveyTerms terms)
             return full;
         }
 
-        var pace = SendingPace.Of(topics, terms.Seconds);
+        var pace = SendingPace.Of(topics, context.Seconds);
         var devices = topics
             .SelectMany(static topic => topic.Devices)
             .Distinct(StringComparer.Ordinal)
@@ -92,7 +92,7 @@ internal sealed class DatasetList(SurveyTerms terms)
     private IEnumerable<(DatasetDraft Draft, string? Source)> Named(DatasetDraft draft, string name, List<TopicTrial> topics)
     {
         var named = draft.With(("name", name));
-        var forms = terms.Others.FormsOf(name);
+        var forms = context.Others.FormsOf(name);
         if (forms.Count == 0)
         {
             yield return (named, null);

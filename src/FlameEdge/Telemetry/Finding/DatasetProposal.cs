@@ -9,8 +9,8 @@ internal sealed class DatasetProposal
     private const double RateTolerance = 0.1;
     private const string NotInProfile = "not in the profile";
 
-    private readonly List<HeardTopic> _topics;
-    private readonly SurveyTerms _terms;
+    private readonly List<SurveyedTopic> _topics;
+    private readonly SurveyContext _context;
     private readonly FilterChoice _filters;
     private readonly DatasetList _list;
     private readonly List<LeftOut> _leftOut = [];
@@ -22,13 +22,13 @@ internal sealed class DatasetProposal
     private readonly HashSet<string> _settled = new(StringComparer.Ordinal);
 
     /// <summary>Computes the proposal from the surveyed topics.</summary>
-    public DatasetProposal(List<HeardTopic> topics, SurveyTerms terms)
+    public DatasetProposal(List<SurveyedTopic> topics, SurveyContext context)
     {
         _topics = topics;
-        _terms = terms;
-        _filters = new(terms.Filters, DeviceLimit.Default);
-        _list = new(terms);
-        NoteRead(terms.Existing.SelectMany(settings => new DatasetTrial(settings, topics).Topics));
+        _context = context;
+        _filters = new(context.Filters, DeviceLimit.Default);
+        _list = new(context);
+        NoteRead(context.Existing.SelectMany(settings => new DatasetTrial(settings, topics).Topics));
         var fresh = topics.FindAll(topic => !_settled.Contains(topic.Name));
         AddProfiles([.. _settled]);
         AddUnknown(fresh);
@@ -47,7 +47,7 @@ internal sealed class DatasetProposal
 
     private void AddProfiles(HashSet<string> old)
     {
-        foreach (var profile in _terms.Profiles)
+        foreach (var profile in _context.Profiles)
         {
             var draft = new DatasetDraft(profile.Telemetry) { Profile = profile };
             var read = new DatasetTrial(draft.Settings, _topics).Topics;
@@ -61,7 +61,7 @@ internal sealed class DatasetProposal
 
     private bool HasRate(DatasetDraft draft, List<TopicTrial> read) =>
         draft.Settings.RateHz is not { } rate
-        || SendingPace.Of(read, _terms.Seconds) is not { Pause: { } pause } pace
+        || SendingPace.Of(read, _context.Seconds) is not { Pause: { } pause } pace
         || Math.Abs((pause * rate / pace.Samples) - 1) < RateTolerance;
 
     private void SkipOtherValues(DatasetDraft draft, List<TopicTrial> read)
@@ -74,7 +74,7 @@ internal sealed class DatasetProposal
         LeaveOut(others.Select(static topic => topic.Name), NotInProfile);
     }
 
-    private void AddUnknown(List<HeardTopic> fresh)
+    private void AddUnknown(List<SurveyedTopic> fresh)
     {
         var ofProfiles = SensorSources.Of(fresh.Where(topic => _read.ContainsKey(topic.Name)), []);
         _leftOut.AddRange(ofProfiles.SelectMany(UnreadFields));
@@ -150,7 +150,7 @@ internal sealed class DatasetProposal
     private bool IsWatched(TopicTrial topic)
     {
         var watched = topic
-            .Devices.Select(device => (Device: device, Agent: _terms.Others.WatcherOf(device, topic.Fields)))
+            .Devices.Select(device => (Device: device, Agent: _context.Others.WatcherOf(device, topic.Fields)))
             .Where(static one => one.Agent is not null)
             .ToList();
         if (watched.Count > 0 && _settled.Add(topic.Topic.Name))

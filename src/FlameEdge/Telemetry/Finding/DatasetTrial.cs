@@ -7,10 +7,10 @@ namespace FlameEdge.Telemetry.Finding;
 internal sealed class DatasetTrial
 {
     // A wide filter also matches topics of other kinds of devices. A topic is skipped after this many messages without a value.
-    private const int MostFailures = 12;
+    private const int MaxFailures = 12;
 
     // With thousands of topics, fewer messages of each topic are tried.
-    private const int LeastFailures = 3;
+    private const int MinFailures = 3;
     private const int FailuresOfAll = 6000;
 
     // Shared by all messages, because only the first fault of a field gets an explanation.
@@ -19,7 +19,7 @@ internal sealed class DatasetTrial
     private readonly DeviceNames _devices;
 
     /// <summary>Reads the messages of all topics that the settings name.</summary>
-    public DatasetTrial(TelemetrySettings settings, IEnumerable<HeardTopic> topics)
+    public DatasetTrial(TelemetrySettings settings, IEnumerable<SurveyedTopic> topics)
     {
         _reader = new(settings);
         _devices = new(settings);
@@ -33,7 +33,7 @@ internal sealed class DatasetTrial
         // Sparkplug data can be read only after its birth message, which arrives on another topic.
         var isOrdered = settings.Format == "sparkplug";
         var isPatient = isOrdered || settings.DeviceFields.Count > 0;
-        var failures = Math.Clamp(FailuresOfAll / (matching.Count + 1), LeastFailures, MostFailures);
+        var failures = Math.Clamp(FailuresOfAll / (matching.Count + 1), MinFailures, MaxFailures);
         foreach (var ((trial, route), message, at) in isOrdered ? messages.OrderBy(static one => one.message.Number) : messages)
         {
             if (isPatient || at < failures || trial.Readings.Count > 0)
@@ -51,7 +51,7 @@ internal sealed class DatasetTrial
     /// <summary>Why a message had no value; null if there was no such message.</summary>
     public string? Fault => _faults.All.Select(static fault => fault.Why).FirstOrDefault();
 
-    private void Read(TopicTrial trial, TopicRoute route, HeardMessage message)
+    private void Read(TopicTrial trial, TopicRoute route, SurveyedMessage message)
     {
         var topic = trial.Topic.Name;
         foreach (var own in route.Own.Where(own => _reader.ReadValue(own, message.Payload.Span, _faults) is not (null or double.NaN)))
@@ -63,7 +63,7 @@ internal sealed class DatasetTrial
         foreach (var samples in route.IsShared ? _reader.Read(topic, message.Payload.Span, _faults) : [])
         {
             trial.Fields.UnionWith(_reader.Fields.Where((_, at) => !Array.TrueForAll(samples.Fields[at], double.IsNaN)));
-            if (trial.Readings.Count < SeenValue.Most)
+            if (trial.Readings.Count < SeenValue.MaxCount)
             {
                 trial.Readings.Add((samples.Device ?? _devices.Of(topic), message, samples.TimeSeconds, samples.Count));
             }

@@ -3,7 +3,7 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Finds the fields that identify the device in the messages of one topic.</summary>
 internal static class DeviceKeys
 {
-    private const int MostKeys = 3;
+    private const int MaxKeys = 3;
     private static readonly HashSet<string> s_plain = Words.Set(
         "device deviceid devicename devid deveui sensor sensorid machine machineid node nodeid host mac serial bn"
     );
@@ -26,7 +26,7 @@ internal static class DeviceKeys
             .ToList();
         if (form == "influx" && keys.FindAll(static key => key.Count > 1 && !s_classes.Contains(key.Name)) is [_, ..] tags)
         {
-            return [.. tags.Take(MostKeys).Select(static tag => tag.Name)];
+            return [.. tags.Take(MaxKeys).Select(static tag => tag.Name)];
         }
 
         // Receivers of radio sensors send model and id. An id is unique only within its model.

@@ -13,10 +13,10 @@ internal static class FieldKinds
     public const string Text = "text";
 
     // Five values of a noisy quantity rise in a row once in 120 tries.
-    private const int LeastRises = 4;
+    private const int MinRises = 4;
 
     // A slow part counter rises only once or twice during the survey.
-    private const int LeastWholeValues = 10;
+    private const int MinWholeValues = 10;
 
     private static readonly HashSet<string> s_quantities = Words.Set(
         "temp temperature heat humidity hum pressure bar power apower watts voltage volts current amps frequency freq load speed rpm "
@@ -86,7 +86,7 @@ internal static class FieldKinds
             || (
                 !IsQuantity(name)
                 && devices.Any(static field =>
-                    field.Rises >= LeastRises || field is { IsWhole: true, Rises: > 0, Count: >= LeastWholeValues }
+                    field.Rises >= MinRises || field is { IsWhole: true, Rises: > 0, Count: >= MinWholeValues }
                 )
             );
     }

@@ -4,9 +4,9 @@ namespace FlameEdge.Telemetry.Finding;
 internal sealed class FieldTrace(string name)
 {
     // The agent reads numbers in this range as seconds since 1970. From the third limit on, it reads them as smaller units.
-    private const double LeastSeconds = 9e8;
-    private const double MostSeconds = 2.6e9;
-    private const double LeastMilliseconds = 9e11;
+    private const double MinSeconds = 9e8;
+    private const double MaxSeconds = 2.6e9;
+    private const double MinMilliseconds = 9e11;
 
     private readonly Dictionary<string, double> _last = new(StringComparer.Ordinal);
     private int _texts;
@@ -80,5 +80,5 @@ internal sealed class FieldTrace(string name)
         _last[device] = value;
     }
 
-    private static bool HasSizeOfTime(double value) => value is (>= LeastSeconds and < MostSeconds) or >= LeastMilliseconds;
+    private static bool HasSizeOfTime(double value) => value is (>= MinSeconds and < MaxSeconds) or >= MinMilliseconds;
 }

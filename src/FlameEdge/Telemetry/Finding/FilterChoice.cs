@@ -5,8 +5,8 @@ namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>Narrows a dataset's filters until they match only the wanted topics. This may split it into several datasets.</summary>
 /// <param name="allowed">The filters that the user has named.</param>
-/// <param name="mostDevices">The maximum number of devices in one dataset.</param>
-internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevices)
+/// <param name="maxDevices">The maximum number of devices in one dataset.</param>
+internal sealed class FilterChoice(IReadOnlyList<string> allowed, int maxDevices)
 {
     /// <summary>Returns the datasets, each with its topics. Topics that no filter can separate are left out.</summary>
     /// <param name="draft">The dataset with its widest filters.</param>
@@ -44,7 +44,7 @@ internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevice
     }
 
     private bool HasTooMany(IEnumerable<TopicTrial> topics) =>
-        topics.SelectMany(static topic => topic.Devices).Distinct(StringComparer.Ordinal).Skip(mostDevices).Any();
+        topics.SelectMany(static topic => topic.Devices).Distinct(StringComparer.Ordinal).Skip(maxDevices).Any();
 
     private bool IsUsable(string filter) =>
         TopicFilter.Problem(DatasetDraft.Accepted(filter)) is null && allowed.Any(wide => TopicFilter.Covers(wide, filter));

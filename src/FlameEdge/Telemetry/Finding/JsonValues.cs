@@ -12,7 +12,7 @@ internal static class JsonValues
     public const string BaseName = "bn";
 
     // A short array holds phases or axes. A longer one holds samples.
-    private const int MostPlaces = 8;
+    private const int MaxPlaces = 8;
     private static readonly JsonReaderOptions s_bounds = new()
     {
         MaxDepth = 16,
@@ -29,7 +29,7 @@ internal static class JsonValues
         try
         {
             var reader = new Utf8JsonReader(payload, s_bounds);
-            while (readings.Count < SeenValue.Most && reader.Read())
+            while (readings.Count < SeenValue.MaxCount && reader.Read())
             {
                 using var document = JsonDocument.ParseValue(ref reader);
                 var root = document.RootElement;
@@ -48,7 +48,7 @@ internal static class JsonValues
 
     private static List<List<SeenValue>> OfList(string[] levels, JsonElement list)
     {
-        var items = list.EnumerateArray().Where(static item => item.ValueKind == JsonValueKind.Object).Take(SeenValue.Most).ToList();
+        var items = list.EnumerateArray().Where(static item => item.ValueKind == JsonValueKind.Object).Take(SeenValue.MaxCount).ToList();
         var senml = SenmlRecords.Are(list) ? new SenmlRecords() : null;
         if (senml is null && !items.Exists(IsTag))
         {
@@ -108,7 +108,7 @@ internal static class JsonValues
     private static void Add(List<SeenValue> values, string path, JsonElement element, bool isWrapped)
     {
         var isNested = element.ValueKind is JsonValueKind.Object or JsonValueKind.Array;
-        if (values.Count >= SeenValue.Most || (isNested && path.Length > TelemetryChecks.LongestName))
+        if (values.Count >= SeenValue.MaxCount || (isNested && path.Length > TelemetryChecks.LongestName))
         {
             return;
         }
@@ -141,17 +141,17 @@ internal static class JsonValues
     private static void AddList(List<SeenValue> values, string path, JsonElement list, bool isWrapped)
     {
         var length = list.GetArrayLength();
-        if (length > (isWrapped ? 0 : MostPlaces) && ReadingValue.Of(list[length - 1]) is { } last)
+        if (length > (isWrapped ? 0 : MaxPlaces) && ReadingValue.Of(list[length - 1]) is { } last)
         {
             values.Add(new(path, string.Empty, last) { Samples = length });
             return;
         }
 
-        foreach (var (place, item) in list.EnumerateArray().Take(isWrapped ? 0 : SeenValue.Most).Index())
+        foreach (var (place, item) in list.EnumerateArray().Take(isWrapped ? 0 : SeenValue.MaxCount).Index())
         {
             var level =
                 JsonItem.NameOf(item) is { } name ? JsonItem.LevelOf(name)
-                : place < MostPlaces ? $"{place}"
+                : place < MaxPlaces ? $"{place}"
                 : null;
             if (level is not null)
             {

@@ -10,8 +10,8 @@ namespace FlameEdge.Telemetry.Finding;
 internal sealed class OtherAgents(string self)
 {
     // These limits are far above any real fleet. They bound the memory if the broker holds junk.
-    private const int MostDevices = 65_536;
-    private const int MostModels = 1024;
+    private const int MaxDevices = 65_536;
+    private const int MaxModels = 1024;
     private const int LargestModelBytes = 16 << 10;
 
     private readonly Lock _gate = new();
@@ -77,7 +77,7 @@ internal sealed class OtherAgents(string self)
         {
             _forms.Remove(key);
             if (
-                _forms.Count < MostModels
+                _forms.Count < MaxModels
                 && payload.Length is > 0 and <= LargestModelBytes
                 && SafeName.IsSafe(key.Dataset)
                 && DatasetForm.Of(key.Agent, JsonNode.Parse(payload.Span)) is { } form
@@ -105,7 +105,7 @@ internal sealed class OtherAgents(string self)
 
     private void Note((string Agent, string Dataset) watcher, string device)
     {
-        if (_count < MostDevices && SafeName.IsSafe(device) && SafeName.IsSafe(watcher.Dataset))
+        if (_count < MaxDevices && SafeName.IsSafe(device) && SafeName.IsSafe(watcher.Dataset))
         {
             _count += (_watchers.GetValueOrDefault(device) ?? (_watchers[device] = [])).Add(watcher) ? 1 : 0;
         }

@@ -54,13 +54,13 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
     {
         List<List<SeenValue>> readings = [];
         var at = 0;
-        while (readings.Count < SeenValue.Most && InfluxLine.SkipToLine(text, ref at) && InfluxLine.Read(text, ref at) is { } line)
+        while (readings.Count < SeenValue.MaxCount && InfluxLine.SkipToLine(text, ref at) && InfluxLine.Read(text, ref at) is { } line)
         {
             var tags = line
                 .Tags.Prepend((Key: Measurement, Text: line.Measurement))
                 .Select(static tag => new SeenValue(tag.Key, tag.Text, null));
             var fields = line.Fields.Select(static field => new SeenValue(field.Key, field.Number is null ? "" : field.Text, field.Number));
-            readings.Add([.. tags.Concat(fields).Take(SeenValue.Most)]);
+            readings.Add([.. tags.Concat(fields).Take(SeenValue.MaxCount)]);
         }
 
         return readings.Count == 0 ? null : new("influx", readings);

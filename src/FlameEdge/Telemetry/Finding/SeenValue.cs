@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry.Finding;
 internal readonly record struct SeenValue(string Name, string Text, double? Number)
 {
     /// <summary>The maximum number of values listed for one reading, and of readings listed for one message.</summary>
-    public const int Most = 512;
+    public const int MaxCount = 512;
 
     /// <summary>The length of an array of samples, whose last one is <see cref="Number"/>; 0 for a single value.</summary>
     public int Samples { get; init; }

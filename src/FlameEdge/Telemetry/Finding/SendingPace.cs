@@ -13,7 +13,7 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
     // One message a second, with room for a sender that is a little late.
     private const double FastSeconds = 1.1;
     private const double WindowSeconds = 2;
-    private const int LeastSamples = 4;
+    private const int MinSamples = 4;
     private const int SilentPauses = 10;
     private const int Intervals = 3;
     private const int MinuteSeconds = 60;
@@ -60,14 +60,14 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
     /// </summary>
     public (string Key, JsonNode? Value)[] Window()
     {
-        var inWindow = Pause is { } pause and <= FastSeconds ? Math.Max(LeastSamples, Rounded(WindowSeconds / pause, 1) * Samples) : 1;
+        var inWindow = Pause is { } pause and <= FastSeconds ? Math.Max(MinSamples, Rounded(WindowSeconds / pause, 1) * Samples) : 1;
         var samples = (int)Math.Clamp(inWindow, Samples, WindowChecks.MaximumSamples);
         JsonArray features = samples > 1 ? new("mean", "std") : new("mean");
         return [("window", new JsonObject { ["samples"] = samples }), ("features", features)];
     }
 
     private static (double? Pause, bool IsSteady) OfSeries(
-        List<(string Device, HeardMessage Message, double? Time, int Samples)> readings,
+        List<(string Device, SurveyedMessage Message, double? Time, int Samples)> readings,
         double now
     )
     {
@@ -82,7 +82,7 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
         // A short burst of a few messages does not show a rate.
         var arrivals = readings.ConvertAll(static reading => reading.Message.Seconds);
         var span = arrivals[^1] - arrivals[0];
-        if (span <= 0 || (span < WindowSeconds && arrivals.Count < TopicSurvey.MostMessages))
+        if (span <= 0 || (span < WindowSeconds && arrivals.Count < TopicSurvey.MaxMessages))
         {
             return (null, false);
         }

@@ -13,7 +13,7 @@ internal sealed class SensorSource
     public required string[] Levels { get; init; }
 
     /// <summary>Its topics.</summary>
-    public required List<HeardTopic> Topics { get; init; }
+    public required List<SurveyedTopic> Topics { get; init; }
 
     /// <summary>Its measurements and counters, in the order of the messages.</summary>
     public required List<FieldTrace> Fields { get; init; }

@@ -9,7 +9,7 @@ internal static class SensorSources
     private const int RisesForAFall = 4;
 
     /// <summary>The sources of some topics. Topics that cannot be read are added to <paramref name="leftOut"/>.</summary>
-    public static List<SensorSource> Of(IEnumerable<HeardTopic> topics, List<LeftOut> leftOut)
+    public static List<SensorSource> Of(IEnumerable<SurveyedTopic> topics, List<LeftOut> leftOut)
     {
         List<SensorSource> sources = [];
         foreach (var sender in topics.GroupBy(static topic => SparkplugTopic.Of(topic.Name)?.Data ?? topic.Name, StringComparer.Ordinal))
@@ -35,18 +35,18 @@ internal static class SensorSources
         return [.. sources.Where(static source => source.Form != SeenMessage.Plain), .. Siblings(sources, leftOut)];
     }
 
-    private static SeenMessage UsualForm(string[] levels, HeardTopic topic)
+    private static SeenMessage UsualForm(string[] levels, SurveyedTopic topic)
     {
         var usual = topic
             .Messages.Select(message => SeenMessage.Of(levels, message.Payload.Span))
             .GroupBy(static message => (message.Form, Columns: message.Form == "csv" ? message.Readings[0].Count : 0))
             .OrderBy(static form => form.Count())
             .Last();
-        var readings = usual.SelectMany(static message => message.Readings).TakeLast(SeenValue.Most).ToList();
+        var readings = usual.SelectMany(static message => message.Readings).TakeLast(SeenValue.MaxCount).ToList();
         return new(usual.Key.Form, readings);
     }
 
-    private static SensorSource SourceOf(string[] levels, List<HeardTopic> topics, SeenMessage seen)
+    private static SensorSource SourceOf(string[] levels, List<SurveyedTopic> topics, SeenMessage seen)
     {
         var keys = DeviceKeys.Of(seen.Form, levels, seen.Readings);
         var traces = new OrderedDictionary<string, FieldTrace>(StringComparer.Ordinal);
@@ -57,7 +57,7 @@ internal static class SensorSources
             var device = string.Join('/', keys.Select(key => DeviceKeys.TextIn(reading, key)));
             repeats += previous.GetValueOrDefault(device)?.SequenceEqual(reading) == true ? 1 : 0;
             previous[device] = reading;
-            foreach (var value in reading.Where(value => traces.Count < SeenValue.Most || traces.ContainsKey(value.Name)))
+            foreach (var value in reading.Where(value => traces.Count < SeenValue.MaxCount || traces.ContainsKey(value.Name)))
             {
                 (traces.GetValueOrDefault(value.Name) ?? (traces[value.Name] = new(value.Name))).Add(device, value);
             }

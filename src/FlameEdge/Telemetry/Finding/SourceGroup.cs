@@ -4,7 +4,7 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="sources">At least one, all of one kind.</param>
 internal sealed class SourceGroup(List<SensorSource> sources)
 {
-    private const int MostDeviceLevels = 4;
+    private const int MaxDeviceLevels = 4;
 
     public List<SensorSource> Sources => sources;
 
@@ -37,7 +37,7 @@ internal sealed class SourceGroup(List<SensorSource> sources)
         if (first.DeviceFields.Count > 0)
         {
             var devices = sources.SelectMany(static source => source.Devices).ToList();
-            return devices.Distinct(StringComparer.Ordinal).Count() == devices.Count ? [] : [.. varying.TakeLast(MostDeviceLevels)];
+            return devices.Distinct(StringComparer.Ordinal).Count() == devices.Count ? [] : [.. varying.TakeLast(MaxDeviceLevels)];
         }
 
         if (first.Form == "sparkplug" && varying.Count == 0)
@@ -47,7 +47,7 @@ internal sealed class SourceGroup(List<SensorSource> sources)
 
         var topics = sources.Select(static source => string.Join('/', source.Levels)).Distinct(StringComparer.Ordinal).Count();
         var enough = varying.Count == 0 ? first.OpenLevels : varying.Where(level => CountAt(level) == topics);
-        return TopicWords.DeviceLevel(first.Levels, enough) is { } only ? [only] : [.. varying.TakeLast(MostDeviceLevels)];
+        return TopicWords.DeviceLevel(first.Levels, enough) is { } only ? [only] : [.. varying.TakeLast(MaxDeviceLevels)];
     }
 
     /// <summary>

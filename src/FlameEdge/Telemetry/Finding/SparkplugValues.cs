@@ -9,7 +9,7 @@ internal static class SparkplugValues
     public const int KindLevel = 2;
 
     /// <summary>Combines the birth and data messages of a sender into one message.</summary>
-    public static SeenMessage Of(SparkplugTopic sender, IEnumerable<HeardTopic> topics)
+    public static SeenMessage Of(SparkplugTopic sender, IEnumerable<SurveyedTopic> topics)
     {
         var messages = topics
             .SelectMany(static topic => topic.Messages, static (topic, message) => (SparkplugTopic.Of(topic.Name)?.Kind, Heard: message))
@@ -19,9 +19,9 @@ internal static class SparkplugValues
         var known = new SparkplugSender(sender, names);
         List<List<SeenValue>> readings = [];
         var why = "measures nothing";
-        foreach (var (kind, heard) in messages)
+        foreach (var (kind, surveyed) in messages)
         {
-            if (SparkplugMessage.Read(heard.Payload.Span) is not { IsCompressed: false } message)
+            if (SparkplugMessage.Read(surveyed.Payload.Span) is not { IsCompressed: false } message)
             {
                 why = "broken or compressed Sparkplug";
                 continue;
@@ -38,7 +38,7 @@ internal static class SparkplugValues
                 why = "Sparkplug aliases without a birth; request a rebirth of the node";
             }
 
-            if (ValuesOf(known, message).Take(SeenValue.Most).ToList() is [_, ..] values)
+            if (ValuesOf(known, message).Take(SeenValue.MaxCount).ToList() is [_, ..] values)
             {
                 readings.Add(values);
             }

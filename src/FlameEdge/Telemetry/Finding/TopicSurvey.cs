@@ -10,17 +10,17 @@ namespace FlameEdge.Telemetry.Finding;
 internal sealed class TopicSurvey(string prefix)
 {
     /// <summary>The maximum number of topics whose messages are kept.</summary>
-    public const int MostTopics = 2000;
+    public const int MaxTopics = 2000;
 
     /// <summary>The maximum number of messages kept for each topic.</summary>
-    public const int MostMessages = 50;
+    public const int MaxMessages = 50;
 
     /// <summary>The maximum size of all kept messages together.</summary>
-    public const int MostBytes = 64 << 20;
+    public const int MaxBytes = 64 << 20;
 
     // A few topics with large messages must not use up the memory of all others. Three messages are enough to measure a rate.
     private const int TopicBytes = 128 << 10;
-    private const int LeastMessages = 3;
+    private const int MinMessages = 3;
     private const string UsualPrefix = "flameedge";
 
     private readonly Lock _gate = new();
@@ -62,13 +62,13 @@ internal sealed class TopicSurvey(string prefix)
     /// <summary>
     /// Returns the topics received so far, sorted by name, the skipped topics, and a sentence for each limit that was reached.
     /// </summary>
-    public (List<HeardTopic> Topics, List<LeftOut> Skipped, List<string> Limits) Read()
+    public (List<SurveyedTopic> Topics, List<LeftOut> Skipped, List<string> Limits) Read()
     {
         lock (_gate)
         {
             var topics = _topics
                 .Where(static topic => topic.Value.Messages.Count > 0)
-                .Select(static topic => new HeardTopic(topic.Key, topic.Value.FirstSeconds, [.. topic.Value.Messages]))
+                .Select(static topic => new SurveyedTopic(topic.Key, topic.Value.FirstSeconds, [.. topic.Value.Messages]))
                 .OrderBy(static topic => topic.Name, StringComparer.Ordinal);
             var skipped = _skipped
                 .Where(topic => !_topics.ContainsKey(topic.Key))
@@ -91,7 +91,7 @@ internal sealed class TopicSurvey(string prefix)
 
     private void Skip(string topic, string why)
     {
-        if (_skipped.Count < MostTopics)
+        if (_skipped.Count < MaxTopics)
         {
             _skipped[ReceivedText.Key(topic)] = why;
         }
@@ -99,28 +99,28 @@ internal sealed class TopicSurvey(string prefix)
 
     private Kept? PlaceOf(string topic, double seconds)
     {
-        if (!_topics.TryGetValue(topic, out var kept) && _topics.Count == MostTopics)
+        if (!_topics.TryGetValue(topic, out var kept) && _topics.Count == MaxTopics)
         {
-            _limits.Add($"The broker has more than {MostTopics} topics, and the others were not read. Name fewer topics with a filter.");
+            _limits.Add($"The broker has more than {MaxTopics} topics, and the others were not read. Name fewer topics with a filter.");
             return null;
         }
 
         return kept ?? (_topics[topic] = new(seconds));
     }
 
-    private void Keep(Kept kept, HeardMessage message)
+    private void Keep(Kept kept, SurveyedMessage message)
     {
         kept.Messages.Enqueue(message);
         kept.Bytes += message.Payload.Length;
         _bytes += message.Payload.Length;
-        while (kept.Messages.Count > MostMessages || (kept.Bytes > TopicBytes && kept.Messages.Count > LeastMessages))
+        while (kept.Messages.Count > MaxMessages || (kept.Bytes > TopicBytes && kept.Messages.Count > MinMessages))
         {
             DropOldest(kept);
         }
 
-        while (_bytes > MostBytes)
+        while (_bytes > MaxBytes)
         {
-            _limits.Add($"The messages have more than {MostBytes >> 20} MB, and some were not read. Name fewer topics with a filter.");
+            _limits.Add($"The messages have more than {MaxBytes >> 20} MB, and some were not read. Name fewer topics with a filter.");
             DropOldest(kept);
         }
     }
@@ -134,7 +134,7 @@ internal sealed class TopicSurvey(string prefix)
 
     private sealed record Kept(double FirstSeconds)
     {
-        public Queue<HeardMessage> Messages { get; } = new();
+        public Queue<SurveyedMessage> Messages { get; } = new();
 
         public long Bytes { get; set; }
     }

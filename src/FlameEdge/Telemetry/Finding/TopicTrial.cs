@@ -2,13 +2,13 @@ namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>The values that the agent's reader found in the messages of one topic.</summary>
 /// <param name="Topic">The topic.</param>
-internal sealed record TopicTrial(HeardTopic Topic)
+internal sealed record TopicTrial(SurveyedTopic Topic)
 {
     /// <summary>The fields that had a value.</summary>
     public HashSet<string> Fields { get; } = new(StringComparer.Ordinal);
 
     /// <summary>The readings with a value, in the order of their arrival. The time is the sensor's, in seconds.</summary>
-    public List<(string Device, HeardMessage Message, double? Time, int Samples)> Readings { get; } = [];
+    public List<(string Device, SurveyedMessage Message, double? Time, int Samples)> Readings { get; } = [];
 
     /// <summary>The devices that had a value.</summary>
     public IEnumerable<string> Devices => Readings.Select(static reading => reading.Device).Distinct(StringComparer.Ordinal);

@@ -6,9 +6,9 @@ namespace FlameEdge.Telemetry.Payloads;
 internal static class AbsentField
 {
     /// <summary>The maximum number of a message's field names that are examined.</summary>
-    public const int MostNames = 64;
+    public const int MaxNames = 64;
 
-    private const int MostShown = 12;
+    private const int MaxShown = 12;
     private const int LongestList = 200;
 
     /// <summary>Describes the missing field and the remedy.</summary>
@@ -52,7 +52,7 @@ internal static class AbsentField
         var length = 0;
         var shown = names
             .OrderByDescending(other => other.AsSpan().CommonPrefixLength(name.AsSpan(0, name.LastIndexOf('.') + 1)))
-            .Take(MostShown)
+            .Take(MaxShown)
             .TakeWhile(other => (length += other.Length) <= LongestList)
             .ToList();
         return shown.Count == 0 ? "no usable field" : string.Join(", ", shown);
@@ -61,5 +61,5 @@ internal static class AbsentField
     private static bool EndsWith(string path, string end) =>
         path.Length > end.Length && path[^(end.Length + 1)] is '.' or '/' && path.EndsWith(end, StringComparison.OrdinalIgnoreCase);
 
-    private static IEnumerable<string> Usable(IEnumerable<string> names) => names.Take(MostNames).Where(TelemetryChecks.IsName).Distinct();
+    private static IEnumerable<string> Usable(IEnumerable<string> names) => names.Take(MaxNames).Where(TelemetryChecks.IsName).Distinct();
 }

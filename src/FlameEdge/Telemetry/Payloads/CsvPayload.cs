@@ -30,10 +30,10 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
                 continue;
             }
 
-            if (rows.Count == PayloadReader.MostSamples)
+            if (rows.Count == PayloadReader.MaxSamples)
             {
                 faults.Add(string.Empty, static () =>
-                    $"a message holds more than {PayloadReader.MostSamples} lines; send them in several messages"
+                    $"a message holds more than {PayloadReader.MaxSamples} lines; send them in several messages"
                 );
                 return [];
             }

@@ -8,7 +8,7 @@ internal static class JsonNames
     private const int Deepest = 6;
 
     // Trying a path takes longer with each level.
-    private const int MostDots = 12;
+    private const int MaxDots = 12;
 
     /// <summary>The paths of the numbers in an object.</summary>
     public static IEnumerable<string> OfNumbers(JsonElement root) =>
@@ -29,7 +29,7 @@ internal static class JsonNames
         !path.EndsWith(".id", StringComparison.Ordinal) && IsNumber(hit?.Unwrapped.Element);
 
     private static IEnumerable<string> Tried(IEnumerable<string> paths) =>
-        paths.Take(AbsentField.MostNames).Where(static path => TelemetryChecks.IsName(path) && path.AsSpan().Count('.') <= MostDots);
+        paths.Take(AbsentField.MaxNames).Where(static path => TelemetryChecks.IsName(path) && path.AsSpan().Count('.') <= MaxDots);
 
     private static IEnumerable<string> Paths(JsonElement element, string? path, int depth, Func<JsonElement?, bool> fits)
     {

@@ -21,7 +21,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
     {
         var samples = new List<TelemetrySamples>(1);
         var reader = new Utf8JsonReader(payload, s_bounds);
-        var room = PayloadReader.MostSamples;
+        var room = PayloadReader.MaxSamples;
         try
         {
             while (room >= 0 && reader.Read())

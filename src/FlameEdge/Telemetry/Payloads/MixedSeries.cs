@@ -8,14 +8,14 @@ namespace FlameEdge.Telemetry.Payloads;
 internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
 {
     // Further devices are not checked, because the first ones already reveal wrong settings.
-    private const int MostDevices = 256;
-    private const int MostIds = 256;
+    private const int MaxDevices = 256;
+    private const int MaxIds = 256;
     private readonly Dictionary<string, string?[]> _topics = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string?[]> _sources = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<string>> _ids = new(StringComparer.Ordinal);
     private readonly bool[] _isWarned = new bool[fields.Length];
     private bool _checksTopics = settings.Filter.AsSpan().ContainsAny('+', '#');
-    private int _idsLeft = settings.DeviceFields.Count == 0 ? MostIds : 0;
+    private int _idsLeft = settings.DeviceFields.Count == 0 ? MaxIds : 0;
 
     /// <summary>True during the first messages, while <see cref="NoteId"/> compares them.</summary>
     public bool ChecksIds => _idsLeft > 0;
@@ -97,5 +97,5 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
     }
 
     private string?[]? KnownOf(Dictionary<string, string?[]> byDevice, string device) =>
-        byDevice.GetValueOrDefault(device) ?? (byDevice.Count < MostDevices ? byDevice[device] = new string?[fields.Length] : null);
+        byDevice.GetValueOrDefault(device) ?? (byDevice.Count < MaxDevices ? byDevice[device] = new string?[fields.Length] : null);
 }

@@ -12,10 +12,10 @@ internal sealed class PayloadReader
     public const int LargestBytes = 64 << 10;
 
     /// <summary>The maximum number of samples in one message. Further samples are dropped.</summary>
-    public const int MostSamples = 4096;
+    public const int MaxSamples = 4096;
 
     /// <summary>The error text for a message with too many samples.</summary>
-    public static readonly string TooManySamples = $"a message holds more than {MostSamples} samples; send them in several messages";
+    public static readonly string TooManySamples = $"a message holds more than {MaxSamples} samples; send them in several messages";
 
     private readonly TelemetrySettings _settings;
     private readonly SampleMaker _maker;

@@ -9,7 +9,7 @@ internal sealed class SampleMaker
     private const double SameMomentSeconds = 0.5;
 
     // A sensor may send its battery level only in every sixth message.
-    private const int PatientReadings = 10;
+    private const int ReadingsBeforeWarning = 10;
 
     private readonly int _signCount;
     private readonly int[] _awaited;
@@ -30,7 +30,7 @@ internal sealed class SampleMaker
         Units = new(settings);
         _first = Math.Max(0, Array.FindIndex(Fields, static field => field is not null));
         _measured = settings.LearnsNumbers ? settings.Label.Field : null;
-        _awaited = [.. fields.Select(static field => field is null ? 0 : PatientReadings)];
+        _awaited = [.. fields.Select(static field => field is null ? 0 : ReadingsBeforeWarning)];
     }
 
     /// <summary>The fields in order; null for one that has a topic of its own.</summary>
@@ -87,7 +87,7 @@ internal sealed class SampleMaker
     public List<TelemetrySamples> MakeOfParts(string topic, List<Reading> parts, Func<IEnumerable<string>> names, PayloadFaults faults)
     {
         var samples = new List<TelemetrySamples>();
-        var room = PayloadReader.MostSamples;
+        var room = PayloadReader.MaxSamples;
         var without = new PayloadFaults();
         var readings = Joined(parts);
         foreach (var reading in readings)

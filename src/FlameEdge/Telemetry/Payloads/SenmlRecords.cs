@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry.Payloads;
 internal sealed class SenmlRecords
 {
     // Section 4.5.3: smaller times count from the moment of sending.
-    private const double LeastAbsolute = 1 << 28;
+    private const double MinAbsolute = 1 << 28;
 
     private string _baseName = string.Empty;
     private double? _baseTime;
@@ -54,7 +54,7 @@ internal sealed class SenmlRecords
         }
 
         var time = (_baseTime ?? 0) + (own ?? 0);
-        return new(time, time >= LeastAbsolute || (isNamed && time > 0) ? ReadingTime.Kinds.Number : ReadingTime.Kinds.Relative);
+        return new(time, time >= MinAbsolute || (isNamed && time > 0) ? ReadingTime.Kinds.Number : ReadingTime.Kinds.Relative);
     }
 
     /// <summary>The base value to add to a value that a path has found in the record.</summary>

@@ -8,7 +8,7 @@ namespace FlameEdge.Telemetry.Readings;
 internal sealed class CountedWindows(TelemetrySettings settings, int fieldCount) : IWindowCutter
 {
     // With a fixed rate, a reading that is further behind has already caused a gap, which ended the window.
-    private const int MostBehindWithRate = 2;
+    private const int MaxBehindWithRate = 2;
 
     private readonly WindowBuffer _buffer = new(settings, fieldCount);
     private readonly int _length = WindowBuffer.LengthsOf(settings).Samples;
@@ -45,7 +45,7 @@ internal sealed class CountedWindows(TelemetrySettings settings, int fieldCount)
     public bool TryInsert(TimedReading reading, List<SampleWindow> complete)
     {
         var fits =
-            reading.Samples.Count == 1 && reading.Behind < _length && (settings.RateHz is null || reading.Behind <= MostBehindWithRate);
+            reading.Samples.Count == 1 && reading.Behind < _length && (settings.RateHz is null || reading.Behind <= MaxBehindWithRate);
         if (fits)
         {
             Collect(_buffer.Insert(reading.Samples, reading.Behind), complete);

@@ -4,7 +4,7 @@ namespace FlameEdge.Telemetry.Readings;
 internal sealed class CounterRate
 {
     // Delayed messages arrive in a burst, and their arrival times would give enormous rates.
-    private const double LeastBetweenArrivals = 1;
+    private const double MinBetweenArrivals = 1;
 
     private (double Seconds, double Value)? _last;
     private (double Seconds, double Value)? _beforeFall;
@@ -28,7 +28,7 @@ internal sealed class CounterRate
             before is { } recent
             && value >= recent.Value
             && seconds - recent.Seconds is >= 0 and var span
-            && (isArrival ? span < LeastBetweenArrivals : span == 0)
+            && (isArrival ? span < MinBetweenArrivals : span == 0)
         )
         {
             return _rate;

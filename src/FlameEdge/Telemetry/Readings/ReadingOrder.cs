@@ -9,17 +9,17 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     /// <summary>
     /// The minimum seconds that a reading waits for a missing one. The wait grows if the device's readings have arrived later than that.
     /// </summary>
-    public const double LeastPatience = 5;
+    public const double MinPatience = 5;
 
     // A longer gap is an outage, and readings do not wait for it to be filled.
-    private const int MostMissing = 4;
+    private const int MaxMissing = 4;
     private const int ToSetClock = 3;
     private const double Hour = ReadingTimes.Hour;
 
     private readonly ReadingTimes _times = new(rateHz);
     private readonly List<TimedReading> _early = [];
     private readonly List<TimedReading> _doubted = [];
-    private double _patience = LeastPatience;
+    private double _patience = MinPatience;
     private double _shift;
 
     /// <summary>
@@ -35,8 +35,8 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         Math.Min(
             _times.Reach,
             Step == 0 ? double.MaxValue
-                : _times.IsSteady ? (MostMissing + 1.5) * Step
-                : Math.Max(20 * Step, MostMissing * _times.LongestStep)
+                : _times.IsSteady ? (MaxMissing + 1.5) * Step
+                : Math.Max(20 * Step, MaxMissing * _times.LongestStep)
         );
 
     // A gap in a backlog looks like a wrong time. Only the following readings, or their absence, show which it is.
@@ -89,18 +89,18 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     public void Release(double now, List<TimedReading> due)
     {
         ReleaseEarly(now, due);
-        if (HasLeapt && now - _doubted[^1].Arrival > Math.Max(_patience, MostMissing * Step))
+        if (HasLeapt && now - _doubted[^1].Arrival > Math.Max(_patience, MaxMissing * Step))
         {
             SetClock(due);
         }
     }
 
     /// <summary>Writes the state of the device's clock and a limited number of the released readings.</summary>
-    public void Write(BinaryWriter writer, int most)
+    public void Write(BinaryWriter writer, int maxReadings)
     {
         writer.Write(_patience);
         writer.Write(_shift);
-        _times.Write(writer, most);
+        _times.Write(writer, maxReadings);
     }
 
     /// <summary>Restores the stored state.</summary>
@@ -113,7 +113,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
 
     private void ReleaseEarly(double now, List<TimedReading> due)
     {
-        while (_early.Count > 0 && !(FollowsShortGap(_early[0]) && _early.Count <= MostMissing && now - _early[0].Arrival < _patience))
+        while (_early.Count > 0 && !(FollowsShortGap(_early[0]) && _early.Count <= MaxMissing && now - _early[0].Arrival < _patience))
         {
             Pass(_early[0], due);
             _early.RemoveAt(0);
@@ -150,7 +150,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         _times.IsSteady && Math.Abs(_times.Newest + Step - reading.Seconds - Hour) <= Step / 4;
 
     private bool FollowsShortGap(TimedReading reading) =>
-        _times.IsSteady && (reading.Seconds - _times.Newest) / Step is > 1.5 and < MostMissing + 1.5;
+        _times.IsSteady && (reading.Seconds - _times.Newest) / Step is > 1.5 and < MaxMissing + 1.5;
 
     private bool AgreesWithDoubted(TimedReading reading)
     {
@@ -216,9 +216,9 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     private void Pass(TimedReading reading, List<TimedReading> due)
     {
         var delay = _times.Add(reading);
-        if (reading.Behind is > 0 and <= MostMissing)
+        if (reading.Behind is > 0 and <= MaxMissing)
         {
-            _patience = Math.Max(_patience, Math.Min(2 * delay, MostMissing * Step));
+            _patience = Math.Max(_patience, Math.Min(2 * delay, MaxMissing * Step));
         }
 
         due.Add(reading);

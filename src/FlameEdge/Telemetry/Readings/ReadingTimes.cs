@@ -12,10 +12,10 @@ internal sealed class ReadingTimes(double? rateHz)
 
     private const int RememberedAtMost = 1024;
     private const int StepsOfRhythm = 9;
-    private const int LeastSteps = 3;
+    private const int MinSteps = 3;
 
     // More readings with the same time mean that the clock is coarse or has stopped. Equal values then do not prove a repeat.
-    private const int MostOfOneTime = 4;
+    private const int MaxOfOneTime = 4;
 
     private readonly List<(double Seconds, ulong Hash, double Arrival)> _known = [];
 
@@ -70,7 +70,7 @@ internal sealed class ReadingTimes(double? rateHz)
         }
 
         var end = After(reading.Seconds);
-        if (end >= MostOfOneTime && _known[end - MostOfOneTime].Seconds == reading.Seconds)
+        if (end >= MaxOfOneTime && _known[end - MaxOfOneTime].Seconds == reading.Seconds)
         {
             return false;
         }
@@ -105,15 +105,15 @@ internal sealed class ReadingTimes(double? rateHz)
     public void Clear() => _known.Clear();
 
     /// <summary>Writes the interval statistics and a limited number of the newest readings.</summary>
-    public void Write(BinaryWriter writer, int most)
+    public void Write(BinaryWriter writer, int maxReadings)
     {
         writer.Write(NewestArrival);
         writer.Write(Step);
         writer.Write(LongestStep);
         writer.Write(Reach);
         writer.Write(IsSteady);
-        writer.Write(Math.Min(most, _known.Count));
-        foreach (var (seconds, hash, arrival) in _known.TakeLast(most))
+        writer.Write(Math.Min(maxReadings, _known.Count));
+        foreach (var (seconds, hash, arrival) in _known.TakeLast(maxReadings))
         {
             writer.Write(seconds);
             writer.Write(hash);
@@ -153,7 +153,7 @@ internal sealed class ReadingTimes(double? rateHz)
     {
         Span<double> steps = stackalloc double[StepsOfRhythm];
         var count = 0;
-        for (var at = _known.Count - 1; at > 0 && at > _known.Count - (MostOfOneTime * StepsOfRhythm) && count < StepsOfRhythm; at--)
+        for (var at = _known.Count - 1; at > 0 && at > _known.Count - (MaxOfOneTime * StepsOfRhythm) && count < StepsOfRhythm; at--)
         {
             if (_known[at].Seconds - _known[at - 1].Seconds is > 0 and var step)
             {
@@ -171,7 +171,7 @@ internal sealed class ReadingTimes(double? rateHz)
             alike += Math.Abs(step - Step) <= Step / 4 ? 1 : 0;
         }
 
-        IsSteady = rateHz is not null || (alike >= LeastSteps && 3 * alike >= 2 * count);
+        IsSteady = rateHz is not null || (alike >= MinSteps && 3 * alike >= 2 * count);
 
         // While the interval is unknown, allow for a device that sends only once a week.
         Reach = count < 2 ? 7 * 24 * Hour : Math.Max(Hour, Math.Max(20 * Step, 2 * LongestStep));

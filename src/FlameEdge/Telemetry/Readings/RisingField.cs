@@ -6,10 +6,10 @@ internal sealed class RisingField
     private const double Day = 24 * ReadingTimes.Hour;
 
     // A sensor that sends seldom may rise a few times by chance.
-    private const int LeastRises = 12;
+    private const int MinRises = 12;
 
     // A longer pause counts as this long. A machine that warms up before and after a weekend has not risen for days.
-    private const double LongestStep = Day / LeastRises;
+    private const double LongestStep = Day / MinRises;
 
     private double _last = double.NaN;
     private double _lastAt;
@@ -33,11 +33,11 @@ internal sealed class RisingField
         }
         else if (value > _last)
         {
-            _rises = Math.Min(_rises + 1, LeastRises);
+            _rises = Math.Min(_rises + 1, MinRises);
         }
 
         _last = value;
-        if (_rises < LeastRises || seconds - _since < Day)
+        if (_rises < MinRises || seconds - _since < Day)
         {
             return false;
         }

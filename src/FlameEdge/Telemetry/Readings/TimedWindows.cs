@@ -23,7 +23,7 @@ internal sealed class TimedWindows : IWindowCutter
     {
         _length = settings.Window.Seconds.GetValueOrDefault();
         _step = settings.Window.Step ?? _length;
-        _longestPause = Math.Max(2 * _length, NumberTerms.TimeOf(settings.Hold)?.TotalSeconds ?? 0);
+        _longestPause = Math.Max(2 * _length, NumberLabelRules.TimeOf(settings.Hold)?.TotalSeconds ?? 0);
         _isCounter = [.. fields.Select(settings.Counters.Contains)];
     }
 

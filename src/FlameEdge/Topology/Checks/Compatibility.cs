@@ -29,14 +29,14 @@ internal static class Compatibility
     };
 
     /// <summary>Reports each conflicting pair once, at the feature that comes first in the list.</summary>
-    public static void Check(IReadOnlyList<Stand> stands, SpecProblems problems)
+    public static void Check(IReadOnlyList<FeatureTraits> features, SpecProblems problems)
     {
-        for (var first = 0; first < stands.Count; first++)
+        for (var first = 0; first < features.Count; first++)
         {
-            for (var second = first + 1; second < stands.Count; second++)
+            for (var second = first + 1; second < features.Count; second++)
             {
-                var one = stands[first];
-                var other = stands[second];
+                var one = features[first];
+                var other = features[second];
                 if (Overlap(one.On, other.On) && (Conflict(one, other) ?? Conflict(other, one)) is { } conflict)
                 {
                     var alternative = one.Alternative ?? other.Alternative;
@@ -49,7 +49,7 @@ internal static class Compatibility
     private static bool Overlap(IReadOnlyList<ChannelDraft>? one, IReadOnlyList<ChannelDraft>? other) =>
         one is null || other is null || one.Intersect(other).Any();
 
-    private static string? Conflict(Stand needing, Stand breaking) =>
+    private static string? Conflict(FeatureTraits needing, FeatureTraits breaking) =>
         (needing.Needs & breaking.Breaks) is var missing and not Traits.None
             ? $"{needing.Name} needs {s_phrases[(Traits)(1 << BitOperations.TrailingZeroCount((int)missing))]}, which {breaking.Name} prevents"
             : null;

@@ -58,17 +58,17 @@ internal static class GroupChecks
                 var distributes = (channel.FunctionTags ?? []).Any(entry =>
                     entry.Role.Value == role.Name.Value && entry.Tags.Any(tag => tag.Value == FunctionTags.Distribute)
                 );
-                var lonely = !distributes
+                var unused = !distributes
                     ? null
                     : role.Resolved.Find(association =>
                         association.Groups.TryGetValue(new(channel.Name.Value), out var group)
                         && !members.ContainsKey((channel.Name.Value, group.Value, other))
                     );
-                if (lonely is not null)
+                if (unused is not null)
                 {
-                    role.Resolved.Remove(lonely);
+                    role.Resolved.Remove(unused);
                     graph.Problems.Note(
-                        $"{channel}: group '{lonely.Groups[new(channel.Name.Value)].Value}' has no '{other}' in this job, so its {role} is left out"
+                        $"{channel}: group '{unused.Groups[new(channel.Name.Value)].Value}' has no '{other}' in this job, so its {role} is left out"
                     );
                     return true;
                 }

@@ -34,7 +34,7 @@ internal static class JobAssembly
         LiveChecks.Check(graph);
         NumberChecks.Check(graph);
         TreeChecks.Check(graph);
-        Compatibility.Check(Stands.Of(graph, isToRun: programs is not null), problems);
+        Compatibility.Check(JobFeatures.Of(graph, isToRun: programs is not null), problems);
         if (programs is not null)
         {
             ReplicaChecks.Check(graph);

@@ -97,7 +97,7 @@ public static class JobReader
             Personal = PersonalReader.Read(job.Mapping("personal"), problems),
             Sampler = SamplerReader.Read(job["sampler"], problems),
             SamplerNode = job["sampler"],
-            Backend = job.Scalar("backend") is { } backend ? LocatedName.Of(Fields.Settle(backend, Vocabulary.Own.Backends)) : null,
+            Backend = job.Scalar("backend") is { } backend ? LocatedName.Of(Fields.NormalizeCase(backend, Vocabulary.Own.Backends)) : null,
             Model = model,
             Training = TrainingReader.Training(job.Mapping("training"), training, "training", problems, isWhole: true, kinds: kinds),
             Rounds = SettingsReader.Rounds(rounds, model, problems),

@@ -12,7 +12,7 @@ internal static class TreeChecks
     private static readonly string[] s_ofNetworks = ["activation", "freeze", "trainLast"];
 
     /// <summary>The traits that trees need and break.</summary>
-    public static Stand StandAt(SpecNode model) =>
+    public static FeatureTraits TraitsAt(SpecNode model) =>
         new(Trees, model, Needs, Traits.SilentClients | Traits.PlainUpdates) { Alternative = Network };
 
     public static void Check(GraphIndex graph)

@@ -44,10 +44,10 @@ internal static class TreeDefaults
     // From the top down, since a middle aggregator can only pass on the changes that it receives.
     private static void SendChanges(GraphIndex graph, CodecSpec changes)
     {
-        var breaking = Stands.Of(graph, isToRun: true).Where(stand => stand.Breaks.HasFlag(Traits.LastModel)).ToList();
+        var breaking = JobFeatures.Of(graph, isToRun: true).Where(feature => feature.Breaks.HasFlag(Traits.LastModel)).ToList();
         var open = graph
             .Channels.Where(channel => !channel.NamesDownCodec && channel.RolesWith(FunctionTags.Distribute).Any())
-            .Where(channel => !breaking.Exists(stand => stand.On?.Contains(channel) != false))
+            .Where(channel => !breaking.Exists(feature => feature.On?.Contains(channel) != false))
             .ToList();
         while (open.Find(channel => ChannelsAbove(graph, channel).All(above => above.DownCodec == changes)) is { } next)
         {

@@ -159,7 +159,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
             return null;
         }
 
-        if (kinds.TryGetValue(Fields.Settle(kind, kinds.Keys).Text, out var known))
+        if (kinds.TryGetValue(Fields.NormalizeCase(kind, kinds.Keys).Text, out var known))
         {
             foreach (
                 var entry in fields.Node.Entries.Where(entry =>
@@ -180,7 +180,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
     {
         if (node is SpecScalar { IsNull: false } scalar)
         {
-            return LocatedName.Of(Fields.Settle(scalar, kinds.Keys));
+            return LocatedName.Of(Fields.NormalizeCase(scalar, kinds.Keys));
         }
 
         if (node is not null)

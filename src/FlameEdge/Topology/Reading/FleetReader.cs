@@ -9,7 +9,7 @@ internal static class FleetReader
     // A model is tried on live data for a day, and devices need time to collect new rows.
     private static readonly TimeSpan s_shortestRepeat = TimeSpan.FromHours(1);
     private static readonly TimeSpan s_longestRepeat = TimeSpan.FromDays(90);
-    private const int MostCanaries = 100;
+    private const int MaxCanaries = 100;
 
     public static FleetSpec Fleet(SpecMapping? node, SpecProblems problems)
     {
@@ -27,7 +27,7 @@ internal static class FleetReader
             Retries = fields.Whole("retries", 0, 1000) ?? basis.Retries,
             Patience = fields.Duration("patience"),
             Repeat = Repeat(fields),
-            Canary = fields.Whole("canary", 1, MostCanaries),
+            Canary = fields.Whole("canary", 1, MaxCanaries),
         };
     }
 

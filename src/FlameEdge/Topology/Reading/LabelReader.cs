@@ -28,7 +28,7 @@ internal sealed record ReadLabel(
 internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
 {
     // The scores of more labels would not fit into the message of a round.
-    private const int MostLabels = 8;
+    private const int MaxLabels = 8;
     private const int LongestUnit = 16;
     private static readonly string[] s_ofNumbers = ["ahead", "lags"];
     private static readonly TimeSpan s_longest = TimeSpan.FromDays(366);
@@ -155,9 +155,9 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             ); // not null: checked above
         }
 
-        if (labels.Length > MostLabels || labels.DistinctBy(static label => label.Column).Count() < labels.Length)
+        if (labels.Length > MaxLabels || labels.DistinctBy(static label => label.Column).Count() < labels.Length)
         {
-            Add(fields["label"]!, $"give at most {MostLabels} different labels"); // not null: it has items
+            Add(fields["label"]!, $"give at most {MaxLabels} different labels"); // not null: it has items
         }
     }
 

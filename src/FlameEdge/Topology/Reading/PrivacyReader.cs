@@ -39,7 +39,7 @@ internal static class PrivacyReader
             return null;
         }
 
-        if (Fields.Settle(kind, [PrivacySpec.Server, PrivacySpec.Client]).Text is not (PrivacySpec.Server or PrivacySpec.Client))
+        if (Fields.NormalizeCase(kind, [PrivacySpec.Server, PrivacySpec.Client]).Text is not (PrivacySpec.Server or PrivacySpec.Client))
         {
             problems.Add(
                 kind,

@@ -85,10 +85,10 @@ internal sealed class SelectorReader(string channel, KindCatalog kinds, SpecProb
     }
 
     // The number of workers to choose has no default, because it depends on the fleet.
-    private SelectorSpec Needed(LocatedName kind, SelectorSpec spec, Func<string, bool> isSaid)
+    private SelectorSpec Needed(LocatedName kind, SelectorSpec spec, Func<string, bool> isGiven)
     {
         var keys = Kinds.GetValueOrDefault(spec.Kind) ?? [];
-        if (keys.FirstOrDefault(key => key is "count" or "of" or "bytes" or "rate" && !isSaid(key)) is { } missing)
+        if (keys.FirstOrDefault(key => key is "count" or "of" or "bytes" or "rate" && !isGiven(key)) is { } missing)
         {
             problems.Add(
                 kind.Node,

@@ -55,8 +55,8 @@ internal static class SettingsReader
         return new()
         {
             Kind = kind is "linear" ? "softmax" : kind ?? "", // Both are one layer. The name softmax would mislead for a number.
-            Trees = fields.Whole("trees", 1, TreeSettings.MostTrees),
-            Depth = fields.Whole("depth", TreeSettings.LeastDepth, TreeSettings.MostDepth),
+            Trees = fields.Whole("trees", 1, TreeSettings.MaxTrees),
+            Depth = fields.Whole("depth", TreeSettings.MinDepth, TreeSettings.MaxDepth),
             Hidden = Sizes(fields, "hidden"),
             Input = fields["input"] is null ? null : Sizes(fields, "input"),
             Classes = fields.Whole("classes", 2, 1 << 20),

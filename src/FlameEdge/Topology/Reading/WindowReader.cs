@@ -27,7 +27,7 @@ internal static class WindowReader
     {
         if (
             fields.Required("samples", "give the rows of one window, such as samples: 256") is null
-            || fields.Whole("samples", 1, WindowSpec.MostSamples) is not { } samples
+            || fields.Whole("samples", 1, WindowSpec.MaxSamples) is not { } samples
         )
         {
             return null;
@@ -56,7 +56,7 @@ internal static class WindowReader
 
         foreach (var word in fields.Scalars("features"))
         {
-            if (WindowSpec.Known.Contains(Fields.Settle(word, WindowSpec.Known).Text))
+            if (WindowSpec.Known.Contains(Fields.NormalizeCase(word, WindowSpec.Known).Text))
             {
                 yield return word.Text;
                 continue;

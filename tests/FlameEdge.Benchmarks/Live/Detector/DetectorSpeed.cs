@@ -26,7 +26,7 @@ internal static class DetectorSpeed
 
     private static void Measure(TextWriter output, string name, TelemetrySettings dataset)
     {
-        var watch = new UsualWatch(MonitorTerms.Of(new(), dataset), null, TimeSpan.Zero);
+        var watch = new UsualWatch(MonitorRules.Of(new(), dataset), null, TimeSpan.Zero);
         var random = new PortableRandom(1);
         var days = new List<(double Microseconds, long Bytes)>();
         for (var day = 0; day < Days; day++)

@@ -148,7 +148,7 @@ public sealed class YoungSiteTests
     {
         var site = TestSite.Knowing(0, 4);
         site.Answer("ok", site.Machine.Windows(200, Healthy));
-        var publisher = new RecordPublisher(site.Time) { CountedUpTo = RelativeHelp.MostRows };
+        var publisher = new RecordPublisher(site.Time) { CountedUpTo = RelativeHelp.MaxRows };
         Assert.True(publisher.IsDue(site.Record()));
         Assert.False(publisher.IsDue(site.Record()));
 

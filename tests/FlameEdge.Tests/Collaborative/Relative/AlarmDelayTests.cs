@@ -86,7 +86,7 @@ public sealed class AlarmDelayTests
     {
         Assert.Null(played.Monitor.Requests.Answer(TestSite.Device, $$"""{"from":"{{from:O}}","class":"{{name}}"}"""));
         await played.PlayAsync(TimeSpan.FromMilliseconds(1), TimeSpan.FromMilliseconds(1));
-        site.Rows.Learn(await new PeoplesRows(played.State, "plant", played.Monitor.Terms.Form).AllAsync(CancellationToken.None));
+        site.Rows.Learn(await new AnswerRows(played.State, "plant", played.Monitor.Terms.Form).AllAsync(CancellationToken.None));
         site.Work();
     }
 }

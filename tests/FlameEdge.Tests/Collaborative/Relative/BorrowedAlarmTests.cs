@@ -161,7 +161,7 @@ public sealed class BorrowedAlarmTests
     {
         Assert.Null(_played.Monitor.Requests.Answer(TestSite.Device, answer));
         await _played.PlayAsync(s_quick, s_quick);
-        _site.Rows.Learn(await new PeoplesRows(_played.State, "plant", _played.Monitor.Terms.Form).AllAsync(CancellationToken.None));
+        _site.Rows.Learn(await new AnswerRows(_played.State, "plant", _played.Monitor.Terms.Form).AllAsync(CancellationToken.None));
         _site.Work();
     }
 }

@@ -31,7 +31,7 @@ public sealed class LendingDutyTests : IAsyncLifetime
     private readonly PortableRandom _random = new(1);
     private ScriptedSite? _neighbour;
     private IChannel? _theirs;
-    private Outbox? _outbox;
+    private SiteSender? _outbox;
     private LendingDuty? _duty;
     private int _place;
 

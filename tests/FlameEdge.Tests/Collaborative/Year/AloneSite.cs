@@ -23,7 +23,7 @@ internal static class AloneSite
         for (var window = 0; window < windows; window++)
         {
             clock.Advance(SimulatedYear.Step);
-            await followed.TellAnswersAsync(s_dataset, CancellationToken.None);
+            await followed.PassAnswersAsync(s_dataset, CancellationToken.None);
             while (rows.Take() is { } batch)
             {
                 site.IsAsking = past <= 0;

@@ -82,7 +82,7 @@ internal sealed class WatchedMachine(Climate climate, ulong seed, int number, in
     public Task<string?> AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>
         Task.FromResult<string?>(null);
 
-    public Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken)
+    public Task PassAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
         if (_windows > 0)
         {

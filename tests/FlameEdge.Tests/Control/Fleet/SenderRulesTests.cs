@@ -96,10 +96,10 @@ public class SenderRulesTests
         var fleet = Running();
         fleet.Post("a", BulletinKind.State, """{"agent":"a","incarnation":1,"state":"ready","epoch":6000}"""u8.ToArray());
         Assert.Null(fleet.Core.Claims.Superseded);
-        Assert.Equal(BulletinTopic.OfFleet(new AgentId("a"), BulletinKind.Task), fleet.Core.Claims.TakeRumour(TimeSpan.FromMinutes(1)));
+        Assert.Equal(BulletinTopic.OfFleet(new AgentId("a"), BulletinKind.Task), fleet.Core.Claims.TakeSourceToCheck(TimeSpan.FromMinutes(1)));
 
         fleet.Post("a", BulletinKind.State, """{"agent":"a","incarnation":1,"state":"ready","epoch":7000}"""u8.ToArray());
-        Assert.Null(fleet.Core.Claims.TakeRumour(TimeSpan.FromMinutes(2)));
+        Assert.Null(fleet.Core.Claims.TakeSourceToCheck(TimeSpan.FromMinutes(2)));
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public class SenderRulesTests
         for (var start = 0; start < 100; start++)
         {
             var before = claims.Epoch;
-            claims.Hear(NoticeValues.Largest, default);
+            claims.NoteReported(NoticeValues.Largest, default);
             claims.See(NoticeValues.Largest, "a");
             claims.Claim();
             Assert.InRange(claims.Epoch, before + 1, before + 1_000_005);

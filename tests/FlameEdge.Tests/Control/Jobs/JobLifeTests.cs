@@ -401,9 +401,9 @@ public class JobLifeTests
         var fleet = TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"lines","onBoard":"line-*"}]""", fleet: """{"patience":"30s"}"""));
         fleet.Review();
-        var terms = fleet.Core.Lives["demo"].Terms;
+        var terms = fleet.Core.Lives["demo"].FleetSettings;
         fleet.Pass(29).Pass(0.5);
-        Assert.Same(terms, fleet.Core.Lives["demo"].Terms);
+        Assert.Same(terms, fleet.Core.Lives["demo"].FleetSettings);
         Assert.Equal((JobPhase.Waiting, "no agent has a dataset line-* on board"), (fleet.Status().State, fleet.Status().Reason));
         fleet.Pass(0.5);
         Assert.Equal(JobPhase.Refused, fleet.Status().State);

@@ -18,7 +18,7 @@ public sealed class OlderSignTests
         fleet.Alive("gw", new("s", 5, AliveNote.Online), TimeSpan.FromSeconds(2));
         Assert.False(fleet.Find("gw")!.IsUp);
 
-        fleet.Heard("gw", TimeSpan.FromSeconds(3));
+        fleet.NoteHeartbeat("gw", TimeSpan.FromSeconds(3));
 
         Assert.Equal(isUp, fleet.Find("gw")!.IsUp);
     }

@@ -65,7 +65,7 @@ internal sealed class RepeatingJob
     /// <summary>An agent reports on its model, as its monitor does.</summary>
     public void Say(string agent, string json)
     {
-        Fleet.Core.HearOfModel(agent, Encoding.UTF8.GetBytes(json));
+        Fleet.Core.TakeModelReport(agent, Encoding.UTF8.GetBytes(json));
         Fleet.Review();
     }
 

@@ -205,7 +205,7 @@ internal sealed class ScriptedFleet
         Clock += TimeSpan.FromSeconds(seconds);
         foreach (var agent in _alive.Keys.Where(agent => !Silent.Contains(agent)))
         {
-            Core.Fleet.Heard(agent, Clock);
+            Core.Fleet.NoteHeartbeat(agent, Clock);
         }
 
         Review();

@@ -84,7 +84,7 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
 
         // Another model of the same round is nothing to the trainer either.
         var asked = new[] { Round(3), Round(3), Round(3) with { Ticket = 1 }, Round(3) with { Ticket = 2 }, Round(4) };
-        Assert.Equal([1, 1, 2, 4, null], asked.Select(terms => _shares[other].PatienceBehind(terms) / ReplicaMembers.Moment));
+        Assert.Equal([1, 1, 2, 4, null], asked.Select(terms => _shares[other].PatienceBehind(terms) / ReplicaMembers.SwitchTime));
         Assert.Equal(first, _chooser.Bind("run", 3, other).To);
         Assert.Equal(other, _chooser.Bind("run", 4, other).To);
     }
@@ -116,11 +116,11 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
         await _shares[first].OpenAsync(TestContext.Current.CancellationToken);
         await HeardAsync(first, card => card.Replica?.With == other.Value);
 
-        Assert.InRange(await TimeOfAsync(3, []), ReplicaMembers.Moment * 0.9, TimeSpan.MaxValue);
-        Assert.InRange(await TimeOfAsync(4, []), TimeSpan.Zero, ReplicaMembers.Moment * 0.5);
+        Assert.InRange(await TimeOfAsync(3, []), ReplicaMembers.SwitchTime * 0.9, TimeSpan.MaxValue);
+        Assert.InRange(await TimeOfAsync(4, []), TimeSpan.Zero, ReplicaMembers.SwitchTime * 0.5);
         _chooser.Rest();
         await HeardAsync(first, card => card.Replica?.With == first.Value);
-        Assert.InRange(await TimeOfAsync(5, [s_trainer]), TimeSpan.Zero, ReplicaMembers.Moment * 0.5);
+        Assert.InRange(await TimeOfAsync(5, [s_trainer]), TimeSpan.Zero, ReplicaMembers.SwitchTime * 0.5);
 
         async Task<TimeSpan> TimeOfAsync(int round, IEnumerable<WorkerId> members)
         {

@@ -56,7 +56,7 @@ public sealed class BalancedSamplesTests : IDisposable
     {
         using var samples = Open();
         Learn(samples);
-        samples.Tell(onTheWay);
+        samples.RecordTransferTime(onTheWay);
         var before = Losses(samples).ToArray();
         _trainer.Load([2, -2, 1, -1, 0, 0]);
 

@@ -54,7 +54,7 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     public async Task An_outbox_has_the_bytes_of_its_last_update_and_no_file_of_the_one_before(int length, int files)
     {
         var body = Body(length);
-        var outbox = new Outbox(_state, s_owner);
+        var outbox = new LastUpdateStore(_state, s_owner);
         var head = new UpdateHead
         {
             Run = "run",
@@ -81,8 +81,8 @@ public sealed class UpdateBodyTests : IAsyncDisposable
             Base = "base",
             Samples = 4,
         };
-        var outbox = new Outbox(state, s_owner);
-        foreach (var (round, writer) in new[] { outbox, outbox, new Outbox(state, s_owner), outbox }.Index())
+        var outbox = new LastUpdateStore(state, s_owner);
+        foreach (var (round, writer) in new[] { outbox, outbox, new LastUpdateStore(state, s_owner), outbox }.Index())
         {
             var body = Body(20_000 + round);
 

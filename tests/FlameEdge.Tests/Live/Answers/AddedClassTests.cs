@@ -152,7 +152,7 @@ public sealed class AddedClassTests
     public async Task Home_Assistant_offers_an_added_class()
     {
         var added = await AddedClasses.LoadAsync(new MemoryStateStore(), "saws", TestContext.Current.CancellationToken);
-        var terms = MonitorTerms.Of(
+        var terms = MonitorRules.Of(
             new() { Dataset = "saws" },
             new()
             {
@@ -165,7 +165,7 @@ public sealed class AddedClassTests
             Added = added,
         };
         var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), new DeviceAnnouncement(new TestBoard(), new("gw-1"), terms).Of);
-        monitor.Hear(string.Empty);
+        monitor.NoteMessage(string.Empty);
         monitor.TakeDue();
 
         Assert.Null(await added.AddAsync("belt", terms.Classes, TestContext.Current.CancellationToken));

@@ -165,5 +165,5 @@ public sealed class AnswerTests
         return played;
     }
 
-    private static PeoplesRows RowsOf(PlayedRun played) => new(played.State, "presses", RowForm.Of(played.Dataset));
+    private static AnswerRows RowsOf(PlayedRun played) => new(played.State, "presses", RowForm.Of(played.Dataset));
 }

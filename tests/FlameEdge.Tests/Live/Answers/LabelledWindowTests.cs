@@ -88,7 +88,7 @@ public sealed class LabelledWindowTests
             await AnswerAsync("bearing");
         }
 
-        var rows = new PeoplesRows(_played.State, "presses", _played.Monitor.Terms.Form);
+        var rows = new AnswerRows(_played.State, "presses", _played.Monitor.Terms.Form);
         Assert.Equal([1, 2, 3, 4, 5], (await rows.AllAsync(CancellationToken.None)).Select(static answer => answer.Number));
 
         await AnswerAsync("usual");
@@ -147,7 +147,7 @@ public sealed class LabelledWindowTests
     }
 
     private Task<IReadOnlyList<LabelledRow>> RowsAsync() =>
-        new PeoplesRows(_played.State, "presses", _played.Monitor.Terms.Form).LearnedAsync(CancellationToken.None);
+        new AnswerRows(_played.State, "presses", _played.Monitor.Terms.Form).LearnedAsync(CancellationToken.None);
 
     private LiveState State() =>
         JsonSerializer.Deserialize(_played.Board.Retained[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;

@@ -60,7 +60,7 @@ public sealed class LateRequestTests
 
         Assert.Equal(declared, Assert.Single(await RowsAsync(played)).Class);
         var dataset = Played(answered).Dataset;
-        Assert.Equal([0, 1], await new PeoplesTelemetry(played.State, dataset).CountAsync(dataset.Classes, null, CancellationToken.None));
+        Assert.Equal([0, 1], await new AnswerTelemetry(played.State, dataset).CountAsync(dataset.Classes, null, CancellationToken.None));
     }
 
     [Fact]
@@ -93,5 +93,5 @@ public sealed class LateRequestTests
         );
 
     private static Task<IReadOnlyList<LabelledRow>> RowsAsync(PlayedRun played) =>
-        new PeoplesRows(played.State, "presses", RowForm.Of(played.Dataset)).LearnedAsync(CancellationToken.None);
+        new AnswerRows(played.State, "presses", RowForm.Of(played.Dataset)).LearnedAsync(CancellationToken.None);
 }

@@ -81,7 +81,7 @@ public sealed class PeoplesRowsTests
     private static IEnumerable<int> Hours(IEnumerable<LabelledRow> rows, string name) =>
         rows.Where(row => row.Class == name).Select(static row => (int)row.Values[0]);
 
-    private PeoplesRows Rows(RowForm? form = null) => new(_state, "presses", form ?? s_form);
+    private AnswerRows Rows(RowForm? form = null) => new(_state, "presses", form ?? s_form);
 
     // The first value is the hour.
     private Task PutAsync(string name, int hour, int count, string device = "press-1")

@@ -82,7 +82,7 @@ internal sealed class PlayedSaw
     /// <summary>The vibration of each row that is kept, by class.</summary>
     public async Task<ILookup<string, float>> RowsAsync()
     {
-        var answers = await new PeoplesRows(Run.State, "saws", Run.Monitor.Terms.Form).AllAsync(CancellationToken.None);
+        var answers = await new AnswerRows(Run.State, "saws", Run.Monitor.Terms.Form).AllAsync(CancellationToken.None);
         return answers
             .SelectMany(static answer => answer.Windows.Select(window => (answer.Class, Vibration: window[0])))
             .ToLookup(static row => row.Class, static row => row.Vibration, StringComparer.Ordinal);

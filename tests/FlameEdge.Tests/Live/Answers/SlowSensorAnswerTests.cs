@@ -50,7 +50,7 @@ public sealed class SlowSensorAnswerTests
         Assert.Null(agent.Monitor.Requests.Answer("a", "warm"));
         await agent.TurnAsync();
 
-        var rows = await new PeoplesRows(agent.State, "rooms", RowForm.Of(dataset)).LearnedAsync(CancellationToken.None);
+        var rows = await new AnswerRows(agent.State, "rooms", RowForm.Of(dataset)).LearnedAsync(CancellationToken.None);
         Assert.Equal(warm, rows.Select(static row => row.Values[0]));
     }
 

@@ -96,7 +96,7 @@ public sealed class DailyChecksTests
     public void A_window_allocates_nothing()
     {
         var dataset = new TelemetrySettings { Name = "d", Fields = [.. Enumerable.Range(0, 8).Select(static field => $"f{field}")] };
-        var watch = new UsualWatch(MonitorTerms.Of(new() { Dataset = "d" }, dataset), null, TimeSpan.Zero);
+        var watch = new UsualWatch(MonitorRules.Of(new() { Dataset = "d" }, dataset), null, TimeSpan.Zero);
         var random = new PortableRandom(1);
         var rows = Enumerable.Range(0, 1000).Select(step => RowOf(TimeSpan.FromMinutes(10 * step), random)).ToList();
         rows[..900].ForEach(Take);

@@ -41,7 +41,7 @@ public sealed class PeerTests
             var weather = 15 + (8 * Math.Sin(agent.Time.Elapsed.TotalHours / 5));
             for (var room = 0; room < rooms; room++)
             {
-                agent.Monitor.Hear($"r{room}");
+                agent.Monitor.NoteMessage($"r{room}");
                 agent.Monitor.Take($"r{room}", [(float)(weather + (0.4 * random.Normal()) + (room == 1 ? more : 0))]);
             }
         }

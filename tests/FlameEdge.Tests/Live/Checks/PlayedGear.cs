@@ -72,7 +72,7 @@ internal sealed class PlayedGear
         };
         var values = new Dictionary<string, double>(Sound);
         Fault(values);
-        Agent.Monitor.Hear("a");
+        Agent.Monitor.NoteMessage("a");
         Agent.Monitor.Take("a", [.. Dataset.Fields.Select(field => (float)values[field])]);
     }
 }

@@ -206,7 +206,7 @@ public sealed class SlowSensorTests
         {
             await _agent.PlayAsync((s_hour / 2) - raiseAfter, (s_hour / 2) - raiseAfter, () =>
             {
-                _agent.Monitor.Hear("a");
+                _agent.Monitor.NoteMessage("a");
                 _agent.Monitor.Take("a", [(float)celsius()]);
             });
             await _agent.PlayAsync(raiseAfter, raiseAfter);

@@ -136,10 +136,10 @@ public sealed class ManyDevicesTests
 
     private static DatasetMonitor Watching(TestClock time)
     {
-        var monitor = new DatasetMonitor(MonitorTerms.Of(new() { Dataset = "rooms", SilentAfter = "1h" }, PlayedRoom.Dataset), time);
+        var monitor = new DatasetMonitor(MonitorRules.Of(new() { Dataset = "rooms", SilentAfter = "1h" }, PlayedRoom.Dataset), time);
         for (var device = 0; device < Devices; device++)
         {
-            monitor.Hear($"r{device}");
+            monitor.NoteMessage($"r{device}");
             monitor.Take($"r{device}", [4, 60]);
         }
 

@@ -29,7 +29,7 @@ internal sealed class PlayedMonitor
             Features = ["mean", "std"],
             DeviceLevel = hasDevices ? 1 : null,
         };
-        Monitor = new(MonitorTerms.Of(settings ?? new() { Dataset = "presses" }, dataset), Time);
+        Monitor = new(MonitorRules.Of(settings ?? new() { Dataset = "presses" }, dataset), Time);
         Monitor.Restore(memories ?? []);
     }
 
@@ -57,7 +57,7 @@ internal sealed class PlayedMonitor
             Time.Advance(TimeSpan.FromSeconds(1));
             foreach (var (device, window) in windows)
             {
-                Monitor.Hear(device);
+                Monitor.NoteMessage(device);
                 Monitor.Take(device, window);
             }
 

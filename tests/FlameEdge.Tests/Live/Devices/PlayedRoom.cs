@@ -40,12 +40,12 @@ internal static class PlayedRoom
     /// <summary>A message with both values.</summary>
     public static void Measure(this PlayedAgent agent, float celsius, float damp = 60, string device = "a")
     {
-        agent.Monitor.Hear(device, new(Both, 0));
+        agent.Monitor.NoteMessage(device, new(Both, 0));
         agent.Monitor.Take(device, [celsius, damp]);
     }
 
     /// <summary>A message of the device <c>a</c> that makes no window.</summary>
-    public static void Report(this PlayedAgent agent, ulong valued, ulong missing) => agent.Monitor.Hear("a", new(valued, missing));
+    public static void Report(this PlayedAgent agent, ulong valued, ulong missing) => agent.Monitor.NoteMessage("a", new(valued, missing));
 
     /// <summary>Lets seconds pass, each with a turn.</summary>
     public static Task SecondsAsync(this PlayedAgent agent, int seconds, Action? send = null) =>

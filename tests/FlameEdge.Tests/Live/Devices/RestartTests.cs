@@ -79,7 +79,7 @@ public sealed class RestartTests
             played.Time.Advance(TimeSpan.FromSeconds(1));
             if (second % every == 0)
             {
-                played.Monitor.Hear("a");
+                played.Monitor.NoteMessage("a");
             }
 
             var stored = played.Monitor.TakeDue().Memories.Count;

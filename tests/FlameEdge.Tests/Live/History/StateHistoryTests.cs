@@ -69,7 +69,7 @@ public sealed class StateHistoryTests
         Assert.InRange(
             (await _state.ListAsync("live_states", CancellationToken.None)).Sum(static day => day.Value.Length),
             1,
-            2 * StateHistory.MostBytes
+            2 * StateHistory.MaxBytes
         );
         Assert.Equal(shown.OrderBy(static state => state.Time), shown);
     }

@@ -12,7 +12,7 @@ public sealed class AnnouncedClassesTests
     [Fact]
     public void A_model_with_other_classes_announces_the_devices_again()
     {
-        var terms = new MonitorTerms
+        var terms = new MonitorRules
         {
             Dataset = "presses",
             Form = new(["x"], string.Empty),
@@ -24,7 +24,7 @@ public sealed class AnnouncedClassesTests
         var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), (level, _, outputs) =>
             Encoding.UTF8.GetBytes($"{level}: {string.Join(", ", outputs.Classes)}")
         );
-        monitor.Hear("press-1");
+        monitor.NoteMessage("press-1");
 
         monitor.Model.Use(new Named("healthy", "bearing"));
         Assert.Equal(["press-1: healthy, bearing"], Announced(monitor));

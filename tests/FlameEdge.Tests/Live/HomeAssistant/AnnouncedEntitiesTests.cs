@@ -12,7 +12,7 @@ namespace FlameEdge.Tests.Live.HomeAssistant;
 /// <summary>Entities come and go with the monitor's settings, and keep their ids.</summary>
 public sealed class AnnouncedEntitiesTests
 {
-    private static readonly MonitorTerms s_terms = new()
+    private static readonly MonitorRules s_terms = new()
     {
         Dataset = "ovens",
         Form = new(["x"], string.Empty),
@@ -75,7 +75,7 @@ public sealed class AnnouncedEntitiesTests
     public void A_forgotten_device_loses_its_announcement_before_its_state()
     {
         var monitor = new DatasetMonitor(s_terms, new FakeTimeProvider(), static (_, _, _) => [1]);
-        monitor.Hear("oven-1");
+        monitor.NoteMessage("oven-1");
         monitor.TakeDue();
 
         Assert.Null(monitor.Requests.Command("oven-1", "forget"));
@@ -91,7 +91,7 @@ public sealed class AnnouncedEntitiesTests
         var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), terms) { Entities = _entities };
         var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), announcement.Of);
 
-        monitor.Hear("oven-1");
+        monitor.NoteMessage("oven-1");
 
         var message = Assert.Single(monitor.TakeDue().Posts, static post => post.Kind == LiveKind.Discovery).Payload;
         Assert.Null(JsonNode.Parse(message)?["cmps"]?["heat_value"]);
@@ -138,7 +138,7 @@ public sealed class AnnouncedEntitiesTests
         Assert.Equal(("all", "Pause"), ((string?)message?["dev"]?["name"], (string?)message?["cmps"]?["pause"]?["name"]));
     }
 
-    private JsonNode Announce(MonitorTerms terms, ModelOutputs outputs, string? id = null)
+    private JsonNode Announce(MonitorRules terms, ModelOutputs outputs, string? id = null)
     {
         var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), terms)
         {

@@ -199,7 +199,7 @@ public sealed class DeviceAnnouncementTests
 
     private static byte[] Announce(string level, string name, string? model, ModelOutputs outputs, IReadOnlyList<string>? ofDataset = null)
     {
-        var terms = new MonitorTerms
+        var terms = new MonitorRules
         {
             Dataset = "presses",
             Form = new([], string.Empty),

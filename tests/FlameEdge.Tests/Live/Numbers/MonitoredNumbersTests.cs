@@ -187,13 +187,13 @@ public sealed class MonitoredNumbersTests
             Features = ["mean"],
             Label = new() { Fields = ["x", "power"] },
         };
-        var terms = FlameEdge.Live.Devices.MonitorTerms.Of(new() { Dataset = "presses" }, dataset);
+        var terms = FlameEdge.Live.Devices.MonitorRules.Of(new() { Dataset = "presses" }, dataset);
         var monitor = new FlameEdge.Live.Devices.DatasetMonitor(terms, TimeProvider.System);
         Assert.Equal(["x mean", "power mean"], terms.Values);
 
         monitor.Take(string.Empty, [1], [1, 2]);
         monitor.Take(string.Empty, [1]);
-        Assert.True(terms.IsSame(FlameEdge.Live.Devices.MonitorTerms.Of(new() { Dataset = "presses" }, dataset)));
+        Assert.True(terms.IsSame(FlameEdge.Live.Devices.MonitorRules.Of(new() { Dataset = "presses" }, dataset)));
     }
 
     private static LiveState State(PlayedRun run) =>

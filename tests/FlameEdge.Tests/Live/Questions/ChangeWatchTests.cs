@@ -71,7 +71,7 @@ public sealed class ChangeWatchTests
 
     private static int Count(int step, Func<double> noise, Func<double, Func<double>, double>[] signals)
     {
-        var terms = MonitorTerms.Of(
+        var terms = MonitorRules.Of(
             new() { Dataset = "plant" },
             new()
             {

@@ -195,5 +195,5 @@ public sealed class QuestionTests
         return JsonSerializer.Deserialize(played.Board.Retained[("press-1", LiveKind.Question)], LiveJson.Default.LiveQuestion)!;
     }
 
-    private static PeoplesRows RowsOf(PlayedRun played) => new(played.State, "presses", RowForm.Of(played.Dataset));
+    private static AnswerRows RowsOf(PlayedRun played) => new(played.State, "presses", RowForm.Of(played.Dataset));
 }

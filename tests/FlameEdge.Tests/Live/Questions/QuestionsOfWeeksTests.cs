@@ -44,7 +44,7 @@ public sealed class QuestionsOfWeeksTests
             played.Time.Advance(TimeSpan.FromMinutes(5));
             foreach (var (number, device) in s_devices.Index())
             {
-                played.Monitor.Hear(device);
+                played.Monitor.NoteMessage(device);
                 played.Monitor.Take(device, [0.5f + (float)(random.NextDouble() * 0.1), window(minute / 60, number)]);
             }
 

@@ -175,7 +175,7 @@ public sealed class InfluxPayloadTests
     {
         var reader = PlayedReader.Of($$"""{{Influx}}, "fields":["x"]""");
 
-        Assert.Equal(PayloadReader.MostSamples, reader.Read(string.Concat(Enumerable.Repeat("m x=1\n", 5000))).Count);
+        Assert.Equal(PayloadReader.MaxSamples, reader.Read(string.Concat(Enumerable.Repeat("m x=1\n", 5000))).Count);
         Assert.Contains("more than 4096", reader.Fault.Why, StringComparison.Ordinal);
     }
 }

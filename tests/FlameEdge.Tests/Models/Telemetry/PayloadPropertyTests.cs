@@ -204,11 +204,11 @@ public sealed class PayloadPropertyTests
     {
         var (samples, faults) = PayloadReaderTests.Read(
             new() { Fields = ["x"] },
-            before + string.Join(between, Enumerable.Repeat(item, PayloadReader.MostSamples + 1)) + after
+            before + string.Join(between, Enumerable.Repeat(item, PayloadReader.MaxSamples + 1)) + after
         );
 
-        Assert.InRange(samples.Sum(found => found.Count), 0, PayloadReader.MostSamples);
-        Assert.InRange(faults.Values.Sum(fault => fault.Count), 1, PayloadReader.MostSamples + 2);
+        Assert.InRange(samples.Sum(found => found.Count), 0, PayloadReader.MaxSamples);
+        Assert.InRange(faults.Values.Sum(fault => fault.Count), 1, PayloadReader.MaxSamples + 2);
     }
 
     [Fact]

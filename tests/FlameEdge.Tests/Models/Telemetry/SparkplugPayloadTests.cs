@@ -204,7 +204,7 @@ public sealed class SparkplugPayloadTests
         var many = Enumerable.Range(0, 9000).Select(static index => Metric(Name($"Line/Tag {index}"))).Append(value);
         byte[][] refused =
         [
-            Message(0, [.. Enumerable.Repeat(Metric(), SparkplugMessage.MostMetrics), value]),
+            Message(0, [.. Enumerable.Repeat(Metric(), SparkplugMessage.MaxMetrics), value]),
             Enumerable.Range(0, 20).Aggregate(value, static (inner, _) => Metric(Nested(18, inner))),
             [.. value, 0x12, 0xFF, 0xFF, 0xFF, 0xFF, 0x07],
             value[..^1],
@@ -224,7 +224,7 @@ public sealed class SparkplugPayloadTests
         var reader = Reader("\"a\"");
         var seven = Metric(Alias(1), IntValue(7));
         reader.Read(Metric(Name("a"), Alias(1)), Birth);
-        for (var other = 0; other < SparkplugSenders.Most; other++)
+        for (var other = 0; other < SparkplugSenders.MaxSenders; other++)
         {
             reader.Read(Metric(Name("a"), Alias(1), IntValue(0)), $"spBv1.0/dairy/DBIRTH/plc/{other}");
             Assert.Single(reader.Read(seven, Data));

@@ -90,11 +90,11 @@ public sealed class WaitingWindowsTests
     [Fact]
     public void What_waits_is_bounded_and_the_oldest_get_their_labels()
     {
-        var windows = WaitingWindows.MostOfDevice + 904;
+        var windows = WaitingWindows.MaxPerDevice + 904;
         var rows = Take(Settings("5000s"), [.. Enumerable.Range(0, 5003).Select(static second => ("a", (double)second))]);
 
         Assert.Equal([(0, 5000), (1, 5001), (2, 5002)], rows.Select(static row => ((int)row.Features[0], (int)row.Values![0]))); // They have values.
-        Assert.Equal(windows - WaitingWindows.MostOfDevice, _dropped.Count(static reason => reason == "too far ahead"));
+        Assert.Equal(windows - WaitingWindows.MaxPerDevice, _dropped.Count(static reason => reason == "too far ahead"));
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed class WaitingWindowsTests
         var settings = Settings("3000s");
         settings.Fields = [.. Enumerable.Range(0, 64).Select(static field => $"f{field}")];
         settings.Features = [.. WindowFeatures.Known];
-        var most = (int)(WaitingWindows.MostBytes / WaitingWindows.BytesOf(settings));
+        var most = (int)(WaitingWindows.MaxBytes / WaitingWindows.BytesOf(settings));
         var windows = new WaitingWindows(settings, (reason, _, count) => _dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
         var features = new float[64 * 7];
         void Fill(int start) =>

@@ -104,7 +104,7 @@ internal sealed class PlayedIntake : IWindowObserver
         await StartAsync(keys);
     }
 
-    public void Hear(string device, FieldSigns fields)
+    public void NoteMessage(string device, FieldSigns fields)
     {
         Heard.Add((device, fields));
         if (Known.Count < Settings.Places)
@@ -113,7 +113,7 @@ internal sealed class PlayedIntake : IWindowObserver
         }
     }
 
-    public void HearOffline(string device) => Offline.Add(device);
+    public void NoteOffline(string device) => Offline.Add(device);
 
     public void Impair(string? why)
     {

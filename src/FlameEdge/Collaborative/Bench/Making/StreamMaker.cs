@@ -43,9 +43,9 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
                     [
                         .. Enumerable
                             .Range(0, Batch * (i == 0 ? TargetBatches : CycleBatches))
-                            .Select(_ => Look(Draw(site.Before, site.Classes, random), isShifted && i is 1 or 3)),
+                            .Select(_ => RowIndex(Draw(site.Before, site.Classes, random), isShifted && i is 1 or 3)),
                     ],
-                    site.Test is null ? null : [.. site.Test.Select(row => Look(row, isShifted))]
+                    site.Test is null ? null : [.. site.Test.Select(row => RowIndex(row, isShifted))]
                 )
         );
         return new StreamBase(
@@ -113,7 +113,7 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
             }
 
             var isNew = schedule.NewShare > 0 && random.NextDouble() < schedule.NewShare * fresh.Count;
-            drawn[i] = Look(
+            drawn[i] = RowIndex(
                 Draw(
                     pool,
                     schedule.NewShare == 0 ? [.. known, .. fresh]
@@ -134,7 +134,7 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
         return of[random.Below(of.Length)];
     }
 
-    private int Look(int row, bool isShifted) => isShifted ? row + rows.Count : row;
+    private int RowIndex(int row, bool isShifted) => isShifted ? row + rows.Count : row;
 
     private SeedPools Pools() => _pools ??= PoolDraws.Draw(card, rows, Random("pools"));
 

@@ -7,7 +7,7 @@ namespace FlameEdge.Control.Jobs.Metrics;
 internal sealed class AgentFigures
 {
     // An agent has only a few datasets. The limit stops its messages from creating unlimited metric series.
-    private const int MostDatasets = 20;
+    private const int MaxDatasets = 20;
     private long _bytesToday;
     private long _incarnation;
     private IReadOnlyDictionary<string, long> _windows = new Dictionary<string, long>();
@@ -34,7 +34,7 @@ internal sealed class AgentFigures
         Bytes += metrics.BytesToday - (metrics.BytesToday >= _bytesToday ? _bytesToday : 0);
         if (!LiveMetrics.IsHere(metrics.Agent))
         {
-            foreach (var (dataset, count) in (metrics.Windows ?? new Dictionary<string, long>()).Take(MostDatasets))
+            foreach (var (dataset, count) in (metrics.Windows ?? new Dictionary<string, long>()).Take(MaxDatasets))
             {
                 var known = metrics.Incarnation == _incarnation ? _windows.GetValueOrDefault(dataset) : 0;
                 LiveMetrics.AddWindows(dataset, Math.Max(0, count - known));

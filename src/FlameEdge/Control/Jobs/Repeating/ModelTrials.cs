@@ -20,7 +20,7 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
     private const int LongestReason = 200;
 
     /// <summary>An agent reports on the model of a dataset.</summary>
-    public void Hear(string agent, ReadOnlySpan<byte> json, IReadOnlyDictionary<string, JobLife> jobs)
+    public void TakeReport(string agent, ReadOnlySpan<byte> json, IReadOnlyDictionary<string, JobLife> jobs)
     {
         if (
             FleetJson.Read(json, ControllerJson.Default.ModelNote) is not { Model: { } used } note
@@ -58,7 +58,7 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
         foreach (var life in jobs)
         {
             var record = life.Record;
-            if (life.Terms is { Repeat: not null } or { Canary: not null })
+            if (life.FleetSettings is { Repeat: not null } or { Canary: not null })
             {
                 Begin(record, record.Runs ??= new(), now);
             }
@@ -67,7 +67,7 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
             {
                 users ??= models.Followers();
                 List<string> own = [.. users[record.Job].Order(StringComparer.Ordinal)];
-                Choose(trial, life.Terms.Canary, own, now, effects);
+                Choose(trial, life.FleetSettings.Canary, own, now, effects);
                 Judge(record, runs, trial, own.Count > 0, now, effects);
             }
         }

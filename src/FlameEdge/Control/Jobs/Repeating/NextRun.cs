@@ -11,7 +11,7 @@ internal static class NextRun
 
     /// <summary>When it starts; null if the job runs, does not repeat, was stopped, or has a model on trial.</summary>
     public static DateTimeOffset? TimeOf(JobLife life) =>
-        life.Terms.Repeat is { } pause
+        life.FleetSettings.Repeat is { } pause
         && life.Record is { Outcome: not null, Wish: DesiredState.Run, OverSince: { } end, Runs: null or { Trial: null } }
             ? end + pause
             : null;

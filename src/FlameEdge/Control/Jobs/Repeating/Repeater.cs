@@ -9,7 +9,7 @@ internal sealed class Repeater(IReadOnlyDictionary<string, JobLife> jobs, Func<s
     /// <summary>Starts what is due.</summary>
     public void Step(Moment now, Effects effects)
     {
-        foreach (var life in jobs.Values.Where(life => life.Terms.Repeat is not null && life.IsOver).ToList())
+        foreach (var life in jobs.Values.Where(life => life.FleetSettings.Repeat is not null && life.IsOver).ToList())
         {
             if (life.Record.OverSince > now.World)
             {

@@ -7,7 +7,7 @@ namespace FlameEdge.Control.Jobs.Standby;
 /// <summary>Corrects what earlier controllers have left at the broker: states of jobs, and tasks.</summary>
 internal sealed class FormerWork(ControllerCore core, PostedNotices posted, string controller)
 {
-    private const int MostStates = 4096;
+    private const int MaxStates = 4096;
 
     private const string Remedy =
         "agents work on it, but this controller has no record of it, and replaces no lost worker. "
@@ -23,7 +23,7 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
     /// <summary>Takes the state of a job that another controller has published.</summary>
     public void Take(string job, JobStatus status)
     {
-        if (status.Controller != controller && (_states.Count < MostStates || _states.ContainsKey((job, status.Controller))))
+        if (status.Controller != controller && (_states.Count < MaxStates || _states.ContainsKey((job, status.Controller))))
         {
             _states[(job, status.Controller)] = status;
         }
@@ -38,10 +38,10 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
     /// <summary>Adds the corrections, after the controller's own messages.</summary>
     public void Post(Effects effects)
     {
-        foreach (var agent in _overwritten.Where(agent => agent.Told is not null && core.Fleet.Find(agent.Name) == agent))
+        foreach (var agent in _overwritten.Where(agent => agent.SentTask is not null && core.Fleet.Find(agent.Name) == agent))
         {
             var topic = BulletinTopic.OfFleet(new AgentId(agent.Name), BulletinKind.Task);
-            effects.Notices.Add((topic, FleetJson.Write(agent.Told!, FleetJson.Default.AgentTask))); // It was checked above.
+            effects.Notices.Add((topic, FleetJson.Write(agent.SentTask!, FleetJson.Default.AgentTask))); // It was checked above.
         }
 
         _overwritten.Clear();

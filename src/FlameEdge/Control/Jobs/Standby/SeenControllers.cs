@@ -11,13 +11,13 @@ internal sealed class SeenControllers(ControllerOptions options)
     /// <summary>A controller without an echo for this long is away.</summary>
     public static readonly TimeSpan Silence = TimeSpan.FromSeconds(10);
 
-    private const int Most = 64;
+    private const int MaxControllers = 64;
 
     // One echo may be late.
     private static readonly TimeSpan s_longestGap = 2 * Beat;
 
     private readonly Dictionary<string, ControllerBirth> _births = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, TimeSpan> _heard = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, TimeSpan> _echoedAt = new(StringComparer.Ordinal);
     private TimeSpan _listensSince;
     private TimeSpan? _ownEcho;
 
@@ -26,7 +26,7 @@ internal sealed class SeenControllers(ControllerOptions options)
 
     /// <summary>The standbys that have sent an echo since this controller started.</summary>
     public IEnumerable<ControllerBirth> Standbys =>
-        _births.Values.Where(birth => birth.Standby is true && _heard.ContainsKey(birth.Controller));
+        _births.Values.Where(birth => birth.Standby is true && _echoedAt.ContainsKey(birth.Controller));
 
     /// <summary>True once a standby has announced itself, or the active controller was named for tools.</summary>
     public bool IsPaired { get; set; } = options.IsStandby;
@@ -38,7 +38,7 @@ internal sealed class SeenControllers(ControllerOptions options)
     public void Take(ControllerBirth birth, TimeSpan now)
     {
         var known = _births.GetValueOrDefault(birth.Controller);
-        if (birth.Controller == options.Name || (known is null && _births.Count >= Most))
+        if (birth.Controller == options.Name || (known is null && _births.Count >= MaxControllers))
         {
             return;
         }
@@ -47,12 +47,12 @@ internal sealed class SeenControllers(ControllerOptions options)
         IsPaired |= birth.Standby is true;
         if (birth.Standby is not true && (known?.Session, known?.Epoch) != (birth.Session, birth.Epoch))
         {
-            _heard[birth.Controller] = now;
+            _echoedAt[birth.Controller] = now;
         }
     }
 
     /// <summary>Takes the echo of a controller, also of this one.</summary>
-    public void Hear(string name, TimeSpan now)
+    public void TakeEcho(string name, TimeSpan now)
     {
         if (name == options.Name)
         {
@@ -65,13 +65,13 @@ internal sealed class SeenControllers(ControllerOptions options)
         }
         else if (_births.TryGetValue(name, out var birth))
         {
-            _heard[name] = now;
+            _echoedAt[name] = now;
             OwesEcho |= birth.Standby is true;
         }
     }
 
     /// <summary>True if a standby has sent an echo lately.</summary>
-    public bool IsPresent(ControllerBirth standby, TimeSpan now) => now - _heard[standby.Controller] < Silence;
+    public bool IsPresent(ControllerBirth standby, TimeSpan now) => now - _echoedAt[standby.Controller] < Silence;
 
     /// <summary>
     /// True if no active controller has sent an echo for <see cref="Silence"/>, although the broker returned all of this controller's
@@ -80,5 +80,5 @@ internal sealed class SeenControllers(ControllerOptions options)
     public bool IsActiveSilent(TimeSpan now) =>
         now - _ownEcho <= s_longestGap
         && now - _listensSince >= Silence
-        && (Active is not { } active || now - _heard[active.Controller] >= Silence);
+        && (Active is not { } active || now - _echoedAt[active.Controller] >= Silence);
 }

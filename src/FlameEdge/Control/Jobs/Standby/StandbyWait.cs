@@ -8,7 +8,7 @@ namespace FlameEdge.Control.Jobs.Standby;
 /// <summary>Runs a standby until it takes over. The standby reads all messages and copies the state, but decides nothing.</summary>
 internal sealed class StandbyWait
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly ControllerParts _parts;
     private readonly StateCopy _copy;
@@ -74,7 +74,7 @@ internal sealed class StandbyWait
                 Report($"'{Others.Active.Controller}' offers no copy of its state; check its log and its policy");
             }
 
-            await Deadline.TryAsync(s_look, _parts.Time, ReadAsync, cancellationToken);
+            await Deadline.TryAsync(s_checkInterval, _parts.Time, ReadAsync, cancellationToken);
         }
 
         return false;

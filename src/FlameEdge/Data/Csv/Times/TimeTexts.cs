@@ -14,7 +14,7 @@ internal static partial class TimeTexts
 
     // Offsets change twice a year. The ends of ranges change in each row.
     private const int CellsLookedAt = 48,
-        MostOffsets = 3;
+        MaxOffsets = 3;
 
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant;
 
@@ -74,7 +74,7 @@ internal static partial class TimeTexts
             .Select(static cell => ShortRange().Match(cell))
             .Where(static end => end.Success)
             .DistinctBy(static end => end.Value, StringComparer.Ordinal)
-            .Count() > MostOffsets;
+            .Count() > MaxOffsets;
 
     /// <summary>A text that .NET reads, and the seconds to add to its time.</summary>
     /// <param name="text">A cell.</param>

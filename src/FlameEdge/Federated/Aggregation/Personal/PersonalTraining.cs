@@ -30,7 +30,7 @@ internal sealed class PersonalTraining : IDisposable
     private readonly Dataset? _heldOut;
     private readonly ParameterLayout _layout;
     private readonly float[] _scratch;
-    private readonly float[] _story;
+    private readonly float[] _scores;
     private readonly LocalHeads? _heads;
     private readonly Ditto? _ditto;
     private readonly ITrainer? _apart;
@@ -58,7 +58,7 @@ internal sealed class PersonalTraining : IDisposable
         _data = data;
         _heldOut = heldOut;
         _scratch = new float[layout.Length];
-        _story = new float[Numbers + (2 * NumberFigures * (data.Measured?.Labels.Count ?? 0))];
+        _scores = new float[Numbers + (2 * NumberFigures * (data.Measured?.Labels.Count ?? 0))];
         switch (spec.Kind)
         {
             case PersonalSpec.FedPer:
@@ -78,7 +78,7 @@ internal sealed class PersonalTraining : IDisposable
                 break;
         }
 
-        State = [new StateVector("personal", _own), new StateVector("personal-story", _story)];
+        State = [new StateVector("personal", _own), new StateVector("personal-story", _scores)];
         if (_ditto is not null && _apart is not IGradientCorrection)
         {
             throw new TopologyException(
@@ -93,10 +93,10 @@ internal sealed class PersonalTraining : IDisposable
     /// <summary>What the shared model's trainer loads in place of the received one; empty for the received one itself.</summary>
     public ReadOnlyMemory<float> Begin(ReadOnlySpan<float> received)
     {
-        if (_story[Begun] == 0)
+        if (_scores[Begun] == 0)
         {
             received.CopyTo(_own.Span);
-            _story[Begun] = 1;
+            _scores[Begun] = 1;
         }
 
         if (_heads is null)
@@ -139,7 +139,7 @@ internal sealed class PersonalTraining : IDisposable
     /// <summary>The own model as the last durable round left it; null if the client never took part.</summary>
     public PersonalModel? Finish(ITrainer trainer, CancellationToken cancellationToken)
     {
-        if (_story[Begun] == 0)
+        if (_scores[Begun] == 0)
         {
             return null;
         }
@@ -155,10 +155,10 @@ internal sealed class PersonalTraining : IDisposable
         }
 
         last.Load(_own.Span);
-        return new(_spec.Kind, new ParameterSet(_layout, _own.ToArray()), Told(SharedAccuracy), Told(OwnAccuracy), last as IModelExporter);
+        return new(_spec.Kind, new ParameterSet(_layout, _own.ToArray()), ScoreAt(SharedAccuracy), ScoreAt(OwnAccuracy), last as IModelExporter);
 
-        EvaluationResult? Told(int at) =>
-            _heldOut is null ? null : new(_heldOut.Count, _story[at], _story[at + 1]) { Numbers = _data.HasNumbers ? NumbersAt(at) : null };
+        EvaluationResult? ScoreAt(int at) =>
+            _heldOut is null ? null : new(_heldOut.Count, _scores[at], _scores[at + 1]) { Numbers = _data.HasNumbers ? NumbersAt(at) : null };
     }
 
     /// <inheritdoc/>
@@ -179,11 +179,11 @@ internal sealed class PersonalTraining : IDisposable
 
     private void Remember(int at, EvaluationResult score)
     {
-        (_story[at], _story[at + 1]) = ((float)score.Accuracy, (float)score.Loss);
+        (_scores[at], _scores[at + 1]) = ((float)score.Accuracy, (float)score.Loss);
         foreach (var (label, number) in (score.Numbers ?? []).Index())
         {
             float[] figures = [(float)number.Mae, (float)number.Rmse, (float)(number.R2 ?? double.NaN)];
-            figures.CopyTo(_story, PlaceOf(at, label));
+            figures.CopyTo(_scores, PlaceOf(at, label));
         }
     }
 
@@ -196,9 +196,9 @@ internal sealed class PersonalTraining : IDisposable
                 label.Column,
                 label.Unit,
                 _heldOut!.Count,
-                _story[place],
-                _story[place + 1],
-                float.IsNaN(_story[place + 2]) ? null : _story[place + 2]
+                _scores[place],
+                _scores[place + 1],
+                float.IsNaN(_scores[place + 2]) ? null : _scores[place + 2]
             ); // Not null: scores are reported only if there are held-out rows.
     }
 

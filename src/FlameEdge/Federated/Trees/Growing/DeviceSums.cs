@@ -11,7 +11,7 @@ namespace FlameEdge.Federated.Trees.Growing;
 /// </remarks>
 internal sealed class DeviceSums
 {
-    private const int Rows = RowBlock.MostRows;
+    private const int Rows = RowBlock.MaxRows;
     private const int CacheLineBytes = 64;
 
     // The addresses of this many cells stay in the processor's registers.

@@ -10,7 +10,7 @@ namespace FlameEdge.Federated.Trees.Growing;
 internal sealed class RowBlock
 {
     /// <summary>With this many rows, what a round needs of a block stays in the processor's cache.</summary>
-    public const int MostRows = 1024;
+    public const int MaxRows = 1024;
 
     // The bytes of the widest vector. Columns are padded to a multiple of it.
     private const int Padding = 64;
@@ -23,7 +23,7 @@ internal sealed class RowBlock
     public RowBlock(Dataset data, int first, int outputs)
     {
         First = first;
-        Count = Math.Min(MostRows, data.Count - first);
+        Count = Math.Min(MaxRows, data.Count - first);
         Padded = (Count + Padding - 1) / Padding * Padding;
         _bins = new byte[data.FeatureCount * Padded];
         _outputs = new double[outputs * Padded];
@@ -60,7 +60,7 @@ internal sealed class RowBlock
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void AddNewTrees(TreeModel model)
     {
-        Span<byte> reached = stackalloc byte[MostRows];
+        Span<byte> reached = stackalloc byte[MaxRows];
         var width = model.Shape.Outputs;
         for (; _addedTrees < model.Finished; _addedTrees++)
         {
@@ -83,7 +83,7 @@ internal sealed class RowBlock
     public void Walk(TreeModel model, int tree, int levels, Span<byte> reached)
     {
         var nodes = MemoryMarshal.Cast<byte, Vector<byte>>(reached[..Padded]);
-        var goesRight = MemoryMarshal.Cast<byte, Vector<byte>>(stackalloc byte[MostRows])[..nodes.Length];
+        var goesRight = MemoryMarshal.Cast<byte, Vector<byte>>(stackalloc byte[MaxRows])[..nodes.Length];
         nodes.Clear();
         for (var level = 0; level < levels; level++)
         {

@@ -16,16 +16,16 @@ internal sealed class RowSlopes(int outputs, TrainingSpec training)
     // A row's sum of exponentials is at most the number of classes, so the product of this many rows stays finite.
     private const int RowsPerLogarithm = 32;
 
-    private readonly double[] _slopes = new double[outputs * RowBlock.MostRows];
-    private readonly double[] _curvatures = new double[outputs * RowBlock.MostRows];
-    private readonly double[] _largest = new double[RowBlock.MostRows];
-    private readonly double[] _totals = new double[RowBlock.MostRows];
+    private readonly double[] _slopes = new double[outputs * RowBlock.MaxRows];
+    private readonly double[] _curvatures = new double[outputs * RowBlock.MaxRows];
+    private readonly double[] _largest = new double[RowBlock.MaxRows];
+    private readonly double[] _totals = new double[RowBlock.MaxRows];
 
     /// <summary>Each row's slope for one output: it is positive where the output is too low.</summary>
-    public Span<double> Slopes(int output) => _slopes.AsSpan(output * RowBlock.MostRows, RowBlock.MostRows);
+    public Span<double> Slopes(int output) => _slopes.AsSpan(output * RowBlock.MaxRows, RowBlock.MaxRows);
 
     /// <summary>Each row's curvature for one output.</summary>
-    public Span<double> Curvatures(int output) => _curvatures.AsSpan(output * RowBlock.MostRows, RowBlock.MostRows);
+    public Span<double> Curvatures(int output) => _curvatures.AsSpan(output * RowBlock.MaxRows, RowBlock.MaxRows);
 
     /// <summary>Computes them from the block's outputs, and returns the sum of its rows' losses.</summary>
     public double Compute(RowBlock block, Dataset data) =>
@@ -83,7 +83,7 @@ internal sealed class RowSlopes(int outputs, TrainingSpec training)
         var product = 1.0;
         for (var row = 0; row < labels.Length; row++)
         {
-            _slopes[(labels[row] * RowBlock.MostRows) + row] += 1;
+            _slopes[(labels[row] * RowBlock.MaxRows) + row] += 1;
             loss += _largest[row] - block.Outputs(labels[row])[row];
             product *= _totals[row];
             if ((row + 1) % RowsPerLogarithm == 0 || row + 1 == labels.Length)

@@ -81,11 +81,11 @@ internal readonly ref struct TreeModel(TreeShape shape, ReadOnlySpan<float> valu
         }
     }
 
-    private static void RequireWhole(float value, int most, string name)
+    private static void RequireWhole(float value, int max, string name)
     {
-        if (!(value >= 0 && value <= most && float.IsInteger(value)))
+        if (!(value >= 0 && value <= max && float.IsInteger(value)))
         {
-            throw Damaged($"{name} is {value}, which is not a whole number from 0 to {most}");
+            throw Damaged($"{name} is {value}, which is not a whole number from 0 to {max}");
         }
     }
 
@@ -94,12 +94,12 @@ internal readonly ref struct TreeModel(TreeShape shape, ReadOnlySpan<float> valu
 
     private (int First, int Second) PairAt(int offset) => ((int)_values[offset], (int)_values[offset + 1]);
 
-    private void RequirePairs(ReadOnlySpan<float> pairs, string feature, int mostSecond, string second)
+    private void RequirePairs(ReadOnlySpan<float> pairs, string feature, int maxSecond, string second)
     {
         for (var i = 0; i < pairs.Length; i += 2)
         {
             RequireWhole(pairs[i], shape.Features - 1, feature);
-            RequireWhole(pairs[i + 1], mostSecond, second);
+            RequireWhole(pairs[i + 1], maxSecond, second);
         }
     }
 }

@@ -18,11 +18,11 @@ internal sealed record TreeShape(int Trees, int Depth, int Features, int Outputs
     public const int CellsOfNode = Planned * TreeBins.Cells;
 
     // The bins of a block of rows then fit in one array, and a float32 holds each feature's number exactly.
-    private const int MostFeatures = 1 << 20;
+    private const int MaxFeatures = 1 << 20;
 
     // 64 MB and 16 MB. Every trainer holds the model and sends an update in each round.
-    private const int MostModelValues = 1 << 24;
-    private const int MostUpdateValues = 1 << 22;
+    private const int MaxModelValues = 1 << 24;
+    private const int MaxUpdateValues = 1 << 22;
 
     /// <summary>Leaves of one tree.</summary>
     public int Leaves => 1 << Depth;
@@ -62,37 +62,37 @@ internal sealed record TreeShape(int Trees, int Depth, int Features, int Outputs
     {
         var trees = spec.Trees ?? TreeSettings.UsualTrees;
         var depth = spec.Depth ?? TreeSettings.UsualDepth;
-        if (trees is < 1 or > TreeSettings.MostTrees || depth is < TreeSettings.LeastDepth or > TreeSettings.MostDepth)
+        if (trees is < 1 or > TreeSettings.MaxTrees || depth is < TreeSettings.MinDepth or > TreeSettings.MaxDepth)
         {
             throw new ModelMismatchException(
                 $"the model has {trees} trees of depth {depth}. "
-                    + $"Set model.trees from 1 to {TreeSettings.MostTrees}, "
-                    + $"and model.depth from {TreeSettings.LeastDepth} to {TreeSettings.MostDepth}"
+                    + $"Set model.trees from 1 to {TreeSettings.MaxTrees}, "
+                    + $"and model.depth from {TreeSettings.MinDepth} to {TreeSettings.MaxDepth}"
             );
         }
 
         var features = sampleShape.Aggregate(1.0, (product, size) => product * Math.Max(size, 0));
-        if (features is < 1 or > MostFeatures || outputs < 1)
+        if (features is < 1 or > MaxFeatures || outputs < 1)
         {
             throw new ModelMismatchException(
-                $"trees need 1 to {MostFeatures} features and at least one class or label, "
+                $"trees need 1 to {MaxFeatures} features and at least one class or label, "
                     + $"but the data have {features:0} features and {outputs} classes or labels. Check the dataset's features and label"
             );
         }
 
         var shape = new TreeShape(trees, depth, (int)features, outputs);
-        return outputs <= shape.MostOutputs()
+        return outputs <= shape.MaxOutputs()
             ? shape
             : throw new ModelMismatchException(
-                $"{trees} trees of depth {depth} can learn at most {shape.MostOutputs()} classes or labels, but the data have {outputs}. "
+                $"{trees} trees of depth {depth} can learn at most {shape.MaxOutputs()} classes or labels, but the data have {outputs}. "
                     + "If the label is a measured value, set predict: number. Otherwise lower model.depth or model.trees, or use kind: mlp"
             );
     }
 
-    private int MostOutputs()
+    private int MaxOutputs()
     {
-        var byModel = (((MostModelValues - (2 * Depth * Planned) - 1) / Trees) - (2 * Nodes)) / Leaves;
-        var byUpdate = (MostUpdateValues - (2 * Cells)) / (Cells + (2 * Leaves));
+        var byModel = (((MaxModelValues - (2 * Depth * Planned) - 1) / Trees) - (2 * Nodes)) / Leaves;
+        var byUpdate = (MaxUpdateValues - (2 * Cells)) / (Cells + (2 * Leaves));
         return Math.Min(byModel, byUpdate);
     }
 }

@@ -118,11 +118,11 @@ internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITra
     // Each block has the outputs of the loaded model.
     private IEnumerable<RowBlock> BlocksOf(Dataset data, CancellationToken cancellationToken)
     {
-        var blocks = _blocks.GetValue(data, static data => new RowBlock?[(data.Count + (long)RowBlock.MostRows - 1) / RowBlock.MostRows]);
+        var blocks = _blocks.GetValue(data, static data => new RowBlock?[(data.Count + (long)RowBlock.MaxRows - 1) / RowBlock.MaxRows]);
         for (var i = 0; i < blocks.Length; i++)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var block = blocks[i] ??= new(data, i * RowBlock.MostRows, shape.Outputs);
+            var block = blocks[i] ??= new(data, i * RowBlock.MaxRows, shape.Outputs);
             block.AddNewTrees(Model);
             yield return block;
         }

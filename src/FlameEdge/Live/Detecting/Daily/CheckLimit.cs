@@ -29,7 +29,7 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
         if (_allDays == 0 || _highest > 0)
         {
             _days.Add(_allDays++ == 0 ? 0 : Math.Log(_highest));
-            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MostDays));
+            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MaxDays));
             Fit();
         }
 
@@ -39,7 +39,7 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
     /// <inheritdoc cref="DailyChecks.Walk"/>
     public void Walk(StateWalk state)
     {
-        CollectionsMarshal.SetCount(_days, state.Count(_days.Count, LimitRule.MostDays));
+        CollectionsMarshal.SetCount(_days, state.Count(_days.Count, LimitRule.MaxDays));
         state.Numbers(CollectionsMarshal.AsSpan(_days));
         state.Number(ref _allDays);
         state.Number(ref _highest);

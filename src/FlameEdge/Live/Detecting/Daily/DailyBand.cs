@@ -6,10 +6,10 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="settings">How often a false alarm may come.</param>
 internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings settings)
 {
-    private const double MostDays = 0.9;
+    private const double DayQuantile = 0.9;
 
     // Far beyond every limit.
-    private const double MostScore = 1e6;
+    private const double MaxScore = 1e6;
     private readonly int _start = (int)signal * count;
     private readonly double[] _middles = Row.Unknown<double>(count);
     private readonly double[] _halves = Row.Unknown<double>(count);
@@ -39,7 +39,7 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
             }
         }
 
-        return highest < 0 ? double.NaN : Math.Min(highest, MostScore);
+        return highest < 0 ? double.NaN : Math.Min(highest, MaxScore);
     }
 
     /// <summary>Finds the bands anew.</summary>
@@ -71,8 +71,8 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
             highs[^1] = highs[^2];
         }
 
-        var low = Quantiles.At<float>(lows, 1 - MostDays);
-        var high = Quantiles.At<float>(highs, MostDays);
+        var low = Quantiles.At<float>(lows, 1 - DayQuantile);
+        var high = Quantiles.At<float>(highs, DayQuantile);
         foreach (var day in days.Where(static day => day.IsAccepted))
         {
             low = Math.Min(low, day.Lows[at]);

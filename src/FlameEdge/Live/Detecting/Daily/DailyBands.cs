@@ -128,7 +128,7 @@ internal sealed class DailyBands
         _signals.Walk(state);
         _resolutions.Walk(state);
         _today.Walk(state);
-        state.List(_days, LimitRule.MostDays, NewDay, day => day.Walk(state));
+        state.List(_days, LimitRule.MaxDays, NewDay, day => day.Walk(state));
         Array.ForEach(_bands, band => band.Limit.Walk(state));
         if (state.IsReading)
         {
@@ -141,7 +141,7 @@ internal sealed class DailyBands
     private void KeepToday()
     {
         _days.Add(_today);
-        _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MostDays));
+        _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MaxDays));
         _today = NewDay();
     }
 

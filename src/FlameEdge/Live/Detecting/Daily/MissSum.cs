@@ -8,11 +8,11 @@ internal struct MissSum
     public const double Slack = 2;
 
     // A single outlier counts as at most this many deviations.
-    private const double MostDeviations = 4;
+    private const double MaxDeviations = 4;
 
     // The other values explain a value if its misses vary by less than this part of its own deviation.
     private const double ExplainedBelow = 0.7;
-    private const double Fade = 1 - (1.0 / LimitRule.MostDays);
+    private const double Fade = 1 - (1.0 / LimitRule.MaxDays);
     private double _count;
     private double _sum;
     private double _squares;
@@ -40,7 +40,7 @@ internal struct MissSum
     /// <param name="most">The sums stop here, so that an alarm ends soon after its cause.</param>
     public void Add(double miss, double weight, double most)
     {
-        var distance = Math.Clamp(Distance(miss), -MostDeviations, MostDeviations);
+        var distance = Math.Clamp(Distance(miss), -MaxDeviations, MaxDeviations);
         _above = Math.Min(Math.Max(_above + ((distance - Slack) * weight), 0), most);
         _below = Math.Min(Math.Max(_below + ((-distance - Slack) * weight), 0), most);
     }

@@ -11,9 +11,9 @@ internal sealed class Relation
     private const int Hours = 6;
 
     // The score stops at so many times the limit.
-    private const double MostOfLimit = 1.3;
+    private const double MaxOfLimit = 1.3;
     private const int PartsOfResolution = 3;
-    private const int MostSources = 2;
+    private const int MaxSources = 2;
     private readonly DetectorSettings _settings;
     private readonly string[] _names;
     private readonly int _rows;
@@ -155,7 +155,7 @@ internal sealed class Relation
         var weight = moment.Passed / (_settings.Hour * Hours);
         for (var value = 0; value < _sums.Length; value++)
         {
-            _sums[value].Add(_misses[value], weight, (MostOfLimit * _limit.Value) - 1);
+            _sums[value].Add(_misses[value], weight, (MaxOfLimit * _limit.Value) - 1);
             if (moment.IsLearned)
             {
                 _sums[value].Note(_misses[value]);
@@ -195,7 +195,7 @@ internal sealed class Relation
         return new(Check.Relation, _names[value], _whole[value], middle - half, middle + half)
         {
             Expected = expected,
-            From = [.. _model.Sources(value).Take(MostSources).Select(input => (_names[input % _names.Length], input >= _names.Length))],
+            From = [.. _model.Sources(value).Take(MaxSources).Select(input => (_names[input % _names.Length], input >= _names.Length))],
         };
     }
 }

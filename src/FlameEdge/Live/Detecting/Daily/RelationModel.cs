@@ -16,7 +16,7 @@ internal sealed class RelationModel(int own, int inputs)
 
     // From the fourth day on, a fault counts as no more than four deviations.
     private const int DaysBeforeCut = 3;
-    private const double MostDeviations = 4;
+    private const double MaxDeviations = 4;
     private readonly FadingMoments _moments = new(inputs);
     private readonly double[] _origin = new double[inputs];
     private readonly double[] _means = new double[inputs];
@@ -54,7 +54,7 @@ internal sealed class RelationModel(int own, int inputs)
         TensorPrimitives.Subtract(window, _origin, _row);
         for (var input = 0; _days >= DaysBeforeCut && input < inputs; input++)
         {
-            var most = MostDeviations * _scales[input];
+            var most = MaxDeviations * _scales[input];
             _row[input] = Math.Min(Math.Max(_row[input], _means[input] - most), _means[input] + most);
         }
 

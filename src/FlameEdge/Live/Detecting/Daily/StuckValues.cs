@@ -79,7 +79,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         if (!Array.TrueForAll(_today, float.IsNaN))
         {
             _days.Add(_today);
-            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MostDays));
+            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MaxDays));
             _today = Row.Unknown<float>(names.Length);
         }
 
@@ -129,7 +129,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         state.OfValues<double>(_limits);
         state.OfValues<byte>(_accepted);
         state.OfValues<float>(_today);
-        state.List(_days, LimitRule.MostDays, () => Row.Unknown<float>(names.Length), day => state.OfValues<float>(day));
+        state.List(_days, LimitRule.MaxDays, () => Row.Unknown<float>(names.Length), day => state.OfValues<float>(day));
         NoteLimits();
     }
 

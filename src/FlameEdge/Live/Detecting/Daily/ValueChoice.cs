@@ -6,7 +6,7 @@ internal sealed class ValueChoice
     private const string Mean = " mean";
 
     // The cost of a relation grows with the square of this number.
-    private const int Most = 64;
+    private const int MaxValues = 64;
     private static readonly string[] s_essential = [Mean, " std", " minus expected"];
     private readonly int[] _places;
     private readonly float[] _picked;
@@ -24,13 +24,13 @@ internal sealed class ValueChoice
 
     /// <summary>The mean of each field, at most 64.</summary>
     public static ValueChoice Means(IReadOnlyList<string> names) =>
-        new(names.Index().Where(static value => value.Item.EndsWith(Mean, StringComparison.Ordinal)).Take(Most));
+        new(names.Index().Where(static value => value.Item.EndsWith(Mean, StringComparison.Ordinal)).Take(MaxValues));
 
     /// <summary>All values. If there are more than 64, only the means, the deviations and the differences from a model.</summary>
     public static ValueChoice ForBands(IReadOnlyList<string> names)
     {
         var essential = names.Index().Where(static value => s_essential.Any(end => value.Item.EndsWith(end, StringComparison.Ordinal)));
-        return new(names.Count > Most && essential.Any() ? essential : names.Index());
+        return new(names.Count > MaxValues && essential.Any() ? essential : names.Index());
     }
 
     /// <summary>The field of a mean; any other name as it is.</summary>

@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Playing.Reading;
 internal sealed class RecordedDevice(string name, int fields)
 {
     // Of more steps, every second one is dropped.
-    private const int MostSteps = 1024;
+    private const int MaxSteps = 1024;
 
     private readonly List<TimeSpan> _steps = [];
     private long _stepCount;
@@ -75,7 +75,7 @@ internal sealed class RecordedDevice(string name, int fields)
         }
 
         _steps.Add(step);
-        if (_steps.Count == MostSteps)
+        if (_steps.Count == MaxSteps)
         {
             TimeSpan[] kept = [.. _steps.Where(static (_, at) => at % 2 == 0)];
             _steps.Clear();

@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Playing.Reading;
 internal sealed class RecordedRows : IDisposable
 {
     // A row is compared with so many earlier ones of its device and time.
-    private const int MostCompared = 16;
+    private const int MaxCompared = 16;
 
     private readonly SortedRows _sorted;
     private readonly int[] _used;
@@ -125,7 +125,7 @@ internal sealed class RecordedRows : IDisposable
 
     private static bool IsRepeat(RecordedRow row, List<RecordedRow> recent)
     {
-        if (recent.Count == MostCompared || (recent.Count > 0 && recent[0].Time != row.Time))
+        if (recent.Count == MaxCompared || (recent.Count > 0 && recent[0].Time != row.Time))
         {
             recent.Clear();
         }

@@ -15,7 +15,7 @@ internal sealed class RecordingFile
     private const int FewestRows = 64;
 
     // A column with more texts names devices only if --device chooses it.
-    private const int MostDevices = 256;
+    private const int MaxDevices = 256;
 
     private static readonly string[] s_deviceWords = ["device", "machine", "sensor", "asset", "unit", "tag", "host", "name", "id"];
     private static readonly string[] s_labelWords = ["label", "anomaly", "fault", "failure"];
@@ -159,7 +159,7 @@ internal sealed class RecordingFile
     private string? GuessDevice(CsvTable sample) =>
         sample
             .Columns.Where(name =>
-                name != Label && !Times.Columns.Contains(name) && sample.Texts(name)?.Distinct.Count is > 1 and <= MostDevices
+                name != Label && !Times.Columns.Contains(name) && sample.Texts(name)?.Distinct.Count is > 1 and <= MaxDevices
             )
             .Where(name => sample.Numbers(name) is not { IsNumeric: true } numbers || (HasWord(name, s_deviceWords) && AreWhole(numbers)))
             .OrderByDescending(static name => HasWord(name, s_deviceWords))

@@ -10,7 +10,7 @@ namespace FlameEdge.Live.Playing.Reading;
 /// <summary>Turns the cells of a recording's files into rows, and counts what it cannot use.</summary>
 internal sealed class RecordingReader
 {
-    private const int MostLabels = 1000;
+    private const int MaxLabels = 1000;
     private const string LeftOut = "such rows, which are left out";
 
     private readonly RecordingOptions _options;
@@ -31,7 +31,7 @@ internal sealed class RecordingReader
     public NameList Devices { get; } = new(DeviceLimit.Default);
 
     /// <summary>The labels so far. The first is the empty one.</summary>
-    public NameList Labels { get; } = new(MostLabels);
+    public NameList Labels { get; } = new(MaxLabels);
 
     /// <summary>Reads a file.</summary>
     /// <param name="file">The file.</param>
@@ -134,7 +134,7 @@ internal sealed class RecordingReader
             : Labels.PlaceOf(TextOf(part, file.Label, row))
                 ?? throw SourceFile.Fault(
                     part.Place(row),
-                    $"column '{file.Label:shown}' has more than {MostLabels} different texts; name a column that marks faults with --label"
+                    $"column '{file.Label:shown}' has more than {MaxLabels} different texts; name a column that marks faults with --label"
                 );
 
     private DateTimeOffset ToUtc(int device, DateTimeOffset time)

@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Playing.Reading;
 /// <summary>Builds the notes that people should read before they trust a recording's alarms.</summary>
 internal static class RecordingRemarks
 {
-    private const int MostNames = 5;
+    private const int MaxNames = 5;
     private static readonly TimeSpan s_enough = TimeSpan.FromDays(2);
 
     /// <summary>A line for each thing that was left out or assumed.</summary>
@@ -18,7 +18,7 @@ internal static class RecordingRemarks
         names.ToList() switch
         {
             [] => "none",
-            { Count: > MostNames } all => $"{string.Join(", ", all.Take(MostNames))} and {all.Count - MostNames} more",
+            { Count: > MaxNames } all => $"{string.Join(", ", all.Take(MaxNames))} and {all.Count - MaxNames} more",
             var all => string.Join(", ", all),
         };
 

@@ -11,15 +11,15 @@ internal sealed class SparkplugMessage
     public const int LargestBytes = 1 << 20;
 
     /// <summary>The maximum number of metrics in one message, including those in templates.</summary>
-    public const int MostMetrics = 32_768;
+    public const int MaxMetrics = 32_768;
 
     private const int DeepestTemplate = 8;
 
     // The specification has 0 for bad, 192 for good and 500 for stale. OPC has further good codes up to 255.
-    private const ulong LeastGood = 192;
-    private const ulong MostGood = 255;
+    private const ulong MinGood = 192;
+    private const ulong MaxGood = 255;
 
-    private int _room = MostMetrics;
+    private int _room = MaxMetrics;
 
     /// <summary>When it was sent, in milliseconds since 1970; 0 for unknown.</summary>
     public ulong Time { get; private set; }
@@ -60,7 +60,7 @@ internal sealed class SparkplugMessage
         {
             if (reader.Field == (2, Wire.Bytes) && quality-- == 0)
             {
-                return CodeIn(reader.Bytes) is < LeastGood or > MostGood;
+                return CodeIn(reader.Bytes) is < MinGood or > MaxGood;
             }
         }
 

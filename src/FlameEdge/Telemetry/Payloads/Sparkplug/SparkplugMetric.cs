@@ -129,7 +129,7 @@ internal sealed class SparkplugMetric
     private double[]? SamplesOf(Types type)
     {
         var width = WidthOf(type);
-        if (width == 0 || Bytes.Length % width != 0 || Bytes.Length / width is 0 or > PayloadReader.MostSamples)
+        if (width == 0 || Bytes.Length % width != 0 || Bytes.Length / width is 0 or > PayloadReader.MaxSamples)
         {
             return null;
         }

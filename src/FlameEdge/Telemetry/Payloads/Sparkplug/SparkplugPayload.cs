@@ -56,7 +56,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
         {
             faults.Add(string.Empty, static () =>
                 $"a message is not Sparkplug B, or has more than {SparkplugMessage.LargestBytes >> 20} MiB or "
-                + $"{SparkplugMessage.MostMetrics} metrics; check what the node sends"
+                + $"{SparkplugMessage.MaxMetrics} metrics; check what the node sends"
             );
         }
         else if (message.IsCompressed)

@@ -6,10 +6,10 @@ namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label)
 {
     /// <summary>The maximum number of nodes and devices. A further one replaces the sender that has been silent longest.</summary>
-    public const int Most = 4096;
+    public const int MaxSenders = 4096;
 
     // The size limit of the stored births. The senders that have been silent longest are left out.
-    private const int MostBytes = 1 << 20;
+    private const int MaxBytes = 1 << 20;
 
     private readonly HashSet<string> _wanted = [.. fields.Append(label).OfType<string>().SelectMany(WithTemplates)];
     private readonly Dictionary<string, LinkedListNode<SparkplugSender>> _byName = new(StringComparer.Ordinal);
@@ -25,7 +25,7 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label
             return known.Value;
         }
 
-        if (_byName.Count == Most && _byAge.First is { } oldest)
+        if (_byName.Count == MaxSenders && _byAge.First is { } oldest)
         {
             _byName.Remove(oldest.Value.Topic.Name);
             _byAge.RemoveFirst();
@@ -53,7 +53,7 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label
             writer.Write(name);
         }
 
-        var room = MostBytes;
+        var room = MaxBytes;
         var stored = _byAge
             .Reverse()
             .Select(sender => (sender.Topic.Data, Bytes: PacedDocument.BytesOf(own => Write(own, sender, isEnding))))

@@ -27,7 +27,7 @@ public sealed class ReviewWorkTests
         var fleet = LargeFleet.Running(30);
         var tasks = fleet.Core.Tasks(new(fleet.Clock, ScriptedFleet.Start + fleet.Clock));
 
-        Assert.All(fleet.Core.Fleet.Agents, agent => Assert.Same(agent.Told!.Jobs.Single(), tasks[agent.Name].Single()));
+        Assert.All(fleet.Core.Fleet.Agents, agent => Assert.Same(agent.SentTask!.Jobs.Single(), tasks[agent.Name].Single()));
     }
 
     // Each search over the fleet for one worker allocates, so a square shows as 16 times the bytes.
@@ -64,7 +64,7 @@ public sealed class ReviewWorkTests
     {
         var board = new MemoryBulletin();
         var token = TestContext.Current.CancellationToken;
-        for (var number = 0; number < BulletinTopic.MostAgents; number++)
+        for (var number = 0; number < BulletinTopic.MaxAgents; number++)
         {
             await board.PostAsync(BulletinTopic.OfFleet(new AgentId(LargeFleet.Name(number)), BulletinKind.Birth), "{}"u8.ToArray(), token);
         }

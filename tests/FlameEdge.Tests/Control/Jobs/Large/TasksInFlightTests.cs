@@ -13,7 +13,7 @@ public sealed class TasksInFlightTests
     public async Task Up_to_64_tasks_are_in_flight_and_the_state_of_the_job_follows_them()
     {
         var broker = new SlowBroker();
-        var outbox = new Outbox(broker);
+        var outbox = new ControllerOutbox(broker);
         List<BulletinTopic> topics =
         [
             .. Enumerable.Range(0, 100).Select(number => BulletinTopic.OfFleet(new AgentId(LargeFleet.Name(number)), BulletinKind.Task)),

@@ -112,7 +112,7 @@ public sealed class StandbyTests
             {
                 if (echoes.Contains(second))
                 {
-                    seen.Hear("b", TimeSpan.FromSeconds(second));
+                    seen.TakeEcho("b", TimeSpan.FromSeconds(second));
                 }
 
                 return seen.IsActiveSilent(TimeSpan.FromSeconds(second));

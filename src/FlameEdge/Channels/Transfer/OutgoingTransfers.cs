@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Channels.Transfer;
 
 /// <summary>The messages that a worker is sending, with the answers of their receivers. The exchange's lock guards it.</summary>
-internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, TimeProvider time, Action<Outbound> post, Action wake)
+internal sealed class OutgoingTransfers(ChannelEndpoint endpoint, TransferOptions options, TimeProvider time, Action<Outbound> post, Action wake)
 {
     // A message of one packet above this size travels with the bulk, so that answers never wait behind it.
     private const int SmallBytes = 64 * 1024;
@@ -57,7 +57,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         _outgoing[message.Id] = message;
         _turns.Add(message);
         _nextFloor = message.Id + 1;
-        Tell(message, message.IsBroadcast ? null : message.Targets.Values.First());
+        SendOrOffer(message, message.IsBroadcast ? null : message.Targets.Values.First());
         Review(message);
     }
 
@@ -91,7 +91,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
                 target.Returned(time.GetTimestamp());
                 if (target.IsOpen)
                 {
-                    Tell(message, target);
+                    SendOrOffer(message, target);
                 }
             }
 
@@ -255,20 +255,20 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         var isForAll = message.IsBroadcast && due.Count > 1 && due.Count > message.Targets.Count / 2;
         foreach (var target in due)
         {
-            target.Told(time.GetTimestamp(), options.RepeatAtMost);
+            target.Repeated(time.GetTimestamp(), options.RepeatAtMost);
             if (!isForAll)
             {
-                Tell(message, target);
+                SendOrOffer(message, target);
             }
         }
 
         if (isForAll)
         {
-            Tell(message, null);
+            SendOrOffer(message, null);
         }
     }
 
-    private void Tell(Outgoing message, Target? to)
+    private void SendOrOffer(Outgoing message, Target? to)
     {
         var content = message.Message;
         var header = Header(message.ChunkCount == 0 ? PacketKind.Whole : PacketKind.Offer, message.Id, to?.Incarnation ?? 0) with
@@ -369,7 +369,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     }
 
     private bool IsSilent(Target target) =>
-        time.GetElapsedTime(target.HeardAt) >= options.ReceiptTimeout || time.GetElapsedTime(target.AdvancedAt) >= options.HoldTimeout;
+        time.GetElapsedTime(target.AnsweredAt) >= options.ReceiptTimeout || time.GetElapsedTime(target.AdvancedAt) >= options.HoldTimeout;
 
     private ChannelException Failure(Target target, ChannelFault fault, string what) =>
         new($"worker {target.Worker} on channel {endpoint.Channel} of job {endpoint.Job} {what}") { Fault = fault };

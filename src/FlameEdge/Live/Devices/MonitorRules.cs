@@ -8,7 +8,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Live.Devices;
 
 /// <summary>A monitor's settings, parsed and combined with those of its dataset.</summary>
-internal sealed record MonitorTerms
+internal sealed record MonitorRules
 {
     private static readonly RowForm s_nothing = new([], string.Empty);
 
@@ -98,10 +98,10 @@ internal sealed record MonitorTerms
     public bool IsAnnounced { get; init; }
 
     /// <summary>Reads checked settings.</summary>
-    public static MonitorTerms Of(MonitorSettings settings, TelemetrySettings dataset)
+    public static MonitorRules Of(MonitorSettings settings, TelemetrySettings dataset)
     {
         var form = RowForm.Of(dataset);
-        var labels = (NumberTerms.Of(dataset)?.Labels ?? [])
+        var labels = (NumberLabelRules.Of(dataset)?.Labels ?? [])
             .Select(static label => $"{label.Column} mean")
             .Index()
             .Where(label => !form.Values.Contains(label.Item))
@@ -168,13 +168,13 @@ internal sealed record MonitorTerms
     }
 
     /// <summary>Whether both watch the same in the same way.</summary>
-    public bool IsSame(MonitorTerms other) =>
+    public bool IsSame(MonitorRules other) =>
         WithoutLists() == other.WithoutLists()
         && Form.Key() == other.Form.Key()
         && Classes.SequenceEqual(other.Classes)
         && (ChosenClasses is { } chosen ? other.ChosenClasses?.SequenceEqual(chosen) == true : other.ChosenClasses is null);
 
-    private MonitorTerms WithoutLists() =>
+    private MonitorRules WithoutLists() =>
         this with
         {
             Form = s_nothing,

@@ -4,7 +4,7 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="Name">The topic.</param>
 /// <param name="FirstSeconds">The arrival time of its first message, in seconds since the survey's start.</param>
 /// <param name="Messages">The messages; at least one.</param>
-internal sealed record HeardTopic(string Name, double FirstSeconds, HeardMessage[] Messages)
+internal sealed record SurveyedTopic(string Name, double FirstSeconds, SurveyedMessage[] Messages)
 {
     /// <summary>True if a message has arrived that is not a retained message.</summary>
     public bool IsLive => !Messages[^1].IsRetained;

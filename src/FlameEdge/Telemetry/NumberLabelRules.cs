@@ -8,13 +8,13 @@ namespace FlameEdge.Telemetry;
 /// <param name="Labels">The fields, with their units, and their scale where it is given.</param>
 /// <param name="Ahead">How much later than its row a value is measured; null for at once.</param>
 /// <param name="Lags">Ages of values that are features too, ascending.</param>
-internal sealed record NumberTerms(IReadOnlyList<LabelSpec> Labels, TimeSpan? Ahead, IReadOnlyList<TimeSpan> Lags)
+internal sealed record NumberLabelRules(IReadOnlyList<LabelSpec> Labels, TimeSpan? Ahead, IReadOnlyList<TimeSpan> Lags)
 {
     /// <summary>How long a value counts at most, until the next one; null if it counts only near its own time.</summary>
     public TimeSpan? Hold { get; init; }
 
     /// <summary>Reads valid settings; null if labels are classes, or if there are no labels.</summary>
-    public static NumberTerms? Of(TelemetrySettings settings) =>
+    public static NumberLabelRules? Of(TelemetrySettings settings) =>
         !settings.LearnsNumbers
             ? null
             : new(

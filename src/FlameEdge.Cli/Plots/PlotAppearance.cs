@@ -3,7 +3,7 @@ using ScottPlot;
 namespace FlameEdge.Cli.Plots;
 
 /// <summary>The look that all our pictures share.</summary>
-internal static class PlotLook
+internal static class PlotAppearance
 {
     private static readonly Color s_ink = Color.FromHex("#333333");
 

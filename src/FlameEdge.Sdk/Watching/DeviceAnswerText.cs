@@ -5,7 +5,7 @@ using FlameEdge.Live;
 namespace FlameEdge.Watching;
 
 /// <summary>Formats people's answers about a device as monitors read them.</summary>
-internal static class DeviceWords
+internal static class DeviceAnswerText
 {
     /// <summary>Formats an answer as JSON if there is a question, otherwise as a plain word.</summary>
     public static string Answer(LiveQuestion? question, string answer) =>

@@ -3,21 +3,21 @@ namespace FlameEdge.Hosting;
 /// <summary>Tracks the health of a hosted service for the health checks.</summary>
 /// <param name="name">The service's display name.</param>
 /// <param name="time">The clock.</param>
-internal sealed class HostedSigns(string name, TimeProvider time) : IServiceSigns
+internal sealed class HostedServiceStatus(string name, TimeProvider time) : IServiceReporter
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_heartbeatTimeout = TimeSpan.FromSeconds(30);
     private long _last = time.GetTimestamp();
     private volatile Func<bool>? _isConnected;
     private volatile bool _isEnding;
     private volatile string _status = "starting";
 
-    /// <summary>Shorter than <see cref="s_patience"/>, because a heartbeat may follow up to a third of this time later.</summary>
+    /// <summary>Shorter than <see cref="s_heartbeatTimeout"/>, because a heartbeat may follow up to a third of this time later.</summary>
     public TimeSpan? Watchdog => TimeSpan.FromSeconds(20);
 
     /// <summary>
     /// True while the main loop runs. Also true while the broker is lost, because that may block the loop and a restart would not help.
     /// </summary>
-    public bool IsLive => _isEnding || _isConnected?.Invoke() == false || time.GetElapsedTime(Interlocked.Read(ref _last)) < s_patience;
+    public bool IsLive => _isEnding || _isConnected?.Invoke() == false || time.GetElapsedTime(Interlocked.Read(ref _last)) < s_heartbeatTimeout;
 
     /// <summary>True while the service is connected.</summary>
     public bool IsReady => !_isEnding && _isConnected?.Invoke() == true;

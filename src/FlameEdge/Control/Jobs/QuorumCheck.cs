@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>Checks whether enough workers are online for a job's next round.</summary>
-internal sealed class Attendance
+internal sealed class QuorumCheck
 {
     private const string WaysOut =
         "The job continues when they are back. If a device does not come back: flame-edge fleet forget or fleet replace, a lower rounds.quorum, or job stop";
@@ -13,7 +13,7 @@ internal sealed class Attendance
     // Many aggregators may share a group.
     private readonly Dictionary<(ChannelName Channel, string Group, RoleName Role), (int Here, int All)> _counts = [];
 
-    private Attendance(JobRecord record, JobSpec job)
+    private QuorumCheck(JobRecord record, JobSpec job)
     {
         _job = job;
         _members = record
@@ -30,7 +30,7 @@ internal sealed class Attendance
             return null;
         }
 
-        var attendance = new Attendance(record, job);
+        var attendance = new QuorumCheck(record, job);
         return record.Workers.Where(reading.IsTop).Select(attendance.ShortageAt).FirstOrDefault(found => found is not null);
     }
 
@@ -54,7 +54,7 @@ internal sealed class Attendance
             : $"{here} of {all} {below.Role}s are online, {needed} {(needed == 1 ? "is" : "are")} needed. {WaysOut}";
     }
 
-    private bool IsThere(WorkerRecord worker) =>
+    private bool IsPresent(WorkerRecord worker) =>
         worker.MissingWhy is null && Lower(worker).All(below => below.Role == worker.Role || IsEnough(below));
 
     private bool IsEnough(Below below)
@@ -78,9 +78,9 @@ internal sealed class Attendance
                 ? null
                 : _job.Graph.Channels.FirstOrDefault(channel => channel.Has(below.Role, FunctionTags.RingAllReduce));
         return ring is null
-            ? (all.Count(IsThere), all.Count)
+            ? (all.Count(IsPresent), all.Count)
             : (
-                all.Where(IsThere).Select(worker => worker.Groups.GetValueOrDefault(ring.Name.Value)).Distinct().Count(),
+                all.Where(IsPresent).Select(worker => worker.Groups.GetValueOrDefault(ring.Name.Value)).Distinct().Count(),
                 all.Select(worker => worker.Groups.GetValueOrDefault(ring.Name.Value)).Distinct().Count()
             );
     }

@@ -10,9 +10,9 @@ namespace FlameEdge.Live.Devices;
 /// <param name="questions">Asks people.</param>
 /// <param name="clock">Returns the time on the devices' clock and the date.</param>
 /// <param name="hurry">Asks for the monitor's next turn.</param>
-internal sealed class PeoplesRequests(
+internal sealed class OperatorRequests(
     Lock gate,
-    MonitorTerms terms,
+    MonitorRules terms,
     ModelInUse model,
     WatchedDevices devices,
     DevicePosts posts,

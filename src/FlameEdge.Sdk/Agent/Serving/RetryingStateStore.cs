@@ -13,7 +13,7 @@ namespace FlameEdge.Agent.Serving;
 /// <param name="time">The clock.</param>
 /// <param name="logger">Gets a line when the waiting begins, and one when it ends.</param>
 /// <param name="isWaiting">Called before each retry, for a watchdog.</param>
-internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider time, ILogger logger, Action? isWaiting = null)
+internal sealed partial class RetryingStateStore(IStateStore inner, TimeProvider time, ILogger logger, Action? isWaiting = null)
     : IStateStore
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
@@ -76,7 +76,7 @@ internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider 
     [LoggerMessage(Level = LogLevel.Information, Message = "The state can be written again; the work continues.")]
     private partial void LogGoesOn();
 
-    private sealed class Blobs(PatientStateStore store, IBlobStore blobs) : IChecksumBlobStore
+    private sealed class Blobs(RetryingStateStore store, IBlobStore blobs) : IChecksumBlobStore
     {
         public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
             store.UntilDoneAsync(() => blobs.PutAsync(content, cancellationToken), cancellationToken);

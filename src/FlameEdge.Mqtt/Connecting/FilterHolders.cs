@@ -1,7 +1,7 @@
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Counts the holders of each filter in this process. Every new connection subscribes to these filters. Not thread-safe.</summary>
-internal sealed class FilterBook
+internal sealed class FilterHolders
 {
     private readonly Dictionary<string, int> _holders = [];
 

@@ -3,7 +3,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Agent.Configuration;
 
 /// <summary>The agent settings that the hosting program controls.</summary>
-internal sealed record HostTerms
+internal sealed record HostOverrides
 {
     private static readonly string[] s_kept = ["logLevel"];
 

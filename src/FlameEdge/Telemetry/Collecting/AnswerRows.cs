@@ -15,16 +15,16 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="state">Where they are kept.</param>
 /// <param name="dataset">The telemetry dataset.</param>
 /// <param name="form">The present meaning of a row's values. Rows of other settings are read by the names of their values.</param>
-internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm form)
+internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form)
 {
     /// <summary>Rows of a class; fewer where rows are very long.</summary>
-    public const int MostOfClass = 200;
+    public const int MaxPerClass = 200;
 
     /// <summary>The collection of answers, by dataset. Each document is also a file beside the database.</summary>
     public const string Collection = "live_answers";
 
     private const int HeldAside = 5;
-    private const int MostBytes = 4 << 20;
+    private const int MaxBytes = 4 << 20;
 
     /// <summary>Rows to learn from.</summary>
     public Task<IReadOnlyList<LabelledRow>> LearnedAsync(CancellationToken cancellationToken) =>
@@ -121,7 +121,7 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     private async Task<List<StoredAnswer>> SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)
     {
         var classes = answers.Select(static answer => answer.Class).Distinct().Count();
-        var most = Math.Clamp(MostBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MostOfClass);
+        var most = Math.Clamp(MaxBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MaxPerClass);
         answers =
         [
             .. answers

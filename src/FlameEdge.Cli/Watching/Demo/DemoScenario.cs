@@ -15,7 +15,7 @@ namespace FlameEdge.Cli.Watching.Demo;
 /// <param name="watcher">Sees what the gateways publish.</param>
 /// <param name="screen">Gets the lines.</param>
 /// <param name="time">The clock.</param>
-internal sealed class DemoStory(
+internal sealed class DemoScenario(
     IReadOnlyList<DemoMachine> machines,
     OperatorSession session,
     DemoWatcher watcher,
@@ -31,7 +31,7 @@ internal sealed class DemoStory(
 
     // The window in which the fault begins is half healthy.
     private static readonly TimeSpan s_margin = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The event that the scenario is waiting for.</summary>
     public string Awaited { get; private set; } = "the gateways";
@@ -112,7 +112,7 @@ internal sealed class DemoStory(
         cancellationToken.ThrowIfCancellationRequested();
         while (!condition())
         {
-            await Task.Delay(s_look, time, cancellationToken);
+            await Task.Delay(s_pollInterval, time, cancellationToken);
         }
     }
 }

@@ -8,9 +8,9 @@ using FlameEdge.Topology;
 namespace FlameEdge.Collaborative.Roles;
 
 /// <summary>Sends a site's messages, each with its batch number. A failed send is retried for as long as the job's patience.</summary>
-internal sealed class Outbox(RoleContext context) : IAsyncDisposable
+internal sealed class SiteSender(RoleContext context) : IAsyncDisposable
 {
-    private readonly RetryingSender _courier = new(context.Time, context.Logger);
+    private readonly RetryingSender _sender = new(context.Time, context.Logger);
 
     /// <summary>Sends a message about a batch; -1 for none in particular.</summary>
     public void Send(
@@ -30,7 +30,7 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
             Head = head,
             Body = new ReadOnlySequence<byte>(body),
         };
-        _courier.Post(channel, to, message, context.Job.Rounds.Patience);
+        _sender.Post(channel, to, message, context.Job.Rounds.Patience);
     }
 
     /// <summary>
@@ -45,7 +45,7 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
         var peers = channel.Peers;
         if (peers.Count > 1 && context.Job.Canoe.Lockstep is null)
         {
-            _courier.Broadcast(channel, new Message { Kind = kind, Head = head }, isLast ? int.MaxValue : 1, context.Job.Rounds.Patience);
+            _sender.Broadcast(channel, new Message { Kind = kind, Head = head }, isLast ? int.MaxValue : 1, context.Job.Rounds.Patience);
             return;
         }
 
@@ -65,7 +65,7 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
     }
 
     /// <summary>Waits until all messages are delivered or given up, or until the timeout.</summary>
-    public Task FinishAsync(TimeSpan bound) => _courier.FinishAsync(bound);
+    public Task FinishAsync(TimeSpan bound) => _sender.FinishAsync(bound);
 
-    public ValueTask DisposeAsync() => _courier.DisposeAsync();
+    public ValueTask DisposeAsync() => _sender.DisposeAsync();
 }

@@ -11,9 +11,9 @@ namespace FlameEdge.Control.Jobs;
 /// <param name="bulletin">The broker's messages.</param>
 /// <param name="take">Gets each message that was read.</param>
 /// <param name="logger">Logs failures.</param>
-internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin, CancellationToken, ValueTask> take, ILogger logger)
+internal sealed partial class RetainedFleetNotices(IBulletin bulletin, Func<Bulletin, CancellationToken, ValueTask> take, ILogger logger)
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(2);
 
     /// <summary>Reads the retained messages of an agent.</summary>
     public async Task ReadAsync(AgentId agent, CancellationToken cancellationToken)
@@ -22,7 +22,7 @@ internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin,
         {
             foreach (var kind in new[] { BulletinKind.Alive, BulletinKind.Task, BulletinKind.State, BulletinKind.Birth })
             {
-                if (await bulletin.ReadAsync(BulletinTopic.OfFleet(agent, kind), s_patience, cancellationToken) is { } notice)
+                if (await bulletin.ReadAsync(BulletinTopic.OfFleet(agent, kind), s_timeout, cancellationToken) is { } notice)
                 {
                     await take(notice, cancellationToken);
                 }
@@ -42,24 +42,24 @@ internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin,
     {
         try
         {
-            var said = await bulletin.ReadAsync(source, s_patience, cancellationToken);
+            var message = await bulletin.ReadAsync(source, s_timeout, cancellationToken);
             if (
-                said is not null
-                && FleetJson.Read(said.Json.Span, FleetJson.Default.AgentTask) is { } task
+                message is not null
+                && FleetJson.Read(message.Json.Span, FleetJson.Default.AgentTask) is { } task
                 && SafeName.IsSafe(task.Controller)
             )
             {
-                await take(said, cancellationToken);
-                said = await bulletin.ReadAsync(
+                await take(message, cancellationToken);
+                message = await bulletin.ReadAsync(
                     BulletinTopic.OfFleet(new AgentId(task.Controller), BulletinKind.Birth),
-                    s_patience,
+                    s_timeout,
                     cancellationToken
                 );
             }
 
-            if (said is not null)
+            if (message is not null)
             {
-                await take(said, cancellationToken);
+                await take(message, cancellationToken);
             }
 
             return true;

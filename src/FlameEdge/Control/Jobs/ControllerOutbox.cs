@@ -8,11 +8,11 @@ namespace FlameEdge.Control.Jobs;
 /// <remarks>
 /// For a retained topic, only the newest message is queued. Consecutive tasks are sent together, all other messages one by one.
 /// </remarks>
-internal sealed class Outbox(IBulletin bulletin)
+internal sealed class ControllerOutbox(IBulletin bulletin)
 {
     // The limit of queued events. The oldest are dropped, because they matter least.
-    private const int MostEvents = 1024;
-    private const int MostTasksInFlight = 64;
+    private const int MaxEvents = 1024;
+    private const int MaxTasksInFlight = 64;
     private readonly Lock _gate = new();
     private readonly LinkedList<(BulletinTopic Topic, byte[]? Json)> _waiting = [];
     private readonly Dictionary<BulletinTopic, LinkedListNode<(BulletinTopic Topic, byte[]? Json)>> _retained = [];
@@ -36,7 +36,7 @@ internal sealed class Outbox(IBulletin bulletin)
             }
             else
             {
-                if (++_events > MostEvents && First() is { } oldest)
+                if (++_events > MaxEvents && First() is { } oldest)
                 {
                     _waiting.Remove(oldest);
                     _events--;
@@ -97,7 +97,7 @@ internal sealed class Outbox(IBulletin bulletin)
     }
 
     private static bool GoesWith(List<(BulletinTopic Topic, byte[]? Json)> taken, BulletinTopic next) =>
-        taken.Count < MostTasksInFlight && taken[0].Topic.Kind == BulletinKind.Task && next.Kind == BulletinKind.Task;
+        taken.Count < MaxTasksInFlight && taken[0].Topic.Kind == BulletinKind.Task && next.Kind == BulletinKind.Task;
 
     private LinkedListNode<(BulletinTopic Topic, byte[]? Json)>? First()
     {

@@ -6,13 +6,13 @@ namespace FlameEdge.Topology.Checks;
 /// Lists the features that a job uses, each with the traits that it needs and breaks. A conflict is reported at the feature that is listed
 /// first.
 /// </summary>
-internal static class Stands
+internal static class JobFeatures
 {
     private const Traits Judging = Traits.OwnUpdates | Traits.ReadableUpdates;
 
     /// <param name="graph">The job.</param>
     /// <param name="isToRun">False for a job that is only expanded. Replicas then cause no conflicts.</param>
-    public static IReadOnlyList<Stand> Of(GraphIndex graph, bool isToRun) =>
+    public static IReadOnlyList<FeatureTraits> Of(GraphIndex graph, bool isToRun) =>
         [
             .. Samplers(graph),
             .. graph.Channels.Where(static channel => channel.SelectorSpec.Kind != SelectorSpec.All).Select(Selector),
@@ -27,7 +27,7 @@ internal static class Stands
             .. OfTheJob(graph),
         ];
 
-    private static IEnumerable<Stand> Samplers(GraphIndex graph) =>
+    private static IEnumerable<FeatureTraits> Samplers(GraphIndex graph) =>
         graph.Job.Sampler is { } sampler
             ?
             [
@@ -45,7 +45,7 @@ internal static class Stands
     private static List<ChannelDraft> OfLearners(GraphIndex graph) =>
         [.. graph.Roles.Where(static role => role.IsDataConsumer).SelectMany(graph.ChannelsOf).Distinct()];
 
-    private static Stand Selector(ChannelDraft channel) =>
+    private static FeatureTraits Selector(ChannelDraft channel) =>
         new(
             $"{channel}: selector: {channel.SelectorSpec.Kind}",
             channel.Selector?.Node ?? channel.Name.Node,
@@ -60,7 +60,7 @@ internal static class Stands
             [channel]
         );
 
-    private static IEnumerable<Stand> Codecs(ChannelDraft channel)
+    private static IEnumerable<FeatureTraits> Codecs(ChannelDraft channel)
     {
         if (channel.UpCodec != CodecSpec.Plain)
         {
@@ -80,7 +80,7 @@ internal static class Stands
         }
     }
 
-    private static IEnumerable<Stand> Optimizers(GraphIndex graph)
+    private static IEnumerable<FeatureTraits> Optimizers(GraphIndex graph)
     {
         var kind = graph.Job.OptimizerSpec.Kind;
         var at = graph.Job.Optimizer?.Node ?? graph.Job.Root;
@@ -101,7 +101,7 @@ internal static class Stands
         return traits is var (needs, breaks) ? [new($"optimizer: {kind}", at, needs, breaks)] : [];
     }
 
-    private static Stand Asynchronous(GraphIndex graph, RoleDraft role) =>
+    private static FeatureTraits Asynchronous(GraphIndex graph, RoleDraft role) =>
         new(
             $"{role} with the program {Programs.AsynchronousAggregator}",
             role.Name.Node,
@@ -111,7 +111,7 @@ internal static class Stands
         );
 
     // If there is an aggregator above a ring, the ring's sum is sent to it as one update.
-    private static IEnumerable<Stand> Rings(GraphIndex graph)
+    private static IEnumerable<FeatureTraits> Rings(GraphIndex graph)
     {
         foreach (
             var ring in graph.Channels.Where(static channel =>
@@ -132,7 +132,7 @@ internal static class Stands
         }
     }
 
-    private static IEnumerable<Stand> Coordinators(GraphIndex graph)
+    private static IEnumerable<FeatureTraits> Coordinators(GraphIndex graph)
     {
         var coordinated = graph.Roles.Where(role => graph.TagsOf(role).Contains(FunctionTags.Coordinate)).ToList();
         return coordinated.Count == 0
@@ -149,13 +149,13 @@ internal static class Stands
             ];
     }
 
-    private static IEnumerable<Stand> Replicas(RoleDraft role, ChannelDraft below, ChannelDraft above) =>
+    private static IEnumerable<FeatureTraits> Replicas(RoleDraft role, ChannelDraft below, ChannelDraft above) =>
         [
             new($"{role} with replicas", role.Name.Node, Traits.OneChooser, Traits.None, [below, above]),
             new($"{role} with replicas", role.Name.Node, Traits.None, Traits.LastModel | Traits.SameMembers, [below]),
         ];
 
-    private static IEnumerable<Stand> OfTheJob(GraphIndex graph)
+    private static IEnumerable<FeatureTraits> OfTheJob(GraphIndex graph)
     {
         var job = graph.Job;
         if (job.Robust is { } robust)
@@ -212,7 +212,7 @@ internal static class Stands
 
         if (job.Model is { IsTrees: true })
         {
-            yield return TreeChecks.StandAt(At("model"));
+            yield return TreeChecks.TraitsAt(At("model"));
         }
 
         SpecNode At(string key) => (job.Root as SpecMapping)?[key] ?? job.Root;

@@ -4,11 +4,11 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Telemetry;
 
 /// <summary>Checks a telemetry dataset's settings for measured values.</summary>
-internal static class NumberTermsChecks
+internal static class NumberLabelChecks
 {
     // Scores of more do not fit the message of a round.
-    private const int MostLabels = 8;
-    private const int MostLags = 16;
+    private const int MaxLabels = 8;
+    private const int MaxLags = 16;
     private const int LongestUnit = 16;
 
     /// <summary>The checks of a dataset whose labels are measured values.</summary>
@@ -23,10 +23,10 @@ internal static class NumberTermsChecks
         yield return ("label.fields", label.Field is null || label.Fields.Count == 0, "give one 'field', or several 'fields'");
         yield return (
             "label.fields",
-            label.Fields.Count <= MostLabels
+            label.Fields.Count <= MaxLabels
                 && label.Fields.TrueForAll(TelemetryChecks.IsName)
                 && label.Fields.Distinct().Count() == label.Fields.Count,
-            $"name at most {MostLabels} different fields"
+            $"name at most {MaxLabels} different fields"
         );
         yield return (
             "label.field",
@@ -57,15 +57,15 @@ internal static class NumberTermsChecks
         );
         yield return (
             "ahead",
-            settings.Ahead is null || NumberTerms.TimeOf(settings.Ahead) is not null,
+            settings.Ahead is null || NumberLabelRules.TimeOf(settings.Ahead) is not null,
             "it must be a time such as 15m or 1h, up to 366d"
         );
         yield return (
             "lags",
-            settings.Lags.Count <= MostLags && settings.Lags.TrueForAll(static lag => NumberTerms.TimeOf(lag) is not null),
-            $"they must be at most {MostLags} times such as 15m or 1h, up to 366d"
+            settings.Lags.Count <= MaxLags && settings.Lags.TrueForAll(static lag => NumberLabelRules.TimeOf(lag) is not null),
+            $"they must be at most {MaxLags} times such as 15m or 1h, up to 366d"
         );
-        var terms = NumberTerms.Of(settings)!; // The labels are measured values.
+        var terms = NumberLabelRules.Of(settings)!; // The labels are measured values.
         yield return (
             "fields",
             terms.Ahead is not null
@@ -99,7 +99,7 @@ internal static class NumberTermsChecks
     }
 
     // Without a rate, the number of windows is unknown. The collector then drops and counts the windows that exceed its memory.
-    private static IEnumerable<(string Key, string Why)> Times(TelemetrySettings settings, NumberTerms terms)
+    private static IEnumerable<(string Key, string Why)> Times(TelemetrySettings settings, NumberLabelRules terms)
     {
         var apart = WindowBuffer.IsByTime(settings)
             ? settings.Window.Step ?? settings.Window.Seconds
@@ -123,21 +123,21 @@ internal static class NumberTermsChecks
                     )
                 );
             }
-            else if (windows > WaitingWindows.MostOfDevice)
+            else if (windows > WaitingWindows.MaxPerDevice)
             {
                 yield return (
                     key,
                     Text(
-                        $"{time.TotalSeconds} s are {Math.Ceiling(windows)} windows, and the agent remembers {WaitingWindows.MostOfDevice} of a device; "
+                        $"{time.TotalSeconds} s are {Math.Ceiling(windows)} windows, and the agent remembers {WaitingWindows.MaxPerDevice} of a device; "
                     ) + "write a shorter time, or make windows longer"
                 );
             }
-            else if (key == "ahead" && Math.Ceiling(windows) * WaitingWindows.BytesOf(settings) > WaitingWindows.MostBytes)
+            else if (key == "ahead" && Math.Ceiling(windows) * WaitingWindows.BytesOf(settings) > WaitingWindows.MaxBytes)
             {
                 yield return (
                     key,
                     Text(
-                        $"{Math.Ceiling(windows)} windows wait for their label, which takes more than {WaitingWindows.MostBytes >> 20} MB; "
+                        $"{Math.Ceiling(windows)} windows wait for their label, which takes more than {WaitingWindows.MaxBytes >> 20} MB; "
                     ) + "write a shorter time, make windows longer, or name fewer features"
                 );
             }

@@ -9,12 +9,12 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <summary>Puts the rows that people have given a class beside those of a reservoir. Not thread-safe.</summary>
 /// <param name="state">Where they are kept.</param>
 /// <param name="settings">The dataset.</param>
-internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings settings)
+internal sealed class AnswerTelemetry(IStateStore state, TelemetrySettings settings)
 {
-    private readonly PeoplesRows _people = new(state, settings.Name, RowForm.Of(settings));
+    private readonly AnswerRows _people = new(state, settings.Name, RowForm.Of(settings));
     private IReadOnlyList<int> _counts = [];
     private long? _countedAt;
-    private (IWindowLearner Learner, long At)? _told;
+    private (IWindowLearner Learner, long At)? _passed;
 
     /// <summary>
     /// The rows that people have labelled, followed by the reservoir's. The reservoir's copies of labelled rows are left out, so that the
@@ -61,7 +61,7 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
     }
 
     /// <summary>Hands a learner all answers. The disk is read after new answers only.</summary>
-    public async Task TellAsync(
+    public async Task PassAnswersAsync(
         IWindowLearner learner,
         IReadOnlyList<string> classes,
         IWindowObserver? observer,
@@ -69,7 +69,7 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
     )
     {
         var answeredAt = observer?.AnsweredAt ?? 0;
-        if (_told == (learner, answeredAt))
+        if (_passed == (learner, answeredAt))
         {
             return;
         }
@@ -77,7 +77,7 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
         var answers = await _people.AllAsync(cancellationToken);
         var labelOf = LabelsOf(classes);
         learner.Learn([.. answers.Select(answer => labelOf(answer.Class) is { } label ? answer with { Class = classes[label] } : answer)]);
-        _told = (learner, answeredAt);
+        _passed = (learner, answeredAt);
     }
 
     private static string KeyOf(float[] values) => Convert.ToBase64String(MemoryMarshal.AsBytes(values.AsSpan()));

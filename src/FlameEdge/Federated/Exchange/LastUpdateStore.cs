@@ -42,7 +42,7 @@ internal sealed record CarriedBlobs(string? Before, string? After);
 internal sealed record CarriedState(CarriedBlobs? Error, CarriedBlobs? Carried);
 
 /// <summary>Stores a worker's last update before it is sent. A repeated request then needs no training and gets the same bytes.</summary>
-internal sealed class Outbox(IStateStore state, WorkerId owner)
+internal sealed class LastUpdateStore(IStateStore state, WorkerId owner)
 {
     public const string Collection = "outbox";
 

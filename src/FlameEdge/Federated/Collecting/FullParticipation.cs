@@ -3,10 +3,10 @@ using FlameEdge.Federated.Exchange;
 namespace FlameEdge.Federated.Collecting;
 
 /// <summary>All workers of the cohort take part.</summary>
-internal sealed class Everybody : Participation
+internal sealed class FullParticipation : Participation
 {
     /// <inheritdoc/>
-    public override bool IsEverybody => true;
+    public override bool IncludesAllWorkers => true;
 
     /// <inheritdoc/>
     public override Task<Participants> ChooseAsync(

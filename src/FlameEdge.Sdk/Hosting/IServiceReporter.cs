@@ -1,7 +1,7 @@
 namespace FlameEdge.Hosting;
 
 /// <summary>Receives the health reports of a service.</summary>
-internal interface IServiceSigns
+internal interface IServiceReporter
 {
     /// <summary>The service counts as stuck after this long without a heartbeat. Null if there is no watchdog.</summary>
     TimeSpan? Watchdog { get; }

@@ -5,7 +5,7 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>The inputs of a proposal, other than the messages.</summary>
 /// <param name="Filters">The topic filters that the user has named.</param>
 /// <param name="Seconds">The time since the survey's start.</param>
-internal sealed record SurveyTerms(IReadOnlyList<string> Filters, double Seconds)
+internal sealed record SurveyContext(IReadOnlyList<string> Filters, double Seconds)
 {
     /// <summary>The sensor profiles.</summary>
     public IReadOnlyList<KnownSender> Profiles { get; init; } = [];

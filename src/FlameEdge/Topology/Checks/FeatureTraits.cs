@@ -8,7 +8,7 @@ namespace FlameEdge.Topology.Checks;
 /// <param name="Needs">The traits that it needs.</param>
 /// <param name="Breaks">The traits that it breaks.</param>
 /// <param name="On">The channels that it affects; null for the whole job.</param>
-internal sealed record Stand(string Name, SpecNode At, Traits Needs, Traits Breaks, IReadOnlyList<ChannelDraft>? On = null)
+internal sealed record FeatureTraits(string Name, SpecNode At, Traits Needs, Traits Breaks, IReadOnlyList<ChannelDraft>? On = null)
 {
     /// <summary>A replacement that the message of a conflict suggests; null for none.</summary>
     public string? Alternative { get; init; }

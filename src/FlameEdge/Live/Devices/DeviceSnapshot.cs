@@ -4,4 +4,4 @@ namespace FlameEdge.Live.Devices;
 /// <param name="Unusual">The value of <c>unusual</c> in its state.</param>
 /// <param name="Alarm">Its own alarm, also while the alarm of all devices covers it.</param>
 /// <param name="UntilDue">The time until its next fit, its limit of silence or the change of a check, whichever comes first.</param>
-internal readonly record struct DeviceGlance(double? Unusual, LiveAlarm? Alarm, TimeSpan UntilDue);
+internal readonly record struct DeviceSnapshot(double? Unusual, LiveAlarm? Alarm, TimeSpan UntilDue);

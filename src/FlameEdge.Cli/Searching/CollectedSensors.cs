@@ -13,7 +13,7 @@ namespace FlameEdge.Cli.Searching;
 /// <param name="filters">The topic filters that the user named.</param>
 /// <param name="agent">The name of the local agent.</param>
 /// <param name="time">The clock of arrivals.</param>
-internal sealed class HeardSensors(string prefix, IReadOnlyList<string> filters, string agent, TimeProvider time)
+internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filters, string agent, TimeProvider time)
 {
     // The first messages of a late sender show neither its rate nor all its fields. Later proposals wait for more messages.
     private const double LateSeconds = 30;
