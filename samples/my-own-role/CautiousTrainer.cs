@@ -5,7 +5,9 @@ using FlameEdge.Tasklets;
 
 namespace MyOwnRole;
 
-/// <summary>A trainer that never changes the model by more than <c>maxNorm</c> in a round: a step of its own, put between those of the trainer.</summary>
+/// <summary>
+/// A trainer that never changes the model by more than <c>maxNorm</c> in a round: a step of its own, put between those of the trainer.
+/// </summary>
 internal sealed class CautiousTrainer(RoleContext context) : SynchronousTrainer(context)
 {
     public override Step Compose() => ((Chain)base.Compose()).InsertAfter("train", new Tasklet("clip", ClipAsync));

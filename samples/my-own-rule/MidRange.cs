@@ -2,7 +2,10 @@ using FlameEdge.Federated.Aggregation.Robust;
 
 namespace MyOwnRule;
 
-/// <summary>A robust rule: for each value of the model, the middle between the smallest and the largest change, without the <paramref name="trim"/> most extreme ones on each side.</summary>
+/// <summary>
+/// A robust rule: for each value of the model, the middle between the smallest and the largest change, without the <paramref name="trim"/>
+/// most extreme ones on each side.
+/// </summary>
 internal sealed class MidRange(int trim) : IRobustRule
 {
     private const int Block = 1024;

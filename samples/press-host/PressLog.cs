@@ -2,7 +2,10 @@ using FlameEdge.Models;
 
 namespace PressHost;
 
-/// <summary>Stands for your own source of rows, such as a database: three presses, each with temperature and vibration, and whether it ran well (0) or its bearing was worn (1).</summary>
+/// <summary>
+/// Stands for your own source of rows, such as a database: three presses, each with temperature and vibration, and whether it ran well (0)
+/// or its bearing was worn (1).
+/// </summary>
 internal sealed class PressLog
 {
     private const int Rows = 400;

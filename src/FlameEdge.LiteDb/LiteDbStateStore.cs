@@ -8,9 +8,13 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.LiteDb;
 
-/// <summary>Stores the state of workers in a folder: documents in the LiteDB file <c>state.db</c>, large content in files beside it. Only one process can open it.</summary>
+/// <summary>
+/// Stores the state of workers in a folder: documents in the LiteDB file <c>state.db</c>, large content in files beside it. Only one
+/// process can open it.
+/// </summary>
 /// <remarks>
-/// LiteDB corrupts its pages under concurrent writers and returns from a commit before the pages are on disk. So there is one writer, only the
+/// LiteDB corrupts its pages under concurrent writers and returns from a commit before the pages are on disk. So there is one writer, only
+/// the
 /// BsonDocument API is used (it also works ahead of time compiled), and every commit waits until it is in the log <c>state-log.db</c>.
 /// The log is part of the state. It is folded into the database when it has grown, and when the store is disposed.
 /// </remarks>
@@ -40,7 +44,10 @@ public sealed partial class LiteDbStateStore : IStateStore
     public IBlobStore BlobsOf(WorkerId worker) =>
         _blobs.GetOrAdd(worker, static (name, folder) => new FileBlobStore(Path.Combine(folder, "blobs", name.Value)), _folder);
 
-    /// <summary>Opens or creates the state in <paramref name="folder"/>. A damaged database is set aside as <c>state.db.broken-n</c> and built again.</summary>
+    /// <summary>
+    /// Opens or creates the state in <paramref name="folder"/>. A damaged database is set aside as <c>state.db.broken-n</c> and built
+    /// again.
+    /// </summary>
     /// <exception cref="StateException">The folder cannot be written, or another process holds it.</exception>
     public static LiteDbStateStore Open(string folder, ILogger logger)
     {

@@ -6,13 +6,18 @@ namespace FlameEdge.Mqtt;
 /// <summary>Address, login and limits of a broker within this process.</summary>
 public sealed class EmbeddedBrokerOptions
 {
-    /// <summary>The address to listen on. By default only this machine can connect, because the broker asks for no login without the files below.</summary>
+    /// <summary>
+    /// The address to listen on. By default only this machine can connect, because the broker asks for no login without the files below.
+    /// </summary>
     public IPAddress Address { get; set; } = IPAddress.Loopback;
 
     /// <summary>The port to listen on. With 0, the broker takes a free port; read it from <see cref="EmbeddedBroker.Port"/>.</summary>
     public int Port { get; set; }
 
-    /// <summary>PEM file with the authorities for clients' certificates. With it and the next two files, the broker accepts only TLS, and a certificate's common name is the user. With <see cref="PasswordFile"/>, clients without a certificate can log in with a password.</summary>
+    /// <summary>
+    /// PEM file with the authorities for clients' certificates. With it and the next two files, the broker accepts only TLS, and a
+    /// certificate's common name is the user. With <see cref="PasswordFile"/>, clients without a certificate can log in with a password.
+    /// </summary>
     public string? CaFile { get; set; }
 
     /// <summary>PEM file with the broker's certificate.</summary>
@@ -21,7 +26,10 @@ public sealed class EmbeddedBrokerOptions
     /// <summary>PEM file with the private key of that certificate.</summary>
     public string? KeyFile { get; set; }
 
-    /// <summary>File with users and hashes of their passwords, as <see cref="Identity.PasswordBook"/> writes it; null for no passwords. Without TLS, others on the network can read a password.</summary>
+    /// <summary>
+    /// File with users and hashes of their passwords, as <see cref="Identity.PasswordBook"/> writes it; null for no passwords. Without TLS,
+    /// others on the network can read a password.
+    /// </summary>
     public string? PasswordFile { get; set; }
 
     /// <summary>The topics that each user may write and read; null allows everything. Needs certificates or passwords.</summary>

@@ -6,7 +6,9 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>The channels of several agents in one process, for runs on one machine. Each agent connects when its first channel opens.</summary>
+/// <summary>
+/// The channels of several agents in one process, for runs on one machine. Each agent connects when its first channel opens.
+/// </summary>
 public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFactory loggers) : IChannelBackend, IIncarnationMemory
 {
     private readonly AsyncLock _gate = new();

@@ -85,7 +85,10 @@ internal sealed partial class MqttLink : IAsyncDisposable
             clientId,
             options,
             configure,
-            number => new MqttConnection(number, received, RecordActivity, _traffic, time, Skipped, refusedTopics, Speed) { Limit = _limit },
+            number => new MqttConnection(number, received, RecordActivity, _traffic, time, Skipped, refusedTopics, Speed)
+            {
+                Limit = _limit,
+            },
             PrepareAsync,
             logger
         )
@@ -172,7 +175,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <inheritdoc cref="MqttConnection.Ping"/>
     public void Ping() => _current.Live?.Ping();
 
-    /// <summary>Subscribes again to those of <paramref name="held"/> that are still held, so that the messages retained there come again.</summary>
+    /// <summary>
+    /// Subscribes again to those of <paramref name="held"/> that are still held, so that the messages retained there come again.
+    /// </summary>
     public Task RenewAsync(IReadOnlyCollection<string> held, CancellationToken cancellationToken)
     {
         var still = _subscriptions.StillHeld(held);

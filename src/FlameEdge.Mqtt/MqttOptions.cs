@@ -31,7 +31,11 @@ public sealed class MqttOptions
     /// <summary>The name of the configuration section with these options.</summary>
     public const string SectionName = "FlameEdge:Mqtt";
 
-    /// <summary>Address of the broker: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS, with the default ports 1883 and 8883. <c>ws://host:port/path</c> and <c>wss://host:port/path</c> use WebSockets, with the default ports 80 and 443 and the path <c>/mqtt</c>.</summary>
+    /// <summary>
+    /// Address of the broker: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS, with the default ports 1883 and 8883.
+    /// <c>ws://host:port/path</c> and <c>wss://host:port/path</c> use WebSockets, with the default ports 80 and 443 and the path
+    /// <c>/mqtt</c>.
+    /// </summary>
     public Uri Broker { get; set; } = new("mqtt://localhost:1883");
 
     /// <summary>Addresses of the other nodes of a cluster. The program tries them in turn when its node is away.</summary>
@@ -67,7 +71,10 @@ public sealed class MqttOptions
     /// <summary>PEM file with the authorities that may have issued the broker's certificate; null for those of the system.</summary>
     public string? CaFile { get; set; }
 
-    /// <summary>PEM file with this agent's certificate. This file, the key and the password can be replaced while the program runs: it connects again with the new ones.</summary>
+    /// <summary>
+    /// PEM file with this agent's certificate. This file, the key and the password can be replaced while the program runs: it connects
+    /// again with the new ones.
+    /// </summary>
     public string? CertificateFile { get; set; }
 
     /// <summary>PEM file with the private key of that certificate.</summary>
@@ -79,7 +86,9 @@ public sealed class MqttOptions
     /// <summary>Version of MQTT: <c>5</c>, <c>3.1.1</c>, or <c>auto</c> for 5, and 3.1.1 if the broker does not know 5.</summary>
     public string Protocol { get; set; } = "auto";
 
-    /// <summary>File that describes what the broker can do, written by <c>flame-edge broker probe</c>; null for a broker that follows the standard.</summary>
+    /// <summary>
+    /// File that describes what the broker can do, written by <c>flame-edge broker probe</c>; null for a broker that follows the standard.
+    /// </summary>
     public string? BrokerProfile { get; set; }
 
     /// <summary>The idle time after which the client pings the broker. A broken connection is noticed within twice this time.</summary>

@@ -3,7 +3,9 @@ using MQTTnet;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Bytes of messages: topic, payload and header of each, repeated ones too. Acknowledgements, pings and TLS are not counted.</summary>
+/// <summary>
+/// Bytes of messages: topic, payload and header of each, repeated ones too. Acknowledgements, pings and TLS are not counted.
+/// </summary>
 /// <param name="Sent">To the broker, in bytes.</param>
 /// <param name="Received">From the broker, in bytes.</param>
 public readonly record struct MqttTraffic(long Sent, long Received)

@@ -13,7 +13,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge;
 
-/// <summary>Adds agents, a controller or a broker to a host. Methods such as <c>AddRobustRule</c> and <c>AddSelector</c> add kinds of your own. Each method returns the builder.</summary>
+/// <summary>
+/// Adds agents, a controller or a broker to a host. Methods such as <c>AddRobustRule</c> and <c>AddSelector</c> add kinds of your own. Each
+/// method returns the builder.
+/// </summary>
 public sealed class FlameEdgeBuilder : IKindOwner
 {
     private readonly HostedParts _parts;

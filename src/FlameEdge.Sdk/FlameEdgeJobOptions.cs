@@ -11,7 +11,9 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge;
 
-/// <summary>How <see cref="FlameEdgeJob"/> runs a job. Methods such as <c>AddRobustRule</c> and <c>AddSelector</c> add kinds of your own.</summary>
+/// <summary>
+/// How <see cref="FlameEdgeJob"/> runs a job. Methods such as <c>AddRobustRule</c> and <c>AddSelector</c> add kinds of your own.
+/// </summary>
 public sealed class FlameEdgeJobOptions : IKindOwner
 {
     /// <summary>Folder for the results and the state of the run; null for a temporary one that is deleted with the result.</summary>

@@ -26,7 +26,9 @@ public sealed class FlameEdgeModel : IDisposable
     /// <summary>The names of the columns that a row must have.</summary>
     public IReadOnlyList<string> Features => field ??= [.. _predictor.Columns.Numbers, .. _predictor.Columns.Texts];
 
-    /// <summary>Names of the classes, in the order of <see cref="Prediction.Probabilities"/>; empty for a model of measured values.</summary>
+    /// <summary>
+    /// Names of the classes, in the order of <see cref="Prediction.Probabilities"/>; empty for a model of measured values.
+    /// </summary>
     public IReadOnlyList<string> Classes => _predictor.Classes;
 
     private bool IsStandardizedLocally => _predictor.Description.Standardize == "local";
@@ -42,7 +44,9 @@ public sealed class FlameEdgeModel : IDisposable
     /// <summary>Opens a predictor from its bytes. <paramref name="name"/> names the model in errors.</summary>
     internal static FlameEdgeModel Of(byte[] content, string name) => new(Predictor.Open(content, name));
 
-    /// <summary>Writes the model to a file, which <see cref="Open"/> and any program with ONNX Runtime can read. An existing file is replaced.</summary>
+    /// <summary>
+    /// Writes the model to a file, which <see cref="Open"/> and any program with ONNX Runtime can read. An existing file is replaced.
+    /// </summary>
     /// <exception cref="StateException">The file cannot be written.</exception>
     public void Save(string path)
     {

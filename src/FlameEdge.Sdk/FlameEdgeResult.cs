@@ -28,7 +28,10 @@ public sealed class FlameEdgeResult : IDisposable
     public JobResult Record =>
         _record ?? throw new InvalidOperationException("This process has no results, because the job's top aggregator did not run here");
 
-    /// <summary>Share of held-out rows that the last model classifies correctly, from 0 to 1; null without held-out rows, and for models of measured values.</summary>
+    /// <summary>
+    /// Share of held-out rows that the last model classifies correctly, from 0 to 1; null without held-out rows, and for models of measured
+    /// values.
+    /// </summary>
     public double? Accuracy => _record is { Rounds: [.., var last] } ? last.Accuracy : null;
 
     /// <summary>

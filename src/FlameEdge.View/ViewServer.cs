@@ -64,7 +64,10 @@ internal sealed class ViewServer : IAsyncDisposable
                     }
                 });
             });
-        builder.Services.AddRoutingCore().AddSingleton(time).Configure<HostOptions>(static options => options.ShutdownTimeout = s_shutdownTimeout);
+        builder
+            .Services.AddRoutingCore()
+            .AddSingleton(time)
+            .Configure<HostOptions>(static options => options.ShutdownTimeout = s_shutdownTimeout);
         builder.Services.AddFlameEdge(settings).AddClient();
         builder.Services.AddSingleton(services => new DeviceBoard(services.GetRequiredService<FlameEdgeClient>(), log, time));
         builder.Services.AddHostedService(static services => services.GetRequiredService<DeviceBoard>());

@@ -61,7 +61,8 @@ public sealed class AnswerKillTests : IDisposable
         }
 
         await using var kept = Open();
-        using var answers = JsonDocument.Parse((await kept.ReadAsync("live_answers", "press", TestContext.Current.CancellationToken))!); // There is one, or it was lost.
+        // There is one, or it was lost.
+        using var answers = JsonDocument.Parse((await kept.ReadAsync("live_answers", "press", TestContext.Current.CancellationToken))!);
         var answer = Assert.Single(answers.RootElement.GetProperty("answers").EnumerateArray());
         Assert.Equal(
             ("all", "high", 3f),
@@ -71,7 +72,8 @@ public sealed class AnswerKillTests : IDisposable
                 BitConverter.ToSingle(answer.GetProperty("rows").GetBytesFromBase64())
             )
         );
-        using var device = JsonDocument.Parse((await kept.ReadAsync("live", "press.all", TestContext.Current.CancellationToken))!); // It was there before.
+        // It was there before.
+        using var device = JsonDocument.Parse((await kept.ReadAsync("live", "press.all", TestContext.Current.CancellationToken))!);
         Assert.False(device.RootElement.TryGetProperty("question", out _));
     }
 

@@ -9,7 +9,8 @@ namespace FlameEdge.Agent.Tests;
 [Trait("group", "all")]
 public sealed class FederatedTests : IDisposable
 {
-    // A guard against growth: 23 to 25 MB were measured, with small and with large caches, for which the collector lets more garbage pile up.
+    // A guard against growth: 23 to 25 MB were measured, with small and with large caches, for which the collector lets more garbage pile
+    // up.
     // Tests of the published program bound the size of its files, and ./test long agent-figures measures all that is resident.
     private const long LargestPrivate = 32 << 20;
     private static readonly string[] s_trainers = [.. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })];

@@ -8,7 +8,9 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Agent.Tests;
 
-/// <summary>Notepad and PowerShell save JSON with a byte-order mark, some as UTF-16: every file that people edit is read with one.</summary>
+/// <summary>
+/// Notepad and PowerShell save JSON with a byte-order mark, some as UTF-16: every file that people edit is read with one.
+/// </summary>
 public sealed class MarkedFileTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

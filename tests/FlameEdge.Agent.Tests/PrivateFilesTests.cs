@@ -4,7 +4,9 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Agent.Tests;
 
-/// <summary>What an agent keeps on its device is its owner's alone. It runs as a process of its own, since a umask is a process's.</summary>
+/// <summary>
+/// What an agent keeps on its device is its owner's alone. It runs as a process of its own, since a umask is a process's.
+/// </summary>
 [Trait("group", "all")]
 public sealed class PrivateFilesTests : IDisposable
 {

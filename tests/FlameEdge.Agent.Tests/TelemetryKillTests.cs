@@ -138,7 +138,8 @@ public sealed class TelemetryKillTests : IDisposable
     private async Task<(IReadOnlyList<float> Values, long Seen)> ReadAsync()
     {
         await using var store = LiteDbStateStore.Open(Path.Combine(_folder["state"], "agent"), NullLogger.Instance);
-        using var head = JsonDocument.Parse((await store.ReadAsync(Collection, "press", TestContext.Current.CancellationToken))!); // Written with the first batch.
+        // Written with the first batch.
+        using var head = JsonDocument.Parse((await store.ReadAsync(Collection, "press", TestContext.Current.CancellationToken))!);
         var rows = (await store.ListAsync(Collection, TestContext.Current.CancellationToken)).Where(entry =>
             entry.Key.StartsWith("press.", StringComparison.Ordinal)
         );

@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace FlameEdge.Benchmarks;
 
-/// <summary>Writes a three-tier Flame folder of any size: datasets dealt evenly to the groups, with the metadata Flame's own examples carry.</summary>
+/// <summary>
+/// Writes a three-tier Flame folder of any size: datasets dealt evenly to the groups, with the metadata Flame's own examples carry.
+/// </summary>
 public static class FlameFolderGenerator
 {
     /// <summary>Fills <paramref name="folder"/>.</summary>

@@ -51,7 +51,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   many-sites COUNT directory|alone             messages of a Canoe job (docs/reports/scale.md)
 //   many-trainers COUNT [--simulate]             a round of flame-edge run (docs/reports/scale.md)
 //   numbers DATA                                 errors of learned numbers beside other models (number-figures)
-//   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md); reading loader|library FILE: one of their processes
+//   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md);
+// reading loader|library FILE: one of their processes
 //   recorded-agents [COUNT…]                     what a controller alone takes for many agents (docs/reports/scale.md)
 //   rounds …, rounds-killed …                    whole rounds without training (round-figures)
 //   storm BROKER AGENTS                          the connections of many agents (line-figures)

@@ -1,6 +1,8 @@
 namespace FlameEdge.Benchmarks;
 
-/// <summary>Topology sections that benchmarks lay over one job. <c>{west}</c> and <c>{east}</c> stand for the halves of its clients.</summary>
+/// <summary>
+/// Topology sections that benchmarks lay over one job. <c>{west}</c> and <c>{east}</c> stand for the halves of its clients.
+/// </summary>
 internal static class Topologies
 {
     /// <summary>An aggregator over trainers.</summary>

@@ -7,7 +7,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Benchmarks;
 
-/// <summary>Expansion and the way to it, for a Flame folder of one trainer per dataset, one aggregator per group, and a top: time must follow workers, not groups.</summary>
+/// <summary>
+/// Expansion and the way to it, for a Flame folder of one trainer per dataset, one aggregator per group, and a top: time must follow
+/// workers, not groups.
+/// </summary>
 [MemoryDiagnoser]
 public class TopologyBenchmarks
 {

@@ -1,6 +1,8 @@
 namespace FlameEdge.Cli.Tests;
 
-/// <summary>Command lines as people type them: each fault is one line that names the word that is wrong and the one that was meant.</summary>
+/// <summary>
+/// Command lines as people type them: each fault is one line that names the word that is wrong and the one that was meant.
+/// </summary>
 public class CommandLineTests : Tool
 {
     [Theory]

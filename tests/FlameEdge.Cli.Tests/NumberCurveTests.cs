@@ -3,7 +3,10 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests;
 
-/// <summary>PM2.5 of the same hour, learned by nine stations with a linear model: the curve that an independent calculation in numpy, in float64, gives.</summary>
+/// <summary>
+/// PM2.5 of the same hour, learned by nine stations with a linear model: the curve that an independent calculation in numpy, in float64,
+/// gives.
+/// </summary>
 [Trait("Category", "Golden")]
 [Trait("group", "all")]
 public class NumberCurveTests : Tool

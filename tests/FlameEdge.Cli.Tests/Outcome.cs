@@ -35,7 +35,9 @@ public sealed partial record Outcome(int Code, string Output, string Error)
         return new(code, output, error);
     }
 
-    /// <summary>One clear line that names all of <paramref name="named"/>, the documented code, no trace of our insides, nothing on standard output.</summary>
+    /// <summary>
+    /// One clear line that names all of <paramref name="named"/>, the documented code, no trace of our insides, nothing on standard output.
+    /// </summary>
     public void IsRefusal(int code, params string[] named)
     {
         Assert.True(Code == code, $"exit code {Code} instead of {code}:\n{Error}{Output}");
@@ -52,7 +54,10 @@ public sealed partial record Outcome(int Code, string Output, string Error)
         Assert.DoesNotContain("an error in FlameEdge itself", Error, StringComparison.Ordinal);
     }
 
-    /// <summary>Nothing in the folder that looks like a result, and nothing left of an attempt at one. What workers reported of their data may stand there.</summary>
+    /// <summary>
+    /// Nothing in the folder that looks like a result, and nothing left of an attempt at one. What workers reported of their data may stand
+    /// there.
+    /// </summary>
     public static void HasNoResults(string folder)
     {
         var files = Directory.Exists(folder)

@@ -12,7 +12,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Tests;
 
-/// <summary>A predictor gives the rows of a file the classes that the job itself gave them when it scored its model: for each kind of dataset.</summary>
+/// <summary>
+/// A predictor gives the rows of a file the classes that the job itself gave them when it scored its model: for each kind of dataset.
+/// </summary>
 public class PredictedScoreTests
 {
     private const string Head = """
@@ -202,7 +204,8 @@ public class PredictedScoreTests
     private static string CountsOf(Bench bench)
     {
         var test = JobFile.Read(bench["job.yaml"], [], programs: null).Plan!.Job.Datasets[new("test")]; // not null: the job has run
-        var rows = new DatasetLoader().Load(test with { Standardize = new(), Source = test.Source! with { Scale = 1 } }); // not null: it is a file
+        // not null: it is a file
+        var rows = new DatasetLoader().Load(test with { Standardize = new(), Source = test.Source! with { Scale = 1 } });
         return CountsOf(bench, rows.Features.ToArray(), rows.Labels.ToArray());
     }
 

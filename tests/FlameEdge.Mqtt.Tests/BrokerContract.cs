@@ -253,7 +253,9 @@ public abstract class BrokerContract : ChannelContract
         );
     }
 
-    /// <summary>Waits until a departure caused before this call would have been told: a worker is cut off for good and its departure seen.</summary>
+    /// <summary>
+    /// Waits until a departure caused before this call would have been told: a worker is cut off for good and its departure seen.
+    /// </summary>
     private async Task OutliveGraceAsync(Seat aggregator, Seat survivor)
     {
         await survivor.Channel.SendAsync(Fleet.Aggregator, Update([1], round: 9), Never).WaitAsync(Seat.Bound);

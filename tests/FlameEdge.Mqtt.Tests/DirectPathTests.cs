@@ -110,7 +110,8 @@ public sealed class DirectPathTests : IAsyncLifetime
             options =>
             {
                 options.Transfer.WindowBytes = 1024 * 1024;
-                options.Transfer.StallAfter = TimeSpan.FromSeconds(5); // A busy machine pauses for longer than a second, and what is then asked for twice was not lost with the cable.
+                // A busy machine pauses for longer than a second, and what is then asked for twice was not lost with the cable.
+                options.Transfer.StallAfter = TimeSpan.FromSeconds(5);
             },
             ofAggregator: options => ListenBehind(options, port, cable)
         );
@@ -304,7 +305,10 @@ public sealed class DirectPathTests : IAsyncLifetime
 
     private static X509Certificate2 Of(TlsFiles files) => X509Certificate2.CreateFromPemFile(files.Certificate, files.Key);
 
-    /// <summary>Connects to an agent with a certificate, greets in an agent's name with what anybody can read of its presence, and sees that it is hung up on.</summary>
+    /// <summary>
+    /// Connects to an agent with a certificate, greets in an agent's name with what anybody can read of its presence, and sees that it is
+    /// hung up on.
+    /// </summary>
     private static async Task KnockAsync(Guest at, Guest pretended, X509Certificate2 certificate, string name = "device-0")
     {
         await using var connection = await ConnectAsync(at, certificate);

@@ -8,7 +8,9 @@ using MQTTnet.Server;
 
 namespace FlameEdge.Mqtt.Tests;
 
-/// <summary>A broker that does not tell a subscriber of what was retained in the instant it subscribed: once, it keeps each such message back.</summary>
+/// <summary>
+/// A broker that does not tell a subscriber of what was retained in the instant it subscribed: once, it keeps each such message back.
+/// </summary>
 public sealed class ForgetfulBrokerTests : IAsyncLifetime
 {
     private readonly HashSet<(string Client, string Topic)> _keptBack = [];

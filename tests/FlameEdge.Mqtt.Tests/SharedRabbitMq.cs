@@ -4,7 +4,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Mqtt.Tests;
 
-/// <summary>A RabbitMQ for all tests that need one: it takes seconds to start. It lets anybody in without TLS, and whoever shows a certificate as its user.</summary>
+/// <summary>
+/// A RabbitMQ for all tests that need one: it takes seconds to start. It lets anybody in without TLS, and whoever shows a certificate as
+/// its user.
+/// </summary>
 [CollectionDefinition(nameof(SharedRabbitMq))]
 public sealed class SharedRabbitMq : IAsyncLifetime, ICollectionFixture<SharedRabbitMq>
 {

@@ -11,7 +11,9 @@ using MQTTnet.Packets;
 
 namespace FlameEdge.Mqtt.Tests;
 
-/// <summary>Messages are handed on from the bytes of the connection, however these are cut; what is malformed ends the connection and nothing else.</summary>
+/// <summary>
+/// Messages are handed on from the bytes of the connection, however these are cut; what is malformed ends the connection and nothing else.
+/// </summary>
 public sealed class WireAdapterTests
 {
     private const int LargeBytes = 300_000;

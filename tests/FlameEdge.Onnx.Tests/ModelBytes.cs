@@ -8,7 +8,10 @@ namespace FlameEdge.Onnx.Tests;
 /// <summary>Writes small model files, right and wrong ones.</summary>
 internal static class ModelBytes
 {
-    /// <summary>A model of float input x with dimensions <paramref name="input"/> (numbers or names) whose nodes <paramref name="build"/> appends; its result is the output.</summary>
+    /// <summary>
+    /// A model of float input x with dimensions <paramref name="input"/> (numbers or names) whose nodes <paramref name="build"/> appends;
+    /// its result is the output.
+    /// </summary>
     public static ModelProto Of(object[] input, Func<GraphWriter, Value, Value> build, long opset = 17, DataType type = DataType.Float)
     {
         var graph = new GraphProto { Name = "test" };

@@ -9,7 +9,9 @@ internal static class PlainSoftmax
     /// <summary>Parameters that are no minimum and not zero, so that decay and anchors show.</summary>
     public static float[] Start(int count) => [.. Enumerable.Range(0, count).Select(i => 0.2f * (float)Math.Cos(3 * i))];
 
-    /// <summary>Weights [classes, features], then biases [classes], after <see cref="TrainingSpec.Epochs"/> steps from zero; and the mean loss.</summary>
+    /// <summary>
+    /// Weights [classes, features], then biases [classes], after <see cref="TrainingSpec.Epochs"/> steps from zero; and the mean loss.
+    /// </summary>
     public static (double[] Parameters, double MeanLoss) Train(Dataset data, TrainingSpec training) =>
         Train(data, training, new double[data.ClassCount * (data.FeatureCount + 1)], []);
 

@@ -89,7 +89,8 @@ public class QuotedModelTests
         });
 
     private static DataFaults Faults(string path) =>
-        new(new DataAccess(Path.GetDirectoryName(path)!, () => s_facts, new Dictionary<string, string>()), path, NullLogger.Instance); // A file has a folder.
+        // A file has a folder.
+        new(new DataAccess(Path.GetDirectoryName(path)!, () => s_facts, new Dictionary<string, string>()), path, NullLogger.Instance);
 
     private static readonly AgentFacts s_facts = new()
     {

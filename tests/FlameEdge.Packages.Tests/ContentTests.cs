@@ -49,16 +49,14 @@ public class ContentTests(PackedFolder packed)
         });
 
     [Fact]
-    public void None_asks_for_more_than_the_first_release_of_NET_10() =>
-        Assert.All(packed.Libraries, id =>
-            Assert.All(
+    public void None_asks_for_more_than_the_first_release_of_NET_10() => Assert.All(packed.Libraries, id => Assert.All(
                 packed
                     .Manifest(id)
                     .Descendants("dependency")
-                    .Where(dependency => dependency.Attribute("id")!.Value.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)), // A dependency has an id.
+                    // A dependency has an id.
+                    .Where(dependency => dependency.Attribute("id")!.Value.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)),
                 dependency => Assert.Equal("10.0.0", dependency.Attribute("version")?.Value)
-            )
-        );
+            ));
 
     [Fact]
     public void A_former_name_brings_the_new_one()

@@ -3,7 +3,10 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Packages.Tests;
 
-/// <summary>A folder outside the checkout, as a user has one. Its projects get FlameEdge from a folder of packages, all else from this machine's cache, and nothing from the network.</summary>
+/// <summary>
+/// A folder outside the checkout, as a user has one. Its projects get FlameEdge from a folder of packages, all else from this machine's
+/// cache, and nothing from the network.
+/// </summary>
 internal sealed class UserFolder : IDisposable
 {
     // Builds share two cores with all other tests.

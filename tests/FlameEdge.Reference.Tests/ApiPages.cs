@@ -21,7 +21,9 @@ using FlameEdge.Torch;
 
 namespace FlameEdge.Reference.Tests;
 
-/// <summary>The folder api: a page for each package, and for each part of the core, with its public types as C# and their summaries.</summary>
+/// <summary>
+/// The folder api: a page for each package, and for each part of the core, with its public types as C# and their summaries.
+/// </summary>
 internal static class ApiPages
 {
     // What programs begin with; the other namespaces follow by name.

@@ -68,9 +68,11 @@ internal static class ApiSignature
             PropertyInfo property when Of(property) is var text => text
                 + (usual is null || text.Contains(" required ", StringComparison.Ordinal) ? string.Empty : DefaultOf(property, usual)),
             EventInfo happening =>
-                $"{Access(member, happening.AddMethod!.IsPublic)}event {CSharpName.Of(happening.EventHandlerType!)} {happening.Name};", // An event has a type, and a way to add to it.
+            // An event has a type, and a way to add to it.
+            $"{Access(member, happening.AddMethod!.IsPublic)}event {CSharpName.Of(happening.EventHandlerType!)} {happening.Name};",
             ConstructorInfo constructor =>
-                $"{Access(member, constructor.IsPublic)}{constructor.DeclaringType!.Name.Split('`')[0]}({Parameters(constructor)});", // It makes something.
+            // It makes something.
+            $"{Access(member, constructor.IsPublic)}{constructor.DeclaringType!.Name.Split('`')[0]}({Parameters(constructor)});",
             MethodInfo method => $"{Access(member, method.IsPublic)}{Modifiers(method)}{Of(method, NameOf(method))};",
             _ => throw new ArgumentException($"{member} cannot be written", nameof(member)),
         };

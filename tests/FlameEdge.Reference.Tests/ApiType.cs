@@ -111,7 +111,8 @@ internal static class ApiType
 
         var type = member.DeclaringType!; // A member stands in a type.
         return (type.BaseType is { } parent ? type.GetInterfaces().Prepend(parent) : type.GetInterfaces())
-            .Where(other => other.Assembly.GetName().Name!.Contains("lame", StringComparison.Ordinal)) // An assembly has a name; ours are called FlameEdge and flame-edge.
+            // An assembly has a name; ours are called FlameEdge and flame-edge.
+            .Where(other => other.Assembly.GetName().Name!.Contains("lame", StringComparison.Ordinal))
             .SelectMany(other => other.GetMember(member.Name, member.MemberType, Declared))
             .Where(other => Count(other) == Count(member))
             .Select(s_docs.Summary)

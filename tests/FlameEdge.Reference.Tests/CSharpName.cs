@@ -59,7 +59,8 @@ internal static class CSharpName
         var mark = nullability is { ReadState: NullabilityState.Nullable } && !type.IsValueType ? "?" : string.Empty;
         if (type.IsArray)
         {
-            return $"{Of(type.GetElementType()!, nullability?.ElementType, names)}[{new string(',', type.GetArrayRank() - 1)}]{mark}"; // An array has a type of element.
+            // An array has a type of element.
+            return $"{Of(type.GetElementType()!, nullability?.ElementType, names)}[{new string(',', type.GetArrayRank() - 1)}]{mark}";
         }
 
         if (s_keywords.TryGetValue(type, out var word))
@@ -74,7 +75,8 @@ internal static class CSharpName
             return $"({string.Join(", ", arguments.Select((item, at) => Of(item, At(nullability, at), names) + (own[at] is { } name ? $" {name}" : string.Empty)))})";
         }
 
-        var outer = type is { IsNested: true, IsGenericParameter: false } ? $"{type.DeclaringType!.Name.Split('`')[0]}." : string.Empty; // It stands in one.
+        // It stands in one.
+        var outer = type is { IsNested: true, IsGenericParameter: false } ? $"{type.DeclaringType!.Name.Split('`')[0]}." : string.Empty;
         var inner =
             arguments.Length > 0
                 ? $"<{string.Join(", ", arguments.Select((item, at) => Of(item, At(nullability, at), names)))}>"

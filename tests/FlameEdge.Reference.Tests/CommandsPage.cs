@@ -164,7 +164,8 @@ internal static class CommandsPage
         one.Name == other.Name && one.Description == other.Description && one.Required == other.Required;
 
     private static string[] Cells(Option option) =>
-        [$"`{NameOf(option)}`", Sentence(option.Description!, WordsOf(option)), option.Required ? "required" : DefaultOf(option)]; // Every option has a description.
+        // Every option has a description.
+        [$"`{NameOf(option)}`", Sentence(option.Description!, WordsOf(option)), option.Required ? "required" : DefaultOf(option)];
 
     private static string NameOf(Option option) =>
         option.ValueType == typeof(bool) ? option.Name : $"{option.Name} {option.HelpName ?? "WORD"}";

@@ -8,7 +8,10 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Reference.Tests;
 
-/// <summary>Writes the JSON fields of types as tables, with the summaries that stand in their code. A type within another gets a section of its own, once.</summary>
+/// <summary>
+/// Writes the JSON fields of types as tables, with the summaries that stand in their code. A type within another gets a section of its own,
+/// once.
+/// </summary>
 internal sealed class JsonPage(Markdown page)
 {
     private static readonly JsonSerializerOptions s_options = new()
@@ -129,7 +132,8 @@ internal sealed class JsonPage(Markdown page)
     {
         type = Nullable.GetUnderlyingType(type) ?? type;
         return type.IsGenericType ? type.GetGenericArguments().SelectMany(OwnIn)
-            : type.Assembly.GetName().Name!.StartsWith("FlameEdge", StringComparison.Ordinal) && !type.IsEnum ? [type] // An assembly has a name.
+            // An assembly has a name.
+            : type.Assembly.GetName().Name!.StartsWith("FlameEdge", StringComparison.Ordinal) && !type.IsEnum ? [type]
             : [];
     }
 

@@ -30,7 +30,8 @@ internal sealed class SchemaCheck(JsonElement root)
                 var choices = rule.Value.EnumerateArray().Select(choice => Faults(choice, value, at).ToList()).ToList();
                 return choices.Exists(faults => faults.Count == 0)
                     ? []
-                    : choices.MaxBy(faults => faults.Count(fault => !fault.StartsWith($"{at}:", StringComparison.Ordinal)))!; // There are some.
+                    // There are some.
+                    : choices.MaxBy(faults => faults.Count(fault => !fault.StartsWith($"{at}:", StringComparison.Ordinal)))!;
             case "properties":
                 return value is JsonObject mapping
                     ? mapping.SelectMany(entry => FaultsOf(schema, entry.Key, entry.Value, $"{at}.{entry.Key}"))
@@ -63,7 +64,8 @@ internal sealed class SchemaCheck(JsonElement root)
             "enum" => rule.Value.EnumerateArray().Any(word => word.ToString() == value?.ToString()),
             "const" => rule.Value.ToString() == value?.ToString(),
             "pattern" => !Is("string", value) || Matches(value!.ToString(), rule.Value.GetString()!), // A text, and a rule has one.
-            "required" => value is not JsonObject mapping || rule.Value.EnumerateArray().All(key => mapping.ContainsKey(key.GetString()!)), // Names.
+            // Names.
+            "required" => value is not JsonObject mapping || rule.Value.EnumerateArray().All(key => mapping.ContainsKey(key.GetString()!)),
             "minimum" => NumberOf(value) is not { } number || number >= rule.Value.GetDouble(),
             "maximum" => NumberOf(value) is not { } number || number <= rule.Value.GetDouble(),
             "exclusiveMinimum" => NumberOf(value) is not { } number || number > rule.Value.GetDouble(),

@@ -65,7 +65,10 @@ internal sealed class SchemaPage(JsonElement schema)
     }
 
     private static string[] Paragraphs(JsonElement element) =>
-        element.TryGetProperty("description", out var description) ? description.GetString()!.Split("\n\n") : [string.Empty]; // It is a text.
+        // It is a text.
+        element.TryGetProperty("description", out var description)
+            ? description.GetString()!.Split("\n\n")
+            : [string.Empty];
 
     private static string DefaultOf(JsonElement element) =>
         element.TryGetProperty("default", out var value) ? $"`{Yaml.Flow(value)}`" : string.Empty;

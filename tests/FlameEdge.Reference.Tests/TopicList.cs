@@ -14,7 +14,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Reference.Tests;
 
-/// <summary>Every topic, in the order of the page. Topic texts come from <see cref="TopicScheme"/>, and what is retained from the topics themselves.</summary>
+/// <summary>
+/// Every topic, in the order of the page. Topic texts come from <see cref="TopicScheme"/>, and what is retained from the topics themselves.
+/// </summary>
 internal static class TopicList
 {
     private static readonly TopicScheme s_scheme = new("flameedge");

@@ -130,7 +130,8 @@ internal static class TopicsPage
             ["bearing"],
             [new(time, time, "ok", 1)]
         );
-        var fields = answer.SelectMany(static part => JsonNode.Parse(part)!.AsObject().Select(static field => field.Key)).Distinct(); // Each is an object.
+        // Each is an object.
+        var fields = answer.SelectMany(static part => JsonNode.Parse(part)!.AsObject().Select(static field => field.Key)).Distinct();
         page.Table(["field", "meaning"], [.. fields.Select(static field => (string[])[$"`{field}`", s_historyFields[field]])]);
         json.Write(typeof(LiveEarlierState), "History: states", 4);
         json.Write(typeof(LiveLabel), "History: labels", 4);

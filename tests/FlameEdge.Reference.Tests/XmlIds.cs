@@ -6,7 +6,8 @@ namespace FlameEdge.Reference.Tests;
 internal static class XmlIds
 {
     /// <summary>A type without its <c>T:</c>.</summary>
-    public static string Of(Type type) => (type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName!.Replace('+', '.'); // No open parameter comes here.
+    // No open parameter comes here.
+    public static string Of(Type type) => (type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName!.Replace('+', '.');
 
     /// <summary>A member with its letter.</summary>
     public static string Of(MemberInfo member)

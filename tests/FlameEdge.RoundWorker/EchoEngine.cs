@@ -4,7 +4,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.RoundWorker;
 
-/// <summary>An engine that learns nothing: its model is noise of a fixed size, so that what is left of a round is moving and adding.</summary>
+/// <summary>
+/// An engine that learns nothing: its model is noise of a fixed size, so that what is left of a round is moving and adding.
+/// </summary>
 public sealed class EchoEngine : IEngine
 {
     public string Name => "none";

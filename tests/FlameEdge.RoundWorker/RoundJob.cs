@@ -2,12 +2,17 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.RoundWorker;
 
-/// <summary>What is played: a model of so many bytes, so many trainers, and aggregators between them and the top where there are groups.</summary>
+/// <summary>
+/// What is played: a model of so many bytes, so many trainers, and aggregators between them and the top where there are groups.
+/// </summary>
 /// <param name="Bytes">Bytes of the model as float32.</param>
 /// <param name="Trainers">Trainers.</param>
 /// <param name="Groups">Middle aggregators; 0 for none.</param>
 /// <param name="Rounds">Rounds.</param>
-/// <param name="Codec">What travels: <c>float32</c>, <c>float16</c> or <c>bfloat16</c> both ways; or <c>int8</c>, <c>sign</c> or <c>top-k</c> (1 %) upwards, with the model's change in int8 downwards.</param>
+/// <param name="Codec">
+/// What travels: <c>float32</c>, <c>float16</c> or <c>bfloat16</c> both ways; or <c>int8</c>, <c>sign</c> or <c>top-k</c> (1 %) upwards,
+/// with the model's change in int8 downwards.
+/// </param>
 /// <param name="Backend">How its channels are carried: <c>mqtt</c> or <c>tcp</c>.</param>
 public sealed record RoundJob(long Bytes, int Trainers, int Groups, int Rounds, string Codec, string Backend = "mqtt")
 {
@@ -17,7 +22,8 @@ public sealed record RoundJob(long Bytes, int Trainers, int Groups, int Rounds, 
     private static readonly ChannelName s_leaves = new("leaves");
     private static readonly ChannelName s_trunk = new("trunk");
 
-    /// <summary>Bytes that one round moves over the loopback: the model to the broker, from it to everybody below, the updates up to it and on; a tier more where there are groups.
+    /// <summary>Bytes that one round moves over the loopback: the model to the broker, from it to everybody below, the updates up to it and
+    /// on; a tier more where there are groups.
     /// Straight from agent to agent each model and each update moves once.</summary>
     public long NeededBytes =>
         Backend == "tcp"

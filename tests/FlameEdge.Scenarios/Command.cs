@@ -16,7 +16,9 @@ internal static class Command
     /// <summary>A path of the repository.</summary>
     public static string Repository(params string[] parts) => Path.Combine([SharedData.RepositoryRoot, .. parts]);
 
-    /// <summary><c>flame-edge run</c> to the end, over the embedded broker where no other is named; every round must have counted every worker.</summary>
+    /// <summary>
+    /// <c>flame-edge run</c> to the end, over the embedded broker where no other is named; every round must have counted every worker.
+    /// </summary>
     public static async Task<JobResult> RunAsync(string job, params string[] arguments)
     {
         using var folder = new TemporaryFolder();

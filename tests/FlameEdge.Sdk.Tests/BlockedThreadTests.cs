@@ -2,7 +2,9 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.Sdk.Tests;
 
-/// <summary>What a program with a user interface does that blocks its only thread: that thread then runs nothing that is posted to it.</summary>
+/// <summary>
+/// What a program with a user interface does that blocks its only thread: that thread then runs nothing that is posted to it.
+/// </summary>
 public class BlockedThreadTests
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);

@@ -36,7 +36,8 @@ public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
         Assert.Equal(JobPhase.Paused, (await client.ControlAsync("long", JobCommand.Pause))?.State);
         Assert.NotEqual(JobPhase.Paused, (await client.ControlAsync("long", JobCommand.Resume))?.State);
         Assert.True((await client.ControlAsync("long", JobCommand.Stop))?.State is JobPhase.Stopping or JobPhase.Stopped);
-        Assert.True(await client.ControlAsync("long", JobCommand.Delete) is null or { State: JobPhase.Stopping or JobPhase.Stopped }); // Its workers stop first.
+        // Its workers stop first.
+        Assert.True(await client.ControlAsync("long", JobCommand.Delete) is null or { State: JobPhase.Stopping or JobPhase.Stopped });
     }
 
     [Fact]

@@ -3,7 +3,9 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Testing;
 
-/// <summary>Noisy corners of a square: three classes that a small network learns in a hundred batches of 16, in an order that a test decides.</summary>
+/// <summary>
+/// Noisy corners of a square: three classes that a small network learns in a hundred batches of 16, in an order that a test decides.
+/// </summary>
 public static class Corners
 {
     /// <summary>Batches before anything changes.</summary>

@@ -3,7 +3,9 @@ using System.Diagnostics.Metrics;
 
 namespace FlameEdge.Testing;
 
-/// <summary>Listens to the meter FlameEdge, as OpenTelemetry does. Tests that run at the same time are heard too: choose by a name of your own.</summary>
+/// <summary>
+/// Listens to the meter FlameEdge, as OpenTelemetry does. Tests that run at the same time are heard too: choose by a name of your own.
+/// </summary>
 public sealed class MetricsProbe : IDisposable
 {
     private readonly MeterListener _listener = new();

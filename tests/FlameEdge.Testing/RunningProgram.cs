@@ -63,7 +63,10 @@ public sealed class RunningProgram : IAsyncDisposable
         return new(Process.Start(start)!, said); // Started, or it has thrown.
     }
 
-    /// <summary>Has the runtime compile each method once, quickly rather than well: a program that lives for seconds and computes little takes a third less of the processor.</summary>
+    /// <summary>
+    /// Has the runtime compile each method once, quickly rather than well: a program that lives for seconds and computes little takes a
+    /// third less of the processor.
+    /// </summary>
     public static void CompileQuickly(IDictionary<string, string?> environment)
     {
         environment["DOTNET_TieredPGO"] = "0";
@@ -98,7 +101,8 @@ public sealed class RunningProgram : IAsyncDisposable
     }
 
     /// <summary>
-    /// The most memory it has had for itself so far, in bytes; 0 where it has ended. Pages of its files do not count: the kernel shares and drops
+    /// The most memory it has had for itself so far, in bytes; 0 where it has ended. Pages of its files do not count: the kernel shares and
+    /// drops
     /// them, and how many are resident depends on the processor, for which libraries choose their code.
     /// </summary>
     public long MostPrivateBytes()

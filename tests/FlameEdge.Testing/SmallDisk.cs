@@ -3,7 +3,9 @@ using Xunit;
 
 namespace FlameEdge.Testing;
 
-/// <summary>A filesystem of our own, in memory, that can be full or read-only. Only root on Linux may mount one: elsewhere the test is skipped.</summary>
+/// <summary>
+/// A filesystem of our own, in memory, that can be full or read-only. Only root on Linux may mount one: elsewhere the test is skipped.
+/// </summary>
 public sealed class SmallDisk : IDisposable
 {
     private readonly string _path;

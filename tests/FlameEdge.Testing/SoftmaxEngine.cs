@@ -6,7 +6,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Testing;
 
-/// <summary>A tiny engine of plain loops in double: softmax regression by full-batch gradient steps, or linear regression of measured values. What role tests train with.</summary>
+/// <summary>
+/// A tiny engine of plain loops in double: softmax regression by full-batch gradient steps, or linear regression of measured values. What
+/// role tests train with.
+/// </summary>
 public sealed class SoftmaxEngine : IEngine
 {
     /// <inheritdoc/>

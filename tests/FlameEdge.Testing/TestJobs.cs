@@ -53,7 +53,9 @@ public static class TestJobs
         );
     }
 
-    /// <summary>Trainers in groups, a middle aggregator over each, one aggregator over those; trainer i belongs to group i mod groups.</summary>
+    /// <summary>
+    /// Trainers in groups, a middle aggregator over each, one aggregator over those; trainer i belongs to group i mod groups.
+    /// </summary>
     public static JobPlan Tree(int trainers, int groups, RoundSpec rounds, TrainingSpec training)
     {
         var graph = new TopologyGraph

@@ -20,7 +20,10 @@ public class NumberTests
 
     public static TheoryData<IEngine> Engines => [new OnnxEngine(), new TorchEngine()];
 
-    /// <summary>Outputs 0.5 and −1 for targets 0.2 and 0. Huber with 0.1: (0.1·(0.3 − 0.05) + 0.1·(1 − 0.05)) / 2 = 0.06; squares: (0.09 + 1) / 2 = 0.545.</summary>
+    /// <summary>
+    /// Outputs 0.5 and −1 for targets 0.2 and 0. Huber with 0.1: (0.1·(0.3 − 0.05) + 0.1·(1 − 0.05)) / 2 = 0.06; squares: (0.09 + 1) / 2 =
+    /// 0.545.
+    /// </summary>
     [Theory]
     [MemberData(nameof(Engines))]
     public void Loss_and_gradient_are_those_worked_out_by_hand(IEngine engine)

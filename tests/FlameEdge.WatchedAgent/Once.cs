@@ -2,7 +2,10 @@ using FlameEdge.Tasklets;
 
 namespace FlameEdge.WatchedAgent;
 
-/// <summary>A role that holds a file's lock from its first step to its end. The system gives the lock back when the process dies, however it dies, so whoever finds it taken runs beside another.</summary>
+/// <summary>
+/// A role that holds a file's lock from its first step to its end. The system gives the lock back when the process dies, however it dies,
+/// so whoever finds it taken runs beside another.
+/// </summary>
 internal sealed class Once(IRole role, string worker) : IRole
 {
     private static readonly string? s_folder = Environment.GetEnvironmentVariable("WATCHED_LOCKS");

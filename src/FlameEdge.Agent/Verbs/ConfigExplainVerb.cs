@@ -28,7 +28,7 @@ internal static class ConfigExplainVerb
         {
             Description =
                 "ask the broker for the configuration that was posted for the agent; "
-                    + "by default the last one that the agent received is read from its state folder",
+                + "by default the last one that the agent received is read from its state folder",
         };
         verb.Add(format);
         verb.Add(asks);

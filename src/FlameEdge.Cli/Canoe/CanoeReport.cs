@@ -34,16 +34,16 @@ internal sealed class CanoeReport(string folder)
         Line($"");
         const string BatchesNote =
             "Batches: the first from which three in a row reach 95 % of what the isolated learner of the same seed converges to; "
-                + "one more than the horizon if never. × is isolated ÷ method, as median over seeds";
+            + "one more than the horizon if never. × is isolated ÷ method, as median over seeds";
         Line($"{BatchesNote}");
         const string RatiosNote =
             "and as ratio of means, with 95 % bootstrap intervals over seeds. "
-                + "Smoothed: the same for the mean of five accuracies and 95 or 90 %. "
-                + "Worst seed: least mean difference to isolated in batches 1–60.";
+            + "Smoothed: the same for the mean of five accuracies and 95 or 90 %. "
+            + "Worst seed: least mean difference to isolated in batches 1–60.";
         Line($"{RatiosNote}");
         const string BytesNote =
             "Bytes are payload: packets, deltas, 48 per request; of FedAvg 100 batches, five sites, both ways. "
-                + "The isolated learner has the same replay buffer and its own rate, tuned on other seeds.";
+            + "The isolated learner has the same replay buffer and its own rate, tuned on other seeds.";
         Line($"{BytesNote}");
         WriteClaims([.. CanoeClaims.Of(figures), .. broker?.Claims() ?? []]);
         broker?.Write(Line);
@@ -95,13 +95,11 @@ internal sealed class CanoeReport(string folder)
         var batches = string.Join(' ', methods[0].IsolatedBatches);
         var area = methods[0].Area.Isolated;
         var mean = methods[0].Mean.Isolated;
-        Line(
-            $"Isolated, batches per seed: {batches}. Its area (batches 1–30) {area:0.000}, mean accuracy {mean:0.000}."
-        );
+        Line($"Isolated, batches per seed: {batches}. Its area (batches 1–30) {area:0.000}, mean accuracy {mean:0.000}.");
         Line($"");
         const string Header =
             "| method | batches per seed | median × [95 %] | means × [95 %] | smoothed 95 %, 90 % | area 1–30 | mean | final | "
-                + "worst seed | bytes | refused | alarms/100 |";
+            + "worst seed | bytes | refused | alarms/100 |";
         Line($"{Header}");
         Line($"|---|---|---|---|---|---|---|---|---|---|---|---|");
         foreach (var of in methods)

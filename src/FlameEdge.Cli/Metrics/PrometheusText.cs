@@ -5,9 +5,12 @@ using OpenTelemetry.Metrics;
 
 namespace FlameEdge.Cli.Metrics;
 
-/// <summary>Writes metrics in the text format of Prometheus, version 0.0.4, under the names that OpenTelemetry's own exporters give them.</summary>
+/// <summary>
+/// Writes metrics in the text format of Prometheus, version 0.0.4, under the names that OpenTelemetry's own exporters give them.
+/// </summary>
 /// <seealso href="https://prometheus.io/docs/instrumenting/exposition_formats/">Exposition formats</seealso>
-/// <seealso href="https://opentelemetry.io/docs/specs/otel/compatibility/prometheus_and_openmetrics/">Prometheus and OpenMetrics compatibility</seealso>
+/// <seealso href="https://opentelemetry.io/docs/specs/otel/compatibility/prometheus_and_openmetrics/">Prometheus and OpenMetrics
+/// compatibility</seealso>
 internal sealed class PrometheusText
 {
     /// <summary>The content type for the HTTP response.</summary>

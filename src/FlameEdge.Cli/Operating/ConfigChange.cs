@@ -99,7 +99,8 @@ internal sealed class ConfigChange
             .Concat(node is not null && ConfigKeys.Find(path)?.Apply(path, node, settings) is { } why ? [$"--set {path} {why}"] : [])
             .Concat(settings.Telemetry.Refused.Select(item => $"--set {item.Key}: {item.Why}"))
             .Concat(settings.Monitors.Refused.Select(item => $"--set {item.Key}: {item.Why}"));
-        return fault.FirstOrDefault() is { } first ? throw new TopologyException(first) : AsWritten(path, node!); // not null: without it there is a problem
+        // not null: without it there is a problem
+        return fault.FirstOrDefault() is { } first ? throw new TopologyException(first) : AsWritten(path, node!);
     }
 
     private static SpecNode AsWritten(string path, SpecNode node) =>

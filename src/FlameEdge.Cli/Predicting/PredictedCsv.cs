@@ -4,7 +4,10 @@ using FlameEdge.Predicting;
 
 namespace FlameEdge.Cli.Predicting;
 
-/// <summary>Writes predicted rows as CSV: the file's own columns, then class and confidence, or the measured values. Separator and decimal mark are those of the file, so that the same program opens both.</summary>
+/// <summary>
+/// Writes predicted rows as CSV: the file's own columns, then class and confidence, or the measured values. Separator and decimal mark are
+/// those of the file, so that the same program opens both.
+/// </summary>
 internal static class PredictedCsv
 {
     public static void Write(TextWriter output, FilePrediction prediction)

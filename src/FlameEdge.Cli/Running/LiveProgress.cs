@@ -49,7 +49,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 
     private string Text(WorkerId worker, RoundResult round) =>
         $"{Name(worker)}round {round.Round}/{Rounds}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss "
-            + $"{Figures.Score(round.Loss)}  up {Figures.Bytes(round.BytesUp)}";
+        + $"{Figures.Score(round.Loss)}  up {Figures.Bytes(round.BytesUp)}";
 
     // Equal workers share one pair of bars, whichever of them reports.
     private (ProgressTask All, ProgressTask Open) BarsOf(WorkerId worker)

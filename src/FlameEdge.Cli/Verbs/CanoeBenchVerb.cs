@@ -96,7 +96,7 @@ internal static class CanoeBenchVerb
         {
             Description =
                 $"one or more of {string.Join(", ", StreamBench.Methods)}; by default all for W1 and canoe for the others. "
-                    + $"For W7 the percentage of bad packets: {string.Join(", ", StreamBench.BadShares)}, by default all",
+                + $"For W7 the percentage of bad packets: {string.Join(", ", StreamBench.BadShares)}, by default all",
             HelpName = "NAME",
             AllowMultipleArgumentsPerToken = true,
         };

@@ -30,7 +30,8 @@ internal static class DoctorVerb
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
-                List<Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()]; // not null: it has a default
+                // not null: it has a default
+                List<Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()];
                 found.AddRange(LostStateFindings.In(parsed.GetValue(folder)!)); // As above.
                 if (asking.HasBroker(parsed))
                 {

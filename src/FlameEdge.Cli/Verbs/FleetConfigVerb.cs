@@ -113,11 +113,7 @@ internal static class FleetConfigVerb
 
         foreach (var (agent, json) in changed)
         {
-            await session.Bulletin.PostAsync(
-                BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Config),
-                json,
-                cancellationToken
-            );
+            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Config), json, cancellationToken);
         }
 
         return changed;

@@ -92,7 +92,12 @@ internal static class FleetForgetVerb
         return verb;
     }
 
-    private static async Task UpdateControllersAsync(OperatorSession session, string agent, bool isBack, CancellationToken cancellationToken)
+    private static async Task UpdateControllersAsync(
+        OperatorSession session,
+        string agent,
+        bool isBack,
+        CancellationToken cancellationToken
+    )
     {
         if (!session.Senders.MayWork(agent) || agent == session.Controller.Value || agent == session.Self.Value)
         {

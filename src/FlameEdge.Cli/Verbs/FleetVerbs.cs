@@ -12,7 +12,9 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>fleet list</c>, <c>show</c>, <c>watch</c>, <c>drain</c>, <c>forget</c>, <c>replace</c> and <c>config</c>: the agents at a broker.</summary>
+/// <summary>
+/// <c>fleet list</c>, <c>show</c>, <c>watch</c>, <c>drain</c>, <c>forget</c>, <c>replace</c> and <c>config</c>: the agents at a broker.
+/// </summary>
 internal static class FleetVerbs
 {
     public static Command Create() =>

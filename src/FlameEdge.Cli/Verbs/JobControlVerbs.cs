@@ -10,7 +10,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary>The verbs over jobs that a controller has: <c>job list</c>, <c>watch</c>, <c>logs</c>, <c>pause</c>, <c>resume</c>, <c>stop</c>, <c>delete</c>, <c>revert</c>.</summary>
+/// <summary>
+/// The verbs over jobs that a controller has: <c>job list</c>, <c>watch</c>, <c>logs</c>, <c>pause</c>, <c>resume</c>, <c>stop</c>,
+/// <c>delete</c>, <c>revert</c>.
+/// </summary>
 internal static class JobControlVerbs
 {
     /// <summary>Creates all these verbs.</summary>

@@ -91,8 +91,8 @@ internal static class SensorSimulateVerb
         {
             Description =
                 "state that the devices show; can be given several times. Machines: "
-                    + $"{string.Join(", ", SensorSimulator.KnownStates)}, by default all; household devices: "
-                    + $"{string.Join(" or ", SensorSimulator.RefrigeratorStates)}, by default the first",
+                + $"{string.Join(", ", SensorSimulator.KnownStates)}, by default all; household devices: "
+                + $"{string.Join(" or ", SensorSimulator.RefrigeratorStates)}, by default the first",
             HelpName = "NAME",
         };
 

@@ -22,7 +22,12 @@ internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvi
 
     /// <summary>True if no candidate with an earlier name has appeared in the time.</summary>
     public async Task<bool> WinsAsync(CancellationToken cancellationToken) =>
-        !await Deadline.TryAsync(Length, time, token => TaskGroup.RunAsync(token, UntilBeatenAsync, AnnounceCandidateAsync), cancellationToken);
+        !await Deadline.TryAsync(
+            Length,
+            time,
+            token => TaskGroup.RunAsync(token, UntilBeatenAsync, AnnounceCandidateAsync),
+            cancellationToken
+        );
 
     private Task<Bulletin> UntilBeatenAsync(CancellationToken cancellationToken) =>
         bulletin

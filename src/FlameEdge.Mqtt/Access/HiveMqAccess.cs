@@ -10,7 +10,7 @@ internal sealed class HiveMqAccess : IAccessWriter
 
     public string Advice =>
         "put the file in the place of extensions/hivemq-file-rbac-extension/conf/credentials.xml and add a hashed password to every "
-            + "user (java -jar hivemq-file-rbac-extension-VERSION.jar -p PASSWORD prints it)";
+        + "user (java -jar hivemq-file-rbac-extension-VERSION.jar -p PASSWORD prints it)";
 
     public string Write(AccessList list)
     {

@@ -13,7 +13,7 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
 
     public string Advice =>
         "run it with sh where rabbitmqctl reaches the node, or let --apply do the same over its management plugin; "
-            + "it may be done again, and connected clients may keep former rights until they reconnect";
+        + "it may be done again, and connected clients may keep former rights until they reconnect";
 
     public string Write(AccessList list)
     {

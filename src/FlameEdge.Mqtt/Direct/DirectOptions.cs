@@ -38,7 +38,9 @@ public sealed class DirectOptions
     /// <summary>A connection is closed if nothing arrives for this time, or if writing 64 KiB takes longer.</summary>
     public TimeSpan SilentAfter { get; set; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>First pause before an agent that was not reached is tried again; doubled, with jitter, up to <see cref="RetryAtMost"/>.</summary>
+    /// <summary>
+    /// First pause before an agent that was not reached is tried again; doubled, with jitter, up to <see cref="RetryAtMost"/>.
+    /// </summary>
     public TimeSpan RetryAfter { get; set; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The longest pause between attempts.</summary>

@@ -34,7 +34,8 @@ internal sealed class PeerTrust : IDisposable
     /// <summary>The certificate to show, read anew for every connection.</summary>
     /// <exception cref="CredentialsException">A file cannot be read, or the certificate is not valid now.</exception>
     public SslStreamCertificateContext Certificate() =>
-        SslStreamCertificateContext.Create(_own ?? _credentials.Certificate()!, additionalCertificates: null, offline: true); // One of the two is there.
+        // One of the two is there.
+        SslStreamCertificateContext.Create(_own ?? _credentials.Certificate()!, additionalCertificates: null, offline: true);
 
     /// <summary>True if the certificate may belong to an agent of this fleet. The greeting names that agent later.</summary>
     public bool MayBeOfFleet(X509Certificate2? shown) => shown is not null && (_own is not null || IsIssued(shown));

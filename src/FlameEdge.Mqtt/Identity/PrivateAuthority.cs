@@ -137,7 +137,9 @@ public sealed class PrivateAuthority
         return _folder.Find(name) is null && _folder.BringBack(name);
     }
 
-    /// <summary>Gives a name a new key and certificate of the same kind, for the same hosts; the former certificate stays valid until it expires.</summary>
+    /// <summary>
+    /// Gives a name a new key and certificate of the same kind, for the same hosts; the former certificate stays valid until it expires.
+    /// </summary>
     /// <exception cref="TopologyException">The name cannot be a topic level.</exception>
     /// <exception cref="StateException">The name has no certificate.</exception>
     public IssuedIdentity Rotate(string name, TimeSpan lifetime)

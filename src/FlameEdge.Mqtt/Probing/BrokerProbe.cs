@@ -6,7 +6,9 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Mqtt.Probing;
 
 /// <summary>Measures what a broker can do. It uses topics of its own and clears them.</summary>
-/// <remarks>It needs the right to write and read <c>{prefix}/fleet/{name}/probe/#</c>, which the operators of an access list have.</remarks>
+/// <remarks>
+/// It needs the right to write and read <c>{prefix}/fleet/{name}/probe/#</c>, which the operators of an access list have.
+/// </remarks>
 public sealed class BrokerProbe
 {
     /// <summary>Subscriptions tried in one session.</summary>

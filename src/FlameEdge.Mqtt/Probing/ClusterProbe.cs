@@ -39,7 +39,9 @@ internal sealed class ClusterProbe(MqttOptions options, string name)
         await writer.PublishAsync(Kept, "kept", retain: true).WaitAsync(deadline.Token);
         if (!await writer.HasAsync(Kept, 1, ProbeClients.Patience, deadline.Token))
         {
-            _faults.Add($"the addresses were not compared, because '{name}' may not write and read {_clients.Root}/#: use an operator's name");
+            _faults.Add(
+                $"the addresses were not compared, because '{name}' may not write and read {_clients.Root}/#: use an operator's name"
+            );
             return;
         }
 

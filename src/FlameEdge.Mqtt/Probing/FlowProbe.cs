@@ -83,8 +83,7 @@ internal sealed class FlowProbe(ProbeClients clients, ProbeClient sender)
     public async Task<(int Bytes, bool IsLimit)> LargestAsync(int? announced, double bytesPerSecond, CancellationToken cancellationToken)
     {
         var start = TimeProvider.System.GetTimestamp();
-        var tried = (int)
-            Math.Clamp(bytesPerSecond * s_longestPacket.TotalSeconds, 2 * MinBytes, Math.Min(announced ?? MaxBytes, MaxBytes));
+        var tried = (int)Math.Clamp(bytesPerSecond * s_longestPacket.TotalSeconds, 2 * MinBytes, Math.Min(announced ?? MaxBytes, MaxBytes));
         var arrived = MinBytes;
         var failed = int.MaxValue;
         var isLimit = false;

@@ -32,7 +32,8 @@ internal sealed class SubscriptionProbe(ProbeClients clients, ProbeClient sender
     public async Task<int> GrantedAsync(CancellationToken cancellationToken)
     {
         await using var client = await clients.NextAsync(cancellationToken);
-        return (int)await client.Connection.GrantedAsync($"{clients.Root}/granted", MqttQualityOfServiceLevel.ExactlyOnce, cancellationToken);
+        return (int)
+            await client.Connection.GrantedAsync($"{clients.Root}/granted", MqttQualityOfServiceLevel.ExactlyOnce, cancellationToken);
     }
 
     /// <summary>True if a message arrives on a topic as long as FlameEdge's longest.</summary>

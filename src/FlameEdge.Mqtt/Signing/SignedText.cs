@@ -121,7 +121,9 @@ internal static class SignedText
 /// <summary>The member <c>signed</c>.</summary>
 internal sealed record SignedMember(string Protected, SignedHeader Header, string Signature);
 
-/// <summary>Its unprotected header: the signer's number, which is among the signed bytes, and the certificate, base64 of its DER form.</summary>
+/// <summary>
+/// Its unprotected header: the signer's number, which is among the signed bytes, and the certificate, base64 of its DER form.
+/// </summary>
 internal sealed record SignedHeader(long Number, IReadOnlyList<string> X5c);
 
 /// <summary>JSON of signatures, generated ahead of time.</summary>

@@ -41,7 +41,8 @@ internal static class ClassifierHead
     {
         var z = graph.Node.FirstOrDefault(node => node.OpType == "Sigmoid" && node.Output[0] == output)?.Input[0] ?? output;
         var writer = new GraphWriter(graph);
-        var isSecond = writer.Op("Constant", [], Attributes.Of("value", Tensors.Of("", [1, 2], [0f, 1f]))); // As a stored tensor it would be learned.
+        // As a stored tensor it would be learned.
+        var isSecond = writer.Op("Constant", [], Attributes.Of("value", Tensors.Of("", [1, 2], [0f, 1f])));
         var logits = writer.Op("Mul", writer.Existing(z), isSecond).Name;
         graph.Output.Clear();
         graph.Output.Add(new ValueInfoProto { Name = logits });

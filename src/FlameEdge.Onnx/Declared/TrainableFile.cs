@@ -12,7 +12,9 @@ internal static class TrainableFile
     public static ForwardGraph Read(string path) => Read(DataFolder.Everywhere, path);
 
     /// <summary>Reads a file that a job names.</summary>
-    /// <exception cref="ModelMismatchException">There is no such file, it is refused, or it is not a model that can be understood.</exception>
+    /// <exception cref="ModelMismatchException">
+    /// There is no such file, it is refused, or it is not a model that can be understood.
+    /// </exception>
     public static ForwardGraph Read(DataFolder folder, string path)
     {
         var model = ModelFile.Read(folder, path);

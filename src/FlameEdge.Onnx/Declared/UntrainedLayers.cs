@@ -3,7 +3,10 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>Finds layers whose weights stay as the file stores them because no gradient rule covers them, such as recurrent cells below a trained head.</summary>
+/// <summary>
+/// Finds layers whose weights stay as the file stores them because no gradient rule covers them, such as recurrent cells below a trained
+/// head.
+/// </summary>
 internal static class UntrainedLayers
 {
     /// <summary>Returns one line that names these layers; null if there are none.</summary>

@@ -37,7 +37,9 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
         }
     }
 
-    /// <summary>Adds a share to the gradient of <paramref name="value"/>; shares of values that lead to nothing trainable are dropped.</summary>
+    /// <summary>
+    /// Adds a share to the gradient of <paramref name="value"/>; shares of values that lead to nothing trainable are dropped.
+    /// </summary>
     public void Give(string value, Value gradient)
     {
         if (!IsActive(value))

@@ -102,9 +102,7 @@ internal static class ExternalData
         left -= total;
         if (left < 0)
         {
-            throw new ModelMismatchException(
-                $"{where}: a model can have {MaxBytes / 1_000_000} MB of values at most; use a smaller model"
-            );
+            throw new ModelMismatchException($"{where}: a model can have {MaxBytes / 1_000_000} MB of values at most; use a smaller model");
         }
     }
 

@@ -142,7 +142,8 @@ internal sealed class CheckValues(
         }
 
         return
-            requested.Count == stated.Count && stated.Zip(requested, (size, requestedSize) => !size.HasDimValue || size.DimValue == requestedSize).All(fits => fits)
+            requested.Count == stated.Count
+            && stated.Zip(requested, (size, requestedSize) => !size.HasDimValue || size.DimValue == requestedSize).All(fits => fits)
             ? [.. requested]
             : throw new ModelMismatchException(
                 $"{graph.Name}: the input '{input.Name}' takes "

@@ -2,7 +2,10 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Losses;
 
-/// <summary>alpha T² KL(q ‖ p) + (1 - alpha) cross-entropy, with p = softmax(logits / T) and q = softmax(teacher logits / T), means over rows; q is a constant.</summary>
+/// <summary>
+/// alpha T² KL(q ‖ p) + (1 - alpha) cross-entropy, with p = softmax(logits / T) and q = softmax(teacher logits / T), means over rows; q is
+/// a constant.
+/// </summary>
 /// <param name="logits">Name of the logits, [N, classes].</param>
 /// <param name="labels">Name of the input with the class of each row, int64 [N].</param>
 /// <param name="teacher">Name of the input with the teacher's logits, [N, classes].</param>

@@ -2,7 +2,9 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Losses;
 
-/// <summary>Mean over all elements of r²/2 where |r| = |z - y| is at most <paramref name="delta"/>, of delta (|r| - delta/2) beyond.</summary>
+/// <summary>
+/// Mean over all elements of r²/2 where |r| = |z - y| is at most <paramref name="delta"/>, of delta (|r| - delta/2) beyond.
+/// </summary>
 /// <seealso href="https://doi.org/10.1214/aoms/1177703732">Huber 1964</seealso>
 internal sealed class HuberLoss(string output, Target target, float delta) : ElementwiseLoss(output, target)
 {

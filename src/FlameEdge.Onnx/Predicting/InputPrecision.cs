@@ -19,8 +19,8 @@ public static class InputPrecision
                 .Features.Where(feature => ErrorOf(feature) > Tolerable)
                 .Select(feature =>
                     $"column '{feature.Input}' is around {feature.Mean?[0] / description.Scale ?? feature.Offset:G3}: "
-                        + "predictor.onnx reads float32, which loses its small changes. "
-                        + "Subtract a constant from the column before learning."
+                    + "predictor.onnx reads float32, which loses its small changes. "
+                    + "Subtract a constant from the column before learning."
                 ),
         ];
 

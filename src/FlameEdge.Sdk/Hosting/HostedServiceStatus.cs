@@ -17,7 +17,8 @@ internal sealed class HostedServiceStatus(string name, TimeProvider time) : ISer
     /// <summary>
     /// True while the main loop runs. Also true while the broker is lost, because that may block the loop and a restart would not help.
     /// </summary>
-    public bool IsLive => _isEnding || _isConnected?.Invoke() == false || time.GetElapsedTime(Interlocked.Read(ref _last)) < s_heartbeatTimeout;
+    public bool IsLive =>
+        _isEnding || _isConnected?.Invoke() == false || time.GetElapsedTime(Interlocked.Read(ref _last)) < s_heartbeatTimeout;
 
     /// <summary>True while the service is connected.</summary>
     public bool IsReady => !_isEnding && _isConnected?.Invoke() == true;

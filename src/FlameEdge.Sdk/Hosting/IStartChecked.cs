@@ -6,6 +6,8 @@ internal interface IStartChecked
     /// <summary>One message for each invalid setting. Each message names the key.</summary>
     IEnumerable<string> Faults();
 
-    /// <summary>Names and folders that no other service of the host may use, each with what it is: <c>the name</c>, <c>the state folder</c>.</summary>
+    /// <summary>
+    /// Names and folders that no other service of the host may use, each with what it is: <c>the name</c>, <c>the state folder</c>.
+    /// </summary>
     IEnumerable<(string What, string Value)> Claims();
 }

@@ -4,7 +4,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Operating;
 
-/// <summary>Reads the jobs of a fleet. The state of a job whose controller is lost or does not answer is in doubt, unless the job had ended.</summary>
+/// <summary>
+/// Reads the jobs of a fleet. The state of a job whose controller is lost or does not answer is in doubt, unless the job had ended.
+/// </summary>
 internal static class JobList
 {
     /// <summary>The topics that report jobs and lost controllers.</summary>
@@ -67,8 +69,8 @@ internal static class JobList
             {
                 Doubt =
                     $"controller '{status.Controller}' {fault}; "
-                        + $"{(StatusReading.TimeOf(notice) is { } time ? $"at {time.UtcDateTime:u}" : "before that")} "
-                        + $"the job was {status.State.ToString().ToLowerInvariant()}",
+                    + $"{(StatusReading.TimeOf(notice) is { } time ? $"at {time.UtcDateTime:u}" : "before that")} "
+                    + $"the job was {status.State.ToString().ToLowerInvariant()}",
             };
     }
 }

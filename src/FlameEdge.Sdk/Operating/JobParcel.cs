@@ -68,7 +68,8 @@ internal sealed record JobParcel(
         }
 
         var text = JsonNode.Parse(written.ToString())!.AsObject(); // not null: a job is a mapping
-        var folder = Directory.Exists(path) ? Path.GetFullPath(path) : Path.GetDirectoryName(Path.GetFullPath(path))!; // not null: a file has a folder
+        // not null: a file has a folder
+        var folder = Directory.Exists(path) ? Path.GetFullPath(path) : Path.GetDirectoryName(Path.GetFullPath(path))!;
         var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var content = new Dictionary<string, Func<byte[]>>(StringComparer.Ordinal);
         Pack(text["model"], "path", ModelInOneFile.Of);

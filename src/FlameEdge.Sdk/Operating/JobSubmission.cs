@@ -21,7 +21,8 @@ internal static class JobSubmission
             Text = parcel.Text,
             Files = parcel.Files.Count == 0 ? null : parcel.Files,
         };
-        return (await session.AskAsync(parcel.Job, desired, cancellationToken).ConfigureAwait(false))!; // not null: only a deleted job has none
+        // not null: only a deleted job has none
+        return (await session.AskAsync(parcel.Job, desired, cancellationToken).ConfigureAwait(false))!;
     }
 
     private static async Task<ContentExchange> ServeAsync(

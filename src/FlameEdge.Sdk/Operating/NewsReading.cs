@@ -75,7 +75,8 @@ internal static class NewsReading
             "data" or "assignment" => news,
             _ when fields!.ContainsKey("site") => news with { Site = CanoeEvent.Read(notice.Json.Span) }, // not null: it has an event
             "log" or "dropped" => news with { Log = Read(notice, FleetJson.Default.AgentEvent) },
-            "refused" when fields!.ContainsKey("text") => news with { Log = Read(notice, FleetJson.Default.AgentEvent) }, // not null: it has an event
+            // not null: it has an event
+            "refused" when fields!.ContainsKey("text") => news with { Log = Read(notice, FleetJson.Default.AgentEvent) },
             _ => news with { Change = Read(notice, FleetJson.Default.JobEvent) },
         };
     }

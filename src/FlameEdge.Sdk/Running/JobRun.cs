@@ -142,7 +142,8 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     private async Task<List<JobEvents>> EventsAsync(MqttFleet fleet, CancellationToken cancellationToken)
     {
         List<JobEvents> events = [];
-        foreach (var worker in _workers.Select(id => plan.Find(id)!).Where(worker => NeedsBroker() && JobEvents.AreToldBy(plan, worker))) // not null: they were checked
+        // not null: they were checked
+        foreach (var worker in _workers.Select(id => plan.Find(id)!).Where(worker => NeedsBroker() && JobEvents.AreToldBy(plan, worker)))
         {
             events.Add(new JobEvents(await fleet.BulletinOfAsync(worker.RunsOn, cancellationToken), plan.Job.Name, worker, worker.RunsOn));
         }

@@ -115,7 +115,10 @@ internal sealed class RunResults(
         }
     }
 
-    /// <summary>Writes a client's own model: <c>personal/WORKER.parameters</c>, <c>WORKER.onnx</c> and <c>WORKER.predictor.onnx</c>, and <c>WORKER.json</c> with its scores.</summary>
+    /// <summary>
+    /// Writes a client's own model: <c>personal/WORKER.parameters</c>, <c>WORKER.onnx</c> and <c>WORKER.predictor.onnx</c>, and
+    /// <c>WORKER.json</c> with its scores.
+    /// </summary>
     public void PersonalModelEnded(WorkerId worker, PersonalModel end)
     {
         lock (_gate)

@@ -34,7 +34,10 @@ internal sealed class BatchFeed : IDisposable
     /// <summary>Restarts the feed. The order of rows depends only on <paramref name="seed"/>.</summary>
     public void Start(ulong seed) => _order.Start(seed);
 
-    /// <summary>The next batch: samples [rows, …sample shape] and labels [rows], or the targets [rows, labels] of measured values; valid until the next call.</summary>
+    /// <summary>
+    /// The next batch: samples [rows, …sample shape] and labels [rows], or the targets [rows, labels] of measured values; valid until the
+    /// next call.
+    /// </summary>
     public (Tensor Samples, Tensor Labels) Next()
     {
         if (_order.IsWhole)

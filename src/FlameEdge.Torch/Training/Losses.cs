@@ -8,7 +8,10 @@ namespace FlameEdge.Torch.Training;
 /// </summary>
 internal static class Losses
 {
-    /// <summary>The loss of <paramref name="logits"/> against <paramref name="labels"/>, a scalar: [N, classes] against int64 [N], or [N, labels] against float32 of the same shape.</summary>
+    /// <summary>
+    /// The loss of <paramref name="logits"/> against <paramref name="labels"/>, a scalar: [N, classes] against int64 [N], or [N, labels]
+    /// against float32 of the same shape.
+    /// </summary>
     public static Tensor Of(TrainingSpec training, Tensor logits, Tensor labels) =>
         training.Loss switch
         {

@@ -4,7 +4,10 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Training;
 
-/// <summary>Stochastic gradient descent, without dampening: g += decay p; v = momentum v + g; p -= rate v, or with Nesterov p -= rate (g + momentum v).</summary>
+/// <summary>
+/// Stochastic gradient descent, without dampening: g += decay p; v = momentum v + g; p -= rate v, or with Nesterov p -= rate (g + momentum
+/// v).
+/// </summary>
 internal sealed class SgdOptimizer(TrainingSpec training, int count) : IOptimizer
 {
     private readonly Tensor? _velocity = training.Momentum > 0 ? zeros(count) : null;

@@ -36,7 +36,10 @@ internal sealed class ClassBoard(FlameEdgeClient client, TimeProvider time) : Ba
     {
         var id = $"{row.Agent}/{row.Dataset}";
         var known = _rows.GetValueOrDefault(id);
-        if (row.Classes.SequenceEqual(known?.Classes ?? [], StringComparer.Ordinal) || (known is null && _rows.Count >= DeviceBoard.MaxDevices))
+        if (
+            row.Classes.SequenceEqual(known?.Classes ?? [], StringComparer.Ordinal)
+            || (known is null && _rows.Count >= DeviceBoard.MaxDevices)
+        )
         {
             return;
         }

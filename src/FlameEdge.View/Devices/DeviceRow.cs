@@ -31,7 +31,9 @@ internal sealed record DeviceRow
     /// <summary>The values, most unusual first. This is a list because JavaScript reorders numeric object keys.</summary>
     public IReadOnlyList<NamedValue> Values { get; init; } = [];
 
-    /// <summary><c>ok</c>, <c>alarm</c>, <c>silent</c>, <c>paused</c>, <c>lost</c>, or <c>gone</c> for a row that is to be removed.</summary>
+    /// <summary>
+    /// <c>ok</c>, <c>alarm</c>, <c>silent</c>, <c>paused</c>, <c>lost</c>, or <c>gone</c> for a row that is to be removed.
+    /// </summary>
     public required string Condition { get; init; }
 
     public required string Text { get; init; }

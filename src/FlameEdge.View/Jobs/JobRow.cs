@@ -8,7 +8,9 @@ internal sealed record JobRow
 {
     public required string Name { get; init; }
 
-    /// <summary>A phase of <see cref="JobPhase"/>; <c>unknown</c> while its controller is lost, or <c>gone</c> for a job that is to be removed.</summary>
+    /// <summary>
+    /// A phase of <see cref="JobPhase"/>; <c>unknown</c> while its controller is lost, or <c>gone</c> for a job that is to be removed.
+    /// </summary>
     public required string State { get; init; }
 
     /// <summary>A readable reason for the state; empty if there is none.</summary>

@@ -20,7 +20,11 @@ internal sealed class EventStreams(IHostApplicationLifetime lifetime)
         if (Interlocked.Increment(ref _open) > MaxPages)
         {
             Interlocked.Decrement(ref _open);
-            await Refusal.SendAsync(context, StatusCodes.Status503ServiceUnavailable, $"{MaxPages} pages are open already. Close one of them.");
+            await Refusal.SendAsync(
+                context,
+                StatusCodes.Status503ServiceUnavailable,
+                $"{MaxPages} pages are open already. Close one of them."
+            );
             return;
         }
 

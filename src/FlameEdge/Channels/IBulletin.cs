@@ -159,6 +159,8 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
                     or BulletinKind.Task
                     or BulletinKind.Config
                     or BulletinKind.Alive;
-        return fits ? kind : throw new ArgumentException($"{kind} is not a kind of notice for {(ofJob ? "a job" : "the fleet")}", nameof(kind));
+        return fits
+            ? kind
+            : throw new ArgumentException($"{kind} is not a kind of notice for {(ofJob ? "a job" : "the fleet")}", nameof(kind));
     }
 }

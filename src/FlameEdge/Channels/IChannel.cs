@@ -10,7 +10,9 @@ public interface IChannel : IAsyncDisposable
     /// <summary>This worker's identity and the peers that it may meet.</summary>
     ChannelEndpoint Endpoint { get; }
 
-    /// <summary>The workers of the other role that are present, sorted by name. On a channel among equals, those of the same role.</summary>
+    /// <summary>
+    /// The workers of the other role that are present, sorted by name. On a channel among equals, those of the same role.
+    /// </summary>
     IReadOnlyList<Peer> Peers { get; }
 
     /// <summary>Announces this worker to the group. Each peer that is already present appears as <see cref="PeerJoined"/>.</summary>
@@ -25,7 +27,10 @@ public interface IChannel : IAsyncDisposable
     /// </exception>
     Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken);
 
-    /// <summary>Sends to all workers that are present. Completes when <paramref name="quorum"/> of them have the whole message, or when the others have left or are silent.</summary>
+    /// <summary>
+    /// Sends to all workers that are present. Completes when <paramref name="quorum"/> of them have the whole message, or when the others
+    /// have left or are silent.
+    /// </summary>
     Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken);
 
     /// <summary>Returns messages, arrivals and departures in one stream, which ends when the channel is disposed.</summary>

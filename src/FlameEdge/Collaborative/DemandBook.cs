@@ -123,7 +123,10 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
         return unseen;
     }
 
-    /// <summary>Classes whose specialist should be brought up to date: close to an alarm, recall below one half, and not asked for in the last fifty batches.</summary>
+    /// <summary>
+    /// Classes whose specialist should be brought up to date: close to an alarm, recall below one half, and not asked for in the last fifty
+    /// batches.
+    /// </summary>
     public IReadOnlyList<int> AskRefresh(RecentBatches recent, Func<int, bool> isServed)
     {
         int[] stale =

@@ -9,7 +9,9 @@ namespace FlameEdge.Data;
 /// <param name="Deviation">[features]</param>
 internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
 {
-    /// <summary>The statistics of rows of several tables as if they were one; two passes in double, so that a large mean costs no digits.</summary>
+    /// <summary>
+    /// The statistics of rows of several tables as if they were one; two passes in double, so that a large mean costs no digits.
+    /// </summary>
     public static FeatureStatistics Of(IReadOnlyList<(RowTable Table, int[] Rows)> pool)
     {
         var features = pool[0].Table.FeatureCount;

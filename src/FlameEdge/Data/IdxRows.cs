@@ -69,7 +69,8 @@ internal sealed class IdxRows : RowTable
 
         if (labels.Dimensions.Count != 1)
         {
-            throw SourceFile.Fault(source.LabelsPath!, "the file has more than one dimension, like images; 'labelsPath' takes the labels"); // Open refused null.
+            // Open refused null.
+            throw SourceFile.Fault(source.LabelsPath!, "the file has more than one dimension, like images; 'labelsPath' takes the labels");
         }
 
         if (images.Dimensions[0] != labels.Dimensions[0])

@@ -28,7 +28,10 @@ internal static class Partition
         return rows.Length > 0 ? rows : throw Fault(table, Empty(part, table));
     }
 
-    /// <summary>Where block <paramref name="index"/> of <paramref name="blocks"/> lies in <paramref name="count"/> items: the first ones are longer by one (numpy.array_split).</summary>
+    /// <summary>
+    /// Where block <paramref name="index"/> of <paramref name="blocks"/> lies in <paramref name="count"/> items: the first ones are longer
+    /// by one (numpy.array_split).
+    /// </summary>
     public static (int Start, int Length) Span(int count, int blocks, int index)
     {
         var (size, longer) = Math.DivRem(count, blocks);

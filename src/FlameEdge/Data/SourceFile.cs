@@ -29,7 +29,9 @@ internal static class SourceFile
         });
 
     /// <summary>Opens the file and hands its unpacked bytes to <paramref name="read"/>, with the most bytes it can hold.</summary>
-    /// <exception cref="DatasetException">The file is missing, unreadable or a broken gzip, whatever <paramref name="read"/> met.</exception>
+    /// <exception cref="DatasetException">
+    /// The file is missing, unreadable or a broken gzip, whatever <paramref name="read"/> met.
+    /// </exception>
     public static T Read<T>(DataFolder folder, string path, Func<Stream, long, T> read) => Guarded(path, () =>
         {
             using var file = folder.Open(path);

@@ -6,7 +6,9 @@ namespace FlameEdge.Data;
 internal static class TableMoments
 {
     /// <summary>One for each feature; missing values do not count.</summary>
-    /// <param name="table">Its features are read as <see cref="FeatureStatistics"/> reads them: scaled, cycles and compass points as two.</param>
+    /// <param name="table">
+    /// Its features are read as <see cref="FeatureStatistics"/> reads them: scaled, cycles and compass points as two.
+    /// </param>
     /// <param name="rows">Which of its rows.</param>
     /// <exception cref="Diagnostics.DatasetException">A value is infinite.</exception>
     public static ExactMoments[] Of(RowTable table, ReadOnlySpan<int> rows)

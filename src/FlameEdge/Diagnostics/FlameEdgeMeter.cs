@@ -3,7 +3,9 @@ using System.Diagnostics.Metrics;
 namespace FlameEdge.Diagnostics;
 
 /// <summary>The meter <c>FlameEdge</c>. Each feature keeps its instruments in its own folder; docs/metrics.md lists them all.</summary>
-/// <remarks>Names of agents, jobs and datasets are tags. Devices, rounds and free text never are: they would make a new series each.</remarks>
+/// <remarks>
+/// Names of agents, jobs and datasets are tags. Devices, rounds and free text never are: they would make a new series each.
+/// </remarks>
 internal static class FlameEdgeMeter
 {
     /// <summary>The name to listen to.</summary>

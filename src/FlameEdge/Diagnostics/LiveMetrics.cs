@@ -3,7 +3,10 @@ using System.Diagnostics.Metrics;
 
 namespace FlameEdge.Diagnostics;
 
-/// <summary>The metrics of live data. Monitors record them where they run; a controller records those of agents in other processes, as these report them.</summary>
+/// <summary>
+/// The metrics of live data. Monitors record them where they run; a controller records those of agents in other processes, as these report
+/// them.
+/// </summary>
 internal static class LiveMetrics
 {
     private static readonly Counter<long> s_windows = FlameEdgeMeter.Meter.CreateCounter<long>(

@@ -11,7 +11,9 @@ public static class Passwords
     private static readonly SearchValues<string> s_endsOfWord = SearchValues.Create(s_ends, StringComparison.Ordinal);
     private static readonly SearchValues<string> s_endsOfQuote = SearchValues.Create([.. s_ends, "'", "\""], StringComparison.Ordinal);
 
-    /// <summary>The text with <c>***</c> in place of the password of each address in it: <c>mqtt://user:***@host</c>, <c>user:***@host</c>.</summary>
+    /// <summary>
+    /// The text with <c>***</c> in place of the password of each address in it: <c>mqtt://user:***@host</c>, <c>user:***@host</c>.
+    /// </summary>
     public static string Hide(string text)
     {
         if (!text.Contains('@', StringComparison.Ordinal))

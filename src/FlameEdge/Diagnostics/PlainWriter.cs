@@ -28,7 +28,8 @@ internal sealed class PlainWriter(TextWriter inner) : TextWriter(inner.FormatPro
     public static TextWriter Unwrapped(TextWriter writer) => writer is PlainWriter plain ? plain.Inner : writer;
 
     /// <summary>Replaces each terminal control character with a dot. Tabs and line ends are kept.</summary>
-    public static string Plain(string text) => !text.AsSpan().ContainsAny(s_controlCharacters) ? text : string.Create(text.Length, text, Replace);
+    public static string Plain(string text) =>
+        !text.AsSpan().ContainsAny(s_controlCharacters) ? text : string.Create(text.Length, text, Replace);
 
     /// <inheritdoc/>
     public override void Write(char value) => Write(value.ToString());

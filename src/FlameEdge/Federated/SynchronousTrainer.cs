@@ -11,7 +11,10 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Federated;
 
-/// <summary>Fetches the model, trains on its own data, and sends the change, round after round. Steps: <c>initialize >> (fetch >> train >> keep >> upload)* >> leave</c>.</summary>
+/// <summary>
+/// Fetches the model, trains on its own data, and sends the change, round after round. Steps: <c>initialize >> (fetch >> train >> keep >>
+/// upload)* >> leave</c>.
+/// </summary>
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017, algorithm 1, ClientUpdate</seealso>
 public partial class SynchronousTrainer(RoleContext context) : IRole
 {
@@ -73,7 +76,13 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
 
         _carried = new CarriedVectors([.. _local.Step.State, .. _parts.SelectMany(part => part.Carried)]);
         Change = new ParameterSet(_local.Update);
-        _feed = new ModelFeed(channel, Context.Time, LogVerdict, message => _parts.ForEach(part => part.OnMessage(message)), _aggregator.Review);
+        _feed = new ModelFeed(
+            channel,
+            Context.Time,
+            LogVerdict,
+            message => _parts.ForEach(part => part.OnMessage(message)),
+            _aggregator.Review
+        );
         _reader = new ModelReader(Context.DownCodecOf(channel));
         var state = StateOfUpdates(Context.UpCodecOf(channel).KeepsError || !_carried.IsEmpty);
         _outbox = new LastUpdateStore(state, Context.Worker.Id);

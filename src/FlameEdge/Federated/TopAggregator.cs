@@ -358,11 +358,7 @@ public abstract class TopAggregator : IRole
     }
 
     private RoundTerms TermsOf(int number, OutgoingModel outgoing) =>
-        new(_run, number, outgoing.Base, StepOf(number))
-        {
-            Traceparent = _trace?.Id,
-            Update = UpdateForm.Of(Server.Update, Server.Travel),
-        };
+        new(_run, number, outgoing.Base, StepOf(number)) { Traceparent = _trace?.Id, Update = UpdateForm.Of(Server.Update, Server.Travel) };
 
     private void ThrowIfRoundMustRepeat(int number, CollectedRound collected)
     {

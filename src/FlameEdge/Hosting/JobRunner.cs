@@ -82,7 +82,10 @@ public sealed class JobRunner(JobSetup setup)
         }
     }
 
-    /// <summary>Passes a new plan to the workers of this process, after others have come, left or moved. They use it from their next round on. Can be called at any time.</summary>
+    /// <summary>
+    /// Passes a new plan to the workers of this process, after others have come, left or moved. They use it from their next round on. Can
+    /// be called at any time.
+    /// </summary>
     public async Task PlaceAsync(JobPlan latest, CancellationToken cancellationToken)
     {
         await CallerThread.LeaveAsync();

@@ -94,7 +94,11 @@ internal static class NumberLabelChecks
             ("lags", settings.Lags.Count == 0),
         ];
         return keys.Select(static key =>
-            (key.Key, key.IsSound, "this key is only for measured values: give the field under 'label' and remove 'classes', or remove this key")
+            (
+                key.Key,
+                key.IsSound,
+                "this key is only for measured values: give the field under 'label' and remove 'classes', or remove this key"
+            )
         );
     }
 

@@ -275,7 +275,9 @@ public sealed record PartSpec
 /// </summary>
 public sealed record StandardizeSpec
 {
-    /// <summary><c>none</c>, <c>local</c> (this dataset's own rows), <c>pooled</c> (all rows of <see cref="Pool"/>) or <c>given</c>.</summary>
+    /// <summary>
+    /// <c>none</c>, <c>local</c> (this dataset's own rows), <c>pooled</c> (all rows of <see cref="Pool"/>) or <c>given</c>.
+    /// </summary>
     public string Kind { get; init; } = "none";
 
     /// <summary>The sources whose selected rows give the statistics of <c>pooled</c>.</summary>

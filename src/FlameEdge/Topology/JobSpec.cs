@@ -131,7 +131,9 @@ public sealed record ModelSpec
     /// <summary>The name of a module that the program provides, for kind <c>torch</c>.</summary>
     public string? Module { get; init; }
 
-    /// <summary>Names of tensors that keep their values, <c>*</c> for any part of a name: <c>conv*.weight</c>. They are never sent.</summary>
+    /// <summary>
+    /// Names of tensors that keep their values, <c>*</c> for any part of a name: <c>conv*.weight</c>. They are never sent.
+    /// </summary>
     public IReadOnlyList<string> Freeze { get; init; } = [];
 
     /// <summary>The number of last layers with tensors that are trained; null for all layers.</summary>

@@ -12,7 +12,10 @@ public sealed record OptimizerSpec
         FedNova = "fednova",
         FedGft = "fedgft";
 
-    /// <summary><c>fedavg</c>, <c>fedavgm</c>, <c>fedadagrad</c>, <c>fedadam</c>, <c>fedyogi</c>, <c>fedprox</c>, <c>feddyn</c>, <c>scaffold</c>, <c>fednova</c> or <c>fedgft</c>.</summary>
+    /// <summary>
+    /// <c>fedavg</c>, <c>fedavgm</c>, <c>fedadagrad</c>, <c>fedadam</c>, <c>fedyogi</c>, <c>fedprox</c>, <c>feddyn</c>, <c>scaffold</c>,
+    /// <c>fednova</c> or <c>fedgft</c>.
+    /// </summary>
     public string Kind { get; init; } = "fedavg";
 
     /// <summary>The server's learning rate η; above 0.</summary>

@@ -5,7 +5,9 @@ namespace FlameEdge.Topology;
 /// <summary>The rule that replaces the mean of the updates, if some of them may be hostile.</summary>
 public sealed record RobustSpec
 {
-    /// <summary><c>norm-clipping</c>, <c>median</c>, <c>trimmed-mean</c>, <c>krum</c>, <c>multi-krum</c>, <c>bulyan</c> or <c>geometric-median</c>.</summary>
+    /// <summary>
+    /// <c>norm-clipping</c>, <c>median</c>, <c>trimmed-mean</c>, <c>krum</c>, <c>multi-krum</c>, <c>bulyan</c> or <c>geometric-median</c>.
+    /// </summary>
     public required string Kind { get; init; }
 
     /// <summary>C, the largest norm of a change that <c>norm-clipping</c> leaves unchanged; above 0.</summary>

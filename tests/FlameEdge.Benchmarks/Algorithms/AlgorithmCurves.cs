@@ -5,7 +5,10 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Benchmarks.Algorithms;
 
-/// <summary>Accuracy by round of everything a job can name, each run a job over the embedded broker; a table and a picture for each family and dataset.</summary>
+/// <summary>
+/// Accuracy by round of everything a job can name, each run a job over the embedded broker; a table and a picture for each family and
+/// dataset.
+/// </summary>
 internal static class AlgorithmCurves
 {
     private const int TuningSeed = 1000;

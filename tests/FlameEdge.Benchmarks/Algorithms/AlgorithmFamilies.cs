@@ -3,7 +3,10 @@ namespace FlameEdge.Benchmarks.Algorithms;
 /// <summary>What is compared with what: one family, one picture.</summary>
 internal static class AlgorithmFamilies
 {
-    /// <summary>The families by the names of their files. <paramref name="clients"/> and a third of them stand in settings that depend on how many there are; <paramref name="attribute"/> is the feature fedgft is fair by.</summary>
+    /// <summary>
+    /// The families by the names of their files. <paramref name="clients"/> and a third of them stand in settings that depend on how many
+    /// there are; <paramref name="attribute"/> is the feature fedgft is fair by.
+    /// </summary>
     public static IEnumerable<(string Name, IReadOnlyList<AlgorithmCase> Cases)> Of(int clients, string? attribute)
     {
         var half = clients / 2;

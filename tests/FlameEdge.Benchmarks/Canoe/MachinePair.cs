@@ -3,7 +3,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Benchmarks.Canoe;
 
-/// <summary>Windows of two generated machines in turns, as a file would have them: the first shows a new fault halfway, the second has had all faults before.</summary>
+/// <summary>
+/// Windows of two generated machines in turns, as a file would have them: the first shows a new fault halfway, the second has had all
+/// faults before.
+/// </summary>
 internal static class MachinePair
 {
     /// <summary>Windows of each.</summary>

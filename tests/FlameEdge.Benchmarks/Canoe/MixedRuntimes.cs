@@ -9,7 +9,10 @@ using FlameEdge.Torch;
 
 namespace FlameEdge.Benchmarks.Canoe;
 
-/// <summary>What it costs that helper and target run on different engines, with different layers and starts: batches to target on one dataset's W1, beside one engine and architecture for all.</summary>
+/// <summary>
+/// What it costs that helper and target run on different engines, with different layers and starts: batches to target on one dataset's W1,
+/// beside one engine and architecture for all.
+/// </summary>
 internal static class MixedRuntimes
 {
     private static readonly string[] s_methods =

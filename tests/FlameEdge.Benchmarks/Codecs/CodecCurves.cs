@@ -6,7 +6,8 @@ using FlameEdge.Rounds;
 namespace FlameEdge.Benchmarks.Codecs;
 
 /// <summary>
-/// Accuracy against uploaded bytes: the same job through the product's own runner once per codec and seed, bytes as the aggregator's channel counted them. Writes a
+/// Accuracy against uploaded bytes: the same job through the product's own runner once per codec and seed, bytes as the aggregator's
+/// channel counted them. Writes a
 /// picture per dataset and a table, and says whether top-1 % keeps within a point of float32 at a fiftieth of its bytes.
 /// </summary>
 internal static class CodecCurves

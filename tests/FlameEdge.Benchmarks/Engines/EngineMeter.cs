@@ -15,7 +15,10 @@ internal static class EngineMeter
     private const int StepsPerCall = 50;
     private const int Warmup = 2;
 
-    /// <summary>Trains for at least <paramref name="seconds"/> of processor time and <paramref name="steps"/> steps, and writes an <see cref="EngineFigures"/> as JSON.</summary>
+    /// <summary>
+    /// Trains for at least <paramref name="seconds"/> of processor time and <paramref name="steps"/> steps, and writes an
+    /// <see cref="EngineFigures"/> as JSON.
+    /// </summary>
     public static void Run(string engine, string model, int batch, double seconds, long steps)
     {
         var data = Noise();

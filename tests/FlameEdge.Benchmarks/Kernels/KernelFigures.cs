@@ -7,7 +7,8 @@ using FlameEdge.Parameters.Codecs;
 namespace FlameEdge.Benchmarks.Kernels;
 
 /// <summary>
-/// The product's kernels on a model of ten million values, beside what the machine's memory gives: everything is measured in turns, so that whatever else the machine
+/// The product's kernels on a model of ten million values, beside what the machine's memory gives: everything is measured in turns, so that
+/// whatever else the machine
 /// does falls on all alike, and each figure is a median.
 /// </summary>
 internal sealed class KernelFigures : IDisposable

@@ -4,7 +4,8 @@ using System.Runtime.Intrinsics;
 namespace FlameEdge.Benchmarks.Kernels;
 
 /// <summary>
-/// STREAM's triad, a = b + q · c, over float32 vectors: what the machine's memory gives a loop that does next to nothing. 12 bytes a value by STREAM's rule, which
+/// STREAM's triad, a = b + q · c, over float32 vectors: what the machine's memory gives a loop that does next to nothing. 12 bytes a value
+/// by STREAM's rule, which
 /// does not count that an ordinary store reads its line first; with non-temporal stores it does not.
 /// </summary>
 /// <seealso href="https://www.cs.virginia.edu/stream/ref.html">McCalpin, STREAM</seealso>

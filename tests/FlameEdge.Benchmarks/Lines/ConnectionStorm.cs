@@ -5,7 +5,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Benchmarks.Lines;
 
-/// <summary>The connections of many agents, two each, with what an agent keeps retained. They last until the process is told to stop.</summary>
+/// <summary>
+/// The connections of many agents, two each, with what an agent keeps retained. They last until the process is told to stop.
+/// </summary>
 internal static class ConnectionStorm
 {
     private const int ConnectingAtOnce = 16;

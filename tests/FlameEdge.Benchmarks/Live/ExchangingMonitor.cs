@@ -13,8 +13,13 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Benchmarks.Live;
 
-/// <summary>A monitor that gets two windows a day, an answer for each, and a new model as soon as it uses the last one. It runs until it is killed.</summary>
-/// <remarks>It writes a line when people see something: <c>answer CLASS VALUES</c> when their answer is kept, <c>model NUMBER</c> when another one is in use. <c>time SECONDS</c> comes before its clock moves.</remarks>
+/// <summary>
+/// A monitor that gets two windows a day, an answer for each, and a new model as soon as it uses the last one. It runs until it is killed.
+/// </summary>
+/// <remarks>
+/// It writes a line when people see something: <c>answer CLASS VALUES</c> when their answer is kept, <c>model NUMBER</c> when another one
+/// is in use. <c>time SECONDS</c> comes before its clock moves.
+/// </remarks>
 internal sealed class ExchangingMonitor
 {
     private const string Device = "press-1";

@@ -53,7 +53,10 @@ internal static class LiveLoad
         }
     }
 
-    /// <summary>Sends messages to both datasets at an even rate, and writes how many were sent, how many the agent has read, and the seconds of processor time that it took.</summary>
+    /// <summary>
+    /// Sends messages to both datasets at an even rate, and writes how many were sent, how many the agent has read, and the seconds of
+    /// processor time that it took.
+    /// </summary>
     public static async Task SendAsync(string broker, int process, int rate, int seconds, TextWriter output)
     {
         // The agent tells its figures once a minute, and three times until they are known to be the last.

@@ -8,7 +8,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Benchmarks.Live;
 
-/// <summary>Kills an <see cref="ExchangingMonitor"/> again and again, and compares what is on its disk with what people have seen.</summary>
+/// <summary>
+/// Kills an <see cref="ExchangingMonitor"/> again and again, and compares what is on its disk with what people have seen.
+/// </summary>
 internal sealed class ModelExchanges
 {
     // By then each class has all the answers that are kept of it.
@@ -29,7 +31,10 @@ internal sealed class ModelExchanges
 
     private ModelExchanges(string folder) => _folder = folder;
 
-    /// <summary>Writes how many models were exchanged, how often the monitor was killed, how many answers people gave, how many of them were lost, and by how many bytes the state has grown since the 250th exchange.</summary>
+    /// <summary>
+    /// Writes how many models were exchanged, how often the monitor was killed, how many answers people gave, how many of them were lost,
+    /// and by how many bytes the state has grown since the 250th exchange.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The monitor has failed, or another model is on disk than people were told.</exception>
     public static async Task RunAsync(int exchanges, TextWriter output)
     {
@@ -64,7 +69,8 @@ internal sealed class ModelExchanges
     // Until a random moment.
     private async Task LiveAsync()
     {
-        var start = new ProcessStartInfo(Environment.ProcessPath!) { RedirectStandardOutput = true, UseShellExecute = false }; // A program that runs has a path.
+        // A program that runs has a path.
+        var start = new ProcessStartInfo(Environment.ProcessPath!) { RedirectStandardOutput = true, UseShellExecute = false };
         string[] own = Path.GetFileNameWithoutExtension(start.FileName) == "dotnet" ? [typeof(ModelExchanges).Assembly.Location] : [];
         foreach (var argument in own.Concat(["live-exchanging", _folder, $"{_time.ToUnixTimeSeconds()}", $"{_model}"]))
         {
@@ -125,7 +131,8 @@ internal sealed class ModelExchanges
             .Select(static row => ExchangingMonitor.TextOf(row.Class, row.Values))
             .ToHashSet(StringComparer.Ordinal);
 
-        // The oldest answers of a full class give way, also to answers that came to disk just before a kill and that nobody saw acknowledged. So only a gap is a loss.
+        // The oldest answers of a full class give way, also to answers that came to disk just before a kill and that nobody saw
+        // acknowledged. So only a gap is a loss.
         foreach (var one in _answers.GroupBy(static answer => answer.Split(' ')[0]).ToList())
         {
             var isFull = kept.Count(answer => answer.Split(' ')[0] == one.Key) >= AnswerRows.MaxPerClass;

@@ -5,7 +5,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Benchmarks.Live;
 
-/// <summary>A model of the job <c>machines</c>. All of them name the same classes, and each has a file of its own, as long as that of a small network.</summary>
+/// <summary>
+/// A model of the job <c>machines</c>. All of them name the same classes, and each has a file of its own, as long as that of a small
+/// network.
+/// </summary>
 internal sealed class NumberedModel : IWindowClassifier
 {
     /// <summary>The job.</summary>

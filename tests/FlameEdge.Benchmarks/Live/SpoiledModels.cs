@@ -9,7 +9,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Benchmarks.Live;
 
-/// <summary>New models beside one in use: how many of a hundred spoiled ones would take its place, and how many of a hundred sound ones.</summary>
+/// <summary>
+/// New models beside one in use: how many of a hundred spoiled ones would take its place, and how many of a hundred sound ones.
+/// </summary>
 internal static class SpoiledModels
 {
     private const int Models = 100;

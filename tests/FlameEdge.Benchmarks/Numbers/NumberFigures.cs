@@ -5,7 +5,8 @@ using FlameEdge.Rounds;
 namespace FlameEdge.Benchmarks.Numbers;
 
 /// <summary>
-/// PM2.5 at nine stations, for the same hour and later ones: federated learning beside the same model trained on all data with as many passes, each station alone, and the simplest answers.
+/// PM2.5 at nine stations, for the same hour and later ones: federated learning beside the same model trained on all data with as many
+/// passes, each station alone, and the simplest answers.
 /// All are scored on the same rows, which nobody learned from.
 /// </summary>
 internal static class NumberFigures
@@ -113,7 +114,8 @@ internal static class NumberFigures
             using var said = new StringWriter();
             var code = await FlameEdgeHost.RunAsync(["run", job, "--out", folder], null, null, said, said, CancellationToken.None);
             return code == 0
-                ? [.. JobResult.Read(Path.Combine(folder, "result.json")).Rounds.Select(round => round.Numbers![0])] // The job has evaluation data.
+                // The job has evaluation data.
+                ? [.. JobResult.Read(Path.Combine(folder, "result.json")).Rounds.Select(round => round.Numbers![0])]
                 : throw new InvalidOperationException($"{ahead} of {learning.Length} stations ended with {code}:\n{said}");
         }
         finally

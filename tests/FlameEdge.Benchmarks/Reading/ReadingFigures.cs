@@ -7,7 +7,9 @@ using nietras.SeparatedValues;
 
 namespace FlameEdge.Benchmarks.Reading;
 
-/// <summary>Reads a csv file with the product's loader and with the reader library alone, in processes of their own that take turns.</summary>
+/// <summary>
+/// Reads a csv file with the product's loader and with the reader library alone, in processes of their own that take turns.
+/// </summary>
 internal static class ReadingFigures
 {
     private const int Features = 10;
@@ -47,7 +49,10 @@ internal static class ReadingFigures
         }
     }
 
-    /// <summary>Reads the file twice and writes the processor time of each in seconds, and in megabytes what the first added to the process at its largest.</summary>
+    /// <summary>
+    /// Reads the file twice and writes the processor time of each in seconds, and in megabytes what the first added to the process at its
+    /// largest.
+    /// </summary>
     /// <param name="how"><c>loader</c>, or <c>library</c>, which parses the same numbers and keeps them.</param>
     /// <param name="path">The file.</param>
     public static void RunOne(string how, string path)
@@ -124,7 +129,8 @@ internal static class ReadingFigures
 
     private static Reading Measure(string how, string path)
     {
-        var start = new ProcessStartInfo(Environment.ProcessPath!) { RedirectStandardOutput = true, UseShellExecute = false }; // A program that runs has a path.
+        // A program that runs has a path.
+        var start = new ProcessStartInfo(Environment.ProcessPath!) { RedirectStandardOutput = true, UseShellExecute = false };
         string[] own = Path.GetFileNameWithoutExtension(start.FileName) == "dotnet" ? [typeof(ReadingFigures).Assembly.Location] : [];
         foreach (var argument in own.Concat(["reading", how, path]))
         {

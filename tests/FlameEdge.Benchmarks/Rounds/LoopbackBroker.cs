@@ -6,7 +6,9 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Benchmarks.Rounds;
 
-/// <summary>A mosquitto of our own on the loopback, without persistence and with unlimited queues; the same for the floor and for us.</summary>
+/// <summary>
+/// A mosquitto of our own on the loopback, without persistence and with unlimited queues; the same for the floor and for us.
+/// </summary>
 internal sealed class LoopbackBroker : IDisposable
 {
     private readonly string _configuration;
@@ -60,7 +62,8 @@ internal sealed class LoopbackBroker : IDisposable
         _process.Dispose();
     }
 
-    private Process Launch() => Process.Start(new ProcessStartInfo("mosquitto", ["-c", _configuration]) { UseShellExecute = false })!; // Null only with the shell.
+    // Null only with the shell.
+    private Process Launch() => Process.Start(new ProcessStartInfo("mosquitto", ["-c", _configuration]) { UseShellExecute = false })!;
 
     private Task AnswersAsync() => FreePort.UntilOpenAsync(Port, Eventually.Limit);
 }

@@ -8,7 +8,10 @@ namespace FlameEdge.Benchmarks.Rounds;
 /// <param name="Processes">Processes the trainers are spread over.</param>
 internal sealed record RoundCase(RoundJob Job, int Processes)
 {
-    /// <summary>Reads <c>MBxTRAINERS[/GROUPS][:CODEC][@PROCESSES][+BACKEND]</c>: <c>40x10</c>, <c>4x10/2:int8</c>, <c>0.01x1000@4</c>, <c>40x2+tcp</c>. A process for each trainer unless told.</summary>
+    /// <summary>
+    /// Reads <c>MBxTRAINERS[/GROUPS][:CODEC][@PROCESSES][+BACKEND]</c>: <c>40x10</c>, <c>4x10/2:int8</c>, <c>0.01x1000@4</c>,
+    /// <c>40x2+tcp</c>. A process for each trainer unless told.
+    /// </summary>
     public static RoundCase Read(string text, int rounds)
     {
         var (rest, backend) = Cut(text, '+');

@@ -2,14 +2,19 @@ using System.Globalization;
 
 namespace FlameEdge.Benchmarks.Rounds;
 
-/// <summary>Whole rounds with trainers that learn nothing, in separate processes against mosquitto on the loopback: one row of a table for each case.</summary>
+/// <summary>
+/// Whole rounds with trainers that learn nothing, in separate processes against mosquitto on the loopback: one row of a table for each
+/// case.
+/// </summary>
 internal static class RoundsBench
 {
-    // State lies in memory, as the floor's files do: what is measured is not a disk. Of a large model the processes alone fill the memory, and its state goes to one.
+    // State lies in memory, as the floor's files do: what is measured is not a disk. Of a large model the processes alone fill the memory,
+    // and its state goes to one.
     private const string Memory = "/dev/shm";
     private const long LargeBytes = 200_000_000;
 
-    /// <summary>Plays cases and writes a row for each: case, seconds, floor's seconds, ratio, processor seconds of the aggregator, of all workers and of the broker, MB on the loopback,
+    /// <summary>Plays cases and writes a row for each: case, seconds, floor's seconds, ratio, processor seconds of the aggregator, of all
+    /// workers and of the broker, MB on the loopback,
     /// of those needed, peak MB of the aggregator and of a trainers' process, counted, segments, each round's seconds.</summary>
     /// <param name="output">Where rows go.</param>
     /// <param name="program">The published worker.</param>
@@ -31,7 +36,10 @@ internal static class RoundsBench
         }
     }
 
-    /// <summary>Plays a case undisturbed and once more with the broker killed in the middle of the uploads of its last round; both end with the same model, or this fails.</summary>
+    /// <summary>
+    /// Plays a case undisturbed and once more with the broker killed in the middle of the uploads of its last round; both end with the same
+    /// model, or this fails.
+    /// </summary>
     public static Task<bool> KillAsync(TextWriter output, string program, int rounds, string text) =>
         InFolderAsync(RoundCase.Read(text, rounds), async (folder, played) =>
         {

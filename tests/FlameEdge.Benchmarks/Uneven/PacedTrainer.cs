@@ -5,7 +5,10 @@ using FlameEdge.Tasklets;
 
 namespace FlameEdge.Benchmarks.Uneven;
 
-/// <summary>The trainer of every device, on one whose training takes at least <c>pace</c> seconds, and <c>slower</c> times as long where its number is below <c>stragglers</c>.</summary>
+/// <summary>
+/// The trainer of every device, on one whose training takes at least <c>pace</c> seconds, and <c>slower</c> times as long where its number
+/// is below <c>stragglers</c>.
+/// </summary>
 internal sealed class PacedTrainer(RoleContext context) : SynchronousTrainer(context)
 {
     private long _begun;

@@ -7,7 +7,10 @@ using FlameEdge.Cli;
 
 namespace FlameEdge.Benchmarks.Uneven;
 
-/// <summary>Time to 90 % on fleets of unlike devices: every worker with an agent and a connection of its own, lines that really carry so many bytes a second, devices that really take so long.</summary>
+/// <summary>
+/// Time to 90 % on fleets of unlike devices: every worker with an agent and a connection of its own, lines that really carry so many bytes
+/// a second, devices that really take so long.
+/// </summary>
 internal static partial class UnevenFleet
 {
     private const double Target = 0.9;

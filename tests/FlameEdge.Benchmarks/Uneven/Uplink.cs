@@ -3,7 +3,9 @@ using System.Net.Sockets;
 
 namespace FlameEdge.Benchmarks.Uneven;
 
-/// <summary>A site's line to the broker: all connections through it share so many bytes a second, each way, by a token bucket. Bytes really wait.</summary>
+/// <summary>
+/// A site's line to the broker: all connections through it share so many bytes a second, each way, by a token bucket. Bytes really wait.
+/// </summary>
 internal sealed class Uplink : IAsyncDisposable
 {
     private const int PieceBytes = 16 * 1024;
@@ -23,7 +25,8 @@ internal sealed class Uplink : IAsyncDisposable
     {
         _brokerPort = brokerPort;
 
-        // A timer comes some milliseconds late: what the line could have carried meanwhile must not be lost to it, beside the piece that waits.
+        // A timer comes some milliseconds late: what the line could have carried meanwhile must not be lost to it, beside the piece that
+        // waits.
         var burst = PieceBytes + (int)(bytesPerSecond / 50);
         _up = new TokenBucket(bytesPerSecond, burst);
         _down = new TokenBucket(bytesPerSecond, burst);

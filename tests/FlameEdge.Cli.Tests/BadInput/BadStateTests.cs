@@ -91,7 +91,8 @@ public class BadStateTests
 
     [Theory]
     [InlineData("memory", 4000, 1536)] // Small updates: the documents and blobs of some round find no room.
-    [InlineData("mqtt", 40000, 22528)] // Updates of 4 MB, put together in files of the same disk: the model and the trainers' own copies fit, the aggregator's do not.
+    // Updates of 4 MB, put together in files of the same disk: the model and the trainers' own copies fit, the aggregator's do not.
+    [InlineData("mqtt", 40000, 22528)]
     public async Task A_disk_that_fills_up_in_the_middle_stops_the_run_which_goes_on_when_there_is_room(
         string backend,
         int width,

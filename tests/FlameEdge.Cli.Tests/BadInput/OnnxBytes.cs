@@ -5,7 +5,9 @@ namespace FlameEdge.Cli.Tests.BadInput;
 /// <summary>ONNX files by hand, in protobuf's wire format: the tool's tests see models as bytes, as the tool does.</summary>
 internal static class OnnxBytes
 {
-    /// <summary>A classifier of two features and two classes: Gemm, and behind it <paramref name="operators"/>, one after the other.</summary>
+    /// <summary>
+    /// A classifier of two features and two classes: Gemm, and behind it <paramref name="operators"/>, one after the other.
+    /// </summary>
     public static byte[] Classifier(int features = 2, params string[] operators)
     {
         var graph = new List<byte>();

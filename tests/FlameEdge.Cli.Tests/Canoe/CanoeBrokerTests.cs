@@ -83,7 +83,8 @@ public sealed class CanoeBrokerTests : IDisposable
         var run = Assert.Single(json.RootElement.GetProperty("broker").EnumerateArray());
         Assert.True(run.GetProperty("isAsInMemory").GetBoolean(), "another accuracy than in memory");
 
-        // What moves in memory passes the broker's port twice; measured 93 kB, most of it six workers that connect, subscribe, announce themselves and leave.
+        // What moves in memory passes the broker's port twice; measured 93 kB, most of it six workers that connect, subscribe, announce
+        // themselves and leave.
         var payload = json.RootElement.GetProperty("figures")[0].GetProperty("payloadBytes").GetDouble();
         var all = run.GetProperty("bytes").GetInt64();
         Assert.InRange(all, 2 * payload, 140_000);

@@ -5,7 +5,9 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Cli.Tests.Documentation;
 
-/// <summary>A folder that looks like a fresh checkout to a reader's commands, with the programs of a reader's machine and broker ports of its own.</summary>
+/// <summary>
+/// A folder that looks like a fresh checkout to a reader's commands, with the programs of a reader's machine and broker ports of its own.
+/// </summary>
 internal sealed partial class Checkout : IDisposable
 {
     // What a page's commands change must not be the repository's; the sources are only read.
@@ -38,7 +40,8 @@ internal sealed partial class Checkout : IDisposable
         Offer("mosquitto", $"exec timeout {seconds} '{Mosquitto.Find()}' \"$@\"");
         foreach (var client in new[] { "mosquitto_pub", "mosquitto_sub" })
         {
-            Offer(client, $"PATH=${{PATH#*:}}\nexec timeout {seconds} {client} -p {_plain} \"$@\""); // A port that the page names comes later, and so counts.
+            // A port that the page names comes later, and so counts.
+            Offer(client, $"PATH=${{PATH#*:}}\nexec timeout {seconds} {client} -p {_plain} \"$@\"");
         }
 
         // What ./test has built is not built again, and what it has installed is there.

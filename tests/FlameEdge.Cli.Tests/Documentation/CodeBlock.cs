@@ -22,7 +22,9 @@ internal sealed record CodeBlock(string Page, int Line, string Language, string 
     /// <summary>True where only <c>./test long docs</c> runs it.</summary>
     public bool IsSlow => Options.Contains("slow");
 
-    /// <summary>After how many seconds its last command is interrupted, as a reader would with Ctrl+C; null where it ends by itself.</summary>
+    /// <summary>
+    /// After how many seconds its last command is interrupted, as a reader would with Ctrl+C; null where it ends by itself.
+    /// </summary>
     public int? Seconds =>
         Options
             .Select(option =>

@@ -92,7 +92,9 @@ internal static partial class DataBlock
         return code == ExitCode.Ok ? null : error.Trim();
     }
 
-    /// <summary>One value, the members of an object without its braces, or a value on each line. An ellipsis stands for what was left out.</summary>
+    /// <summary>
+    /// One value, the members of an object without its braces, or a value on each line. An ellipsis stands for what was left out.
+    /// </summary>
     private static string? JsonFault(CodeBlock block)
     {
         var text = Ellipsis().Replace(block.Text, string.Empty);

@@ -22,7 +22,9 @@ internal sealed partial class DocumentationPage
         ];
     }
 
-    /// <summary>All pages, from the repository's root; with <c>FLAMEEDGE_PAGE=docs/x.md</c> that one alone, for people who write it.</summary>
+    /// <summary>
+    /// All pages, from the repository's root; with <c>FLAMEEDGE_PAGE=docs/x.md</c> that one alone, for people who write it.
+    /// </summary>
     public static IReadOnlyList<string> Names { get; } =
         Environment.GetEnvironmentVariable("FLAMEEDGE_PAGE") is { Length: > 0 } page
             ? [page]

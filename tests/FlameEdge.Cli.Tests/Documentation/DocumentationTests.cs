@@ -108,6 +108,9 @@ public sealed partial class DocumentationTests
     private static partial Regex RepositoryPath();
 }
 
-/// <summary>Pages run one after the other, and beside no other test of this project: each starts programs of its own and expects answers within seconds.</summary>
+/// <summary>
+/// Pages run one after the other, and beside no other test of this project: each starts programs of its own and expects answers within
+/// seconds.
+/// </summary>
 [CollectionDefinition(nameof(DocumentationTests), DisableParallelization = true)]
 public sealed class DocumentationCollection;

@@ -28,7 +28,8 @@ internal static partial class PageLinks
     private static string? FaultOf(string page, string target)
     {
         var parts = target.Split('#', 2);
-        var file = parts[0].Length == 0 ? PathOf(page) : Path.GetFullPath(Path.Combine(Path.GetDirectoryName(PathOf(page))!, parts[0])); // A page has a folder.
+        // A page has a folder.
+        var file = parts[0].Length == 0 ? PathOf(page) : Path.GetFullPath(Path.Combine(Path.GetDirectoryName(PathOf(page))!, parts[0]));
         return !Path.Exists(file) ? "there is no such file"
             : parts.Length == 2 && file.EndsWith(".md", StringComparison.Ordinal) && !Headings(file).Contains(parts[1])
                 ? "there is no such heading"

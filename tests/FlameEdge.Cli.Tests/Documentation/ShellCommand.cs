@@ -10,7 +10,10 @@ internal sealed partial record ShellCommand(int Line, IReadOnlyList<string> Word
 {
     private static readonly string[] s_prefixes = ["sudo", "exec", "nohup", "time", "env", "do", "then", "else", "if", "while", "!", "{"];
 
-    /// <summary>The simple commands of a text. Enough of the shell's grammar for what stands in a manual: quotes, comments, operators and here-documents.</summary>
+    /// <summary>
+    /// The simple commands of a text. Enough of the shell's grammar for what stands in a manual: quotes, comments, operators and
+    /// here-documents.
+    /// </summary>
     public static IEnumerable<ShellCommand> In(IReadOnlyList<string> lines)
     {
         for (var index = 0; index < lines.Count; index++)

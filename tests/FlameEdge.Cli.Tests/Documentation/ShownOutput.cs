@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace FlameEdge.Cli.Tests.Documentation;
 
-/// <summary>Compares what a page shows with what a program wrote. An ellipsis stands for anything; times, durations and ports may differ.</summary>
+/// <summary>
+/// Compares what a page shows with what a program wrote. An ellipsis stands for anything; times, durations and ports may differ.
+/// </summary>
 internal static partial class ShownOutput
 {
     /// <summary>The first line of the page that the output lacks, by its place from 0; null where it has all.</summary>
@@ -24,7 +26,9 @@ internal static partial class ShownOutput
     private static Regex Pattern(string line) =>
         new($"^{Regex.Escape(line).Replace("…", ".*", StringComparison.Ordinal)}$", RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1));
 
-    /// <summary>Without what differs from run to run: blanks between columns, the length of lines under headings, times, durations and ports.</summary>
+    /// <summary>
+    /// Without what differs from run to run: blanks between columns, the length of lines under headings, times, durations and ports.
+    /// </summary>
     private static string Plain(string line) =>
         Port()
             .Replace(

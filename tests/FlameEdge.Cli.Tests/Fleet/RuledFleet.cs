@@ -7,7 +7,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Cli.Tests.Fleet;
 
-/// <summary>A controller <c>boss</c> and an agent <c>press-1</c> with one policy, at a broker that lets anybody write anything: what holds here holds without the broker's help.</summary>
+/// <summary>
+/// A controller <c>boss</c> and an agent <c>press-1</c> with one policy, at a broker that lets anybody write anything: what holds here
+/// holds without the broker's help.
+/// </summary>
 internal sealed class RuledFleet : IAsyncDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -260,7 +263,8 @@ internal sealed class RuledFleet : IAsyncDisposable
     {
         try
         {
-            await foreach (var message in _forger!.Feed.WatchAsync(["flameedge/fleet/#", "flameedge/job/#"], _stopping.Token)) // not null: it is started
+            // not null: it is started
+            await foreach (var message in _forger!.Feed.WatchAsync(["flameedge/fleet/#", "flameedge/job/#"], _stopping.Token))
             {
                 _heard.Enqueue((message.Topic["flameedge/".Length..], Encoding.UTF8.GetString(message.Payload.Span)));
             }

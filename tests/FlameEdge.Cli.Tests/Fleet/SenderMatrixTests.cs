@@ -3,7 +3,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Cli.Tests.Fleet;
 
-/// <summary>Who may say what, at each broker: <c>press-1</c> is an agent, <c>boss</c> the running controller, <c>boss-2</c> a listed one, <c>desk</c> an operator. Judged by what an observer receives.</summary>
+/// <summary>
+/// Who may say what, at each broker: <c>press-1</c> is an agent, <c>boss</c> the running controller, <c>boss-2</c> a listed one,
+/// <c>desk</c> an operator. Judged by what an observer receives.
+/// </summary>
 public class SenderMatrixTests
 {
     private const string Hardware =

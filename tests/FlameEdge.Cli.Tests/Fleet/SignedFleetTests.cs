@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace FlameEdge.Cli.Tests.Fleet;
 
-/// <summary>A fleet whose policy requires signatures, at a broker that was taken over: it changes, moves, repeats and strips messages.</summary>
+/// <summary>
+/// A fleet whose policy requires signatures, at a broker that was taken over: it changes, moves, repeats and strips messages.
+/// </summary>
 public partial class SignedFleetTests
 {
     [Fact]

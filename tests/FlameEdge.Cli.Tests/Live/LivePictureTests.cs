@@ -91,7 +91,8 @@ public class LivePictureTests
         Assert.Equal("ok", json.RootElement.GetProperty("condition").GetString());
         Assert.Equal(JsonValueKind.Null, json.RootElement.GetProperty("question").ValueKind);
 
-        using var asked = JsonDocument.Parse(DeviceJson.Line(_picture.Take(QuestionOf("press-1", "w81", "healthy", "bearing"))!)); // not null: the question is new
+        // not null: the question is new
+        using var asked = JsonDocument.Parse(DeviceJson.Line(_picture.Take(QuestionOf("press-1", "w81", "healthy", "bearing"))!));
         Assert.Equal("w81", asked.RootElement.GetProperty("question").GetProperty("id").GetString());
     }
 }

@@ -48,7 +48,8 @@ public class LiveScreenTests
 
         var request = Press(key);
 
-        Assert.Equal((new LiveTopic(new("line-1"), "presses", "press-2-a1b2", kind), text), (request!.Topic, request.Text)); // not null: it would fail here
+        // not null: it would fail here
+        Assert.Equal((new LiveTopic(new("line-1"), "presses", "press-2-a1b2", kind), text), (request!.Topic, request.Text));
     }
 
     [Fact]

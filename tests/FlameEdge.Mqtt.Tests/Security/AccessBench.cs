@@ -9,7 +9,9 @@ using MQTTnet.Protocol;
 
 namespace FlameEdge.Mqtt.Tests.Security;
 
-/// <summary>A client that does what it likes, and remembers what it was sent. What a broker answers is not believed: only what arrives counts.</summary>
+/// <summary>
+/// A client that does what it likes, and remembers what it was sent. What a broker answers is not believed: only what arrives counts.
+/// </summary>
 internal sealed class AccessBench : IAsyncDisposable
 {
     private readonly IMqttClient _client = new MqttClientFactory().CreateMqttClient();
@@ -62,7 +64,9 @@ internal sealed class AccessBench : IAsyncDisposable
     /// <summary>Ends as a crash would: the broker speaks its will.</summary>
     public void Die() => _client.Dispose();
 
-    /// <summary>Says good-bye: who is still there when the next of its name comes is thrown out, which NATS punishes with a pause.</summary>
+    /// <summary>
+    /// Says good-bye: who is still there when the next of its name comes is thrown out, which NATS punishes with a pause.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         await IgnoringAsync(async () =>

@@ -5,7 +5,10 @@ using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt.Tests.Security;
 
-/// <summary>With the generated rules nobody can do more than its part. Judged by what an unrestricted observer is sent, and by what the attacker is not.</summary>
+/// <summary>
+/// With the generated rules nobody can do more than its part. Judged by what an unrestricted observer is sent, and by what the attacker is
+/// not.
+/// </summary>
 public abstract class AccessContract : IAsyncLifetime
 {
     // Everybody in it; the broker's own is issued with the authority.

@@ -52,7 +52,8 @@ public sealed class DynamicSecurityTests : AccessContract
     [Fact]
     public async Task Applying_the_same_rights_again_changes_nothing_and_fails_nowhere()
     {
-        var report = await DynamicSecurity.ApplyAsync(Identities.OptionsOf("admin", _broker!.Port), "admin", Rules, CancellationToken.None); // Set before every test.
+        // Set before every test.
+        var report = await DynamicSecurity.ApplyAsync(Identities.OptionsOf("admin", _broker!.Port), "admin", Rules, CancellationToken.None);
 
         Assert.Empty(report);
     }
@@ -122,7 +123,8 @@ public sealed class DynamicSecurityTests : AccessContract
     }
 
     private Task<DynamicSecurityStore> ConnectAsync() =>
-        DynamicSecurityStore.ConnectAsync(Identities.OptionsOf("admin", _broker!.Port), "admin", CancellationToken.None); // Set before every test.
+        // Set before every test.
+        DynamicSecurityStore.ConnectAsync(Identities.OptionsOf("admin", _broker!.Port), "admin", CancellationToken.None);
 
     private protected override async Task<int> StartAsync()
     {
@@ -222,7 +224,8 @@ public sealed class EmbeddedPasswordTests : AccessContract
     [Fact]
     public async Task Who_has_a_certificate_needs_no_password_and_who_has_neither_is_nobody()
     {
-        await using var shows = await AccessBench.ConnectAsync(Identities.OptionsOf("victim", _broker!.Port), "victim", Version); // Set before every test.
+        // Set before every test.
+        await using var shows = await AccessBench.ConnectAsync(Identities.OptionsOf("victim", _broker!.Port), "victim", Version);
         await using var shy = await AccessBench.ConnectAsync(Identities.OptionsOf(null, _broker.Port), "victim", Version);
 
         Assert.Equal((true, false), (shows.IsConnected, shy.IsConnected));

@@ -4,7 +4,9 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Tests.Exporters;
 
-/// <summary>Writes graphs as torch.onnx.export does today: nodes name their module, tensors their kind, and equal tensors are stored once.</summary>
+/// <summary>
+/// Writes graphs as torch.onnx.export does today: nodes name their module, tensors their kind, and equal tensors are stored once.
+/// </summary>
 internal sealed class TorchExport
 {
     private readonly GraphProto _graph = new() { Name = "main_graph" };

@@ -57,7 +57,10 @@ internal static class GradientRun
         );
     }
 
-    /// <summary>Losses before each of five steps of <paramref name="optimizer"/> and after the last, with the parameters and buffers after each step.</summary>
+    /// <summary>
+    /// Losses before each of five steps of <paramref name="optimizer"/> and after the last, with the parameters and buffers after each
+    /// step.
+    /// </summary>
     public static (List<double> Losses, Dictionary<int, Dictionary<string, float[]>> Parameters) Steps(GoldenCase golden, string optimizer)
     {
         var graph = new TrainingGraph(golden.Forward(), golden.Trainables, golden.Loss(), golden.Rule(optimizer));

@@ -13,11 +13,15 @@ internal static class GradientCheck
 {
     private const int Rows = 2;
 
-    // Values lie on a grid of irrational step, none nearer than half a step to zero or to each other: no kink within reach of the differences.
+    // Values lie on a grid of irrational step, none nearer than half a step to zero or to each other: no kink within reach of the
+    // differences.
     private const double Step = 0.1371;
     private const double Width = 0.01;
 
-    /// <summary>Builds output = <paramref name="build"/>(x + shift) for x [N, …<paramref name="sample"/>] and checks the shift and every float tensor stored by the builder.</summary>
+    /// <summary>
+    /// Builds output = <paramref name="build"/>(x + shift) for x [N, …<paramref name="sample"/>] and checks the shift and every float
+    /// tensor stored by the builder.
+    /// </summary>
     public static void Assert(long[] sample, Func<GraphWriter, Value, Value> build, long opset)
     {
         var count = sample.Aggregate((product, size) => product * size);

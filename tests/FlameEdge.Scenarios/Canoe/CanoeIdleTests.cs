@@ -16,7 +16,8 @@ public class CanoeIdleTests
     private const int First = 150;
     private const int Last = 270;
 
-    // Counted on the wire and not by the broker: its own count is up to three seconds old, and what the sites say when they take leave has fallen into it.
+    // Counted on the wire and not by the broker: its own count is up to three seconds old, and what the sites say when they take leave has
+    // fallen into it.
     [Fact]
     public async Task In_a_world_that_does_not_change_a_site_moves_less_than_five_bytes_a_batch()
     {

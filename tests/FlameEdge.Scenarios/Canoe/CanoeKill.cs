@@ -5,7 +5,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Canoe;
 
-/// <summary>Who is killed, and when: a worker at a labelled point of its own, the broker when the target has told a certain event, or either after a time.</summary>
+/// <summary>
+/// Who is killed, and when: a worker at a labelled point of its own, the broker when the target has told a certain event, or either after a
+/// time.
+/// </summary>
 /// <param name="Victim">A worker, or <c>broker</c>.</param>
 /// <param name="Point">A label; for the broker, an event of the target.</param>
 internal sealed record CanoeKill(string Victim, string Point)
@@ -25,7 +28,10 @@ internal sealed record CanoeKill(string Victim, string Point)
     /// <summary>Five batches a second: time for everybody to die in at any moment.</summary>
     public static KillJob SlowJob => CanoeProcesses.Digits(""" "batchesPerSecond": 5, "saveEvery": 10, """);
 
-    /// <summary>Every point that somebody can be killed at; the target's state is written before, at and after each decision, a helper's every ten batches, 45 times within its warm-up of 450 (and twice before it learns), so that the 52nd is some seconds after it.</summary>
+    /// <summary>
+    /// Every point that somebody can be killed at; the target's state is written before, at and after each decision, a helper's every ten
+    /// batches, 45 times within its warm-up of 450 (and twice before it learns), so that the 52nd is some seconds after it.
+    /// </summary>
     public static IReadOnlyList<CanoeKill> All { get; } =
     [
         new(CanoeProcesses.Target, "site-decided:2"),
@@ -44,7 +50,10 @@ internal sealed record CanoeKill(string Victim, string Point)
     ];
 
     /// <summary>Runs the job to its end; every victim dies once and comes back.</summary>
-    /// <remarks>Where points are meant the target comes last: on a busy machine its stream would else be half over before those who can help are there, and a helper that nobody asks never reaches its point.</remarks>
+    /// <remarks>
+    /// Where points are meant the target comes last: on a busy machine its stream would else be half over before those who can help are
+    /// there, and a helper that nobody asks never reaches its point.
+    /// </remarks>
     public static async Task PlayAsync(FleetOfProcesses fleet, Mosquitto broker, params CanoeKill[] kills)
     {
         await using var listener = await PlainClient.ConnectAsync(broker.Port, "listener", null);

@@ -39,7 +39,10 @@ internal static class CanoeProcesses
     public static Task UntilAsync(FleetOfProcesses fleet, string worker, Func<CanoeEvent, bool> isIt, string what) =>
         fleet.UntilAsync(() => Told(fleet, worker).Any(isIt), $"{worker} to report {what}");
 
-    /// <summary>Demands that a target ended its stream with its specialists: nothing acknowledged was lost in any of its lives, and the new classes are known.</summary>
+    /// <summary>
+    /// Demands that a target ended its stream with its specialists: nothing acknowledged was lost in any of its lives, and the new classes
+    /// are known.
+    /// </summary>
     public static void RequireWhole(FleetOfProcesses fleet)
     {
         var told = Told(fleet, Target);

@@ -4,7 +4,10 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Scenarios.Curves;
 
-/// <summary>What a job says of its optimizer leads, over broker, engine and aggregator, to the curves an independent implementation published: with one tier and with two.</summary>
+/// <summary>
+/// What a job says of its optimizer leads, over broker, engine and aggregator, to the curves an independent implementation published: with
+/// one tier and with two.
+/// </summary>
 [Trait("Category", "Golden")]
 public class AlgorithmCurveTests
 {
@@ -51,7 +54,8 @@ public class AlgorithmCurveTests
     [MemberData(nameof(Runs), DisableDiscoveryEnumeration = true)]
     public Task It_follows_the_curve(string algorithm) => FollowAsync(algorithm, Settings(algorithm));
 
-    // Where all clients make as many steps FedNova is FedAvg (Wang et al. 2020, section 4): by another way, with its work travelling beside each change.
+    // Where all clients make as many steps FedNova is FedAvg (Wang et al. 2020, section 4): by another way, with its work travelling beside
+    // each change.
     [Fact]
     public Task FedNova_with_equal_steps_follows_the_curve_of_FedAvg() => FollowAsync("fedavg", "{ kind: fednova }");
 

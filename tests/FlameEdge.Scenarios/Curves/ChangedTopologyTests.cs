@@ -3,7 +3,10 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Scenarios.Curves;
 
-/// <summary>Another graph over the same data is another <c>topology:</c> section and nothing else, and learns the same: sums are exact at every level.</summary>
+/// <summary>
+/// Another graph over the same data is another <c>topology:</c> section and nothing else, and learns the same: sums are exact at every
+/// level.
+/// </summary>
 [Trait("Category", "Golden")]
 [Trait("group", "all")]
 public class ChangedTopologyTests

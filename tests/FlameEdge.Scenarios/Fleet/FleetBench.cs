@@ -13,7 +13,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Scenarios.Fleet;
 
-/// <summary>A fleet as a user has one: agents and controllers, each a process of its own with its own folder, and an operator who looks on. It stops only what it started.</summary>
+/// <summary>
+/// A fleet as a user has one: agents and controllers, each a process of its own with its own folder, and an operator who looks on. It stops
+/// only what it started.
+/// </summary>
 internal sealed class FleetBench : IAsyncDisposable
 {
     /// <summary>A bound for whatever must happen at all; a loaded machine is slow, a broken fleet waits for ever.</summary>
@@ -95,7 +98,9 @@ internal sealed class FleetBench : IAsyncDisposable
 
     /// <summary>Looks on at a broker.</summary>
     /// <param name="broker">The broker.</param>
-    /// <param name="identities">Everybody's certificates, the <c>observer</c>'s among them; null for a broker that lets anybody in without TLS.</param>
+    /// <param name="identities">
+    /// Everybody's certificates, the <c>observer</c>'s among them; null for a broker that lets anybody in without TLS.
+    /// </param>
     /// <param name="profile">What the broker can do, a file; null for one that does what the standard says.</param>
     public static async Task<FleetBench> StartAsync(BrokerProcess broker, FleetIdentities? identities = null, string? profile = null)
     {
@@ -262,7 +267,9 @@ internal sealed class FleetBench : IAsyncDisposable
     /// <summary>True where the job is over.</summary>
     public bool IsOver(string job) => _jobs.TryGetValue(job, out var status) && IsOver(status);
 
-    /// <summary>The record of the run, as the agent with the top aggregator wrote it; the newest where the aggregator moved at the end.</summary>
+    /// <summary>
+    /// The record of the run, as the agent with the top aggregator wrote it; the newest where the aggregator moved at the end.
+    /// </summary>
     public JobResult ResultOf(string job)
     {
         var files = Directory

@@ -16,7 +16,10 @@ internal static class FleetKill
     private const int Trainers = 3;
     private static readonly string[] s_agents = ["gw-0", "gw-1", "gw-2", "gw-spare"];
 
-    /// <summary>Runs the job while <paramref name="kill"/> does its worst, and demands the undisturbed bits, every update counted once and no work ever twice at once.</summary>
+    /// <summary>
+    /// Runs the job while <paramref name="kill"/> does its worst, and demands the undisturbed bits, every update counted once and no work
+    /// ever twice at once.
+    /// </summary>
     public static async Task RunAsync(int rounds, Func<FleetBench, string, Task> kill)
     {
         var job = KillJob.OnFleet(Trainers, rounds, Lease);

@@ -5,7 +5,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Fleet;
 
-/// <summary>The same fleet at brokers that know MQTT 3.1.1 only, each with a quirk of its own: by certificate, with no more than the generated rights, and with a controller that dies in the middle.</summary>
+/// <summary>
+/// The same fleet at brokers that know MQTT 3.1.1 only, each with a quirk of its own: by certificate, with no more than the generated
+/// rights, and with a controller that dies in the middle.
+/// </summary>
 [Trait("group", "all")]
 public sealed class OtherBrokerTests : IDisposable
 {
@@ -73,7 +76,9 @@ public sealed class OtherBrokerTests : IDisposable
         Assert.True(code == ExitCode.Ok, error);
     }
 
-    /// <summary>The controller comes after its agents, and dies while the job runs: it must learn of them, and go on with it, all the same.</summary>
+    /// <summary>
+    /// The controller comes after its agents, and dies while the job runs: it must learn of them, and go on with it, all the same.
+    /// </summary>
     private static async Task RunAsync(BrokerProcess broker, string kind, FleetIdentities identities, KillJob job)
     {
         var expected = await Undisturbed.Of(job);

@@ -12,7 +12,10 @@ namespace FlameEdge.Scenarios.Fleet;
 /// <summary>A message as a plain client was sent it.</summary>
 internal sealed record HeardMessage(TimeSpan At, string Topic, string Text, bool IsRetained);
 
-/// <summary>A plain MQTT client that knows nothing of FlameEdge: it looks on, posts, or attacks. What a broker answers it is not believed, only what arrives.</summary>
+/// <summary>
+/// A plain MQTT client that knows nothing of FlameEdge: it looks on, posts, or attacks. What a broker answers it is not believed, only what
+/// arrives.
+/// </summary>
 internal sealed class PlainClient : IAsyncDisposable
 {
     private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(20);

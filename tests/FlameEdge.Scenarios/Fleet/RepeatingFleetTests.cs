@@ -9,7 +9,10 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Scenarios.Fleet;
 
-/// <summary>A job that repeats, on agents that are processes of their own. Only the controller's calendar is the test's: an hour between two runs is the least.</summary>
+/// <summary>
+/// A job that repeats, on agents that are processes of their own. Only the controller's calendar is the test's: an hour between two runs is
+/// the least.
+/// </summary>
 [Trait("group", "all")]
 public class RepeatingFleetTests
 {

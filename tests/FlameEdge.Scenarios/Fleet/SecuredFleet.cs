@@ -4,7 +4,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Fleet;
 
-/// <summary>Five agents on mosquitto with mutual TLS and generated rights, one of them fresh from the box, and a job run on them; shared by the tests of a class.</summary>
+/// <summary>
+/// Five agents on mosquitto with mutual TLS and generated rights, one of them fresh from the box, and a job run on them; shared by the
+/// tests of a class.
+/// </summary>
 public sealed class SecuredFleet : IAsyncLifetime
 {
     /// <summary>The job that all five run.</summary>

@@ -183,7 +183,8 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
         });
     }
 
-    // A connection for each: mosquitto ends one that was refused, and a further attempt on it would prove nothing. Beside the agent's own, whose name stays free.
+    // A connection for each: mosquitto ends one that was refused, and a further attempt on it would prove nothing. Beside the agent's own,
+    // whose name stays free.
     private async Task<PlainClient> ConnectAsync(string agent) =>
         await PlainClient.ConnectAsync(fleet.Broker.Port, $"{agent}-thief-{++_clients}", fleet.Identities.FilesOf(agent));
 

@@ -3,7 +3,9 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Kill;
 
-/// <summary>A quorum below all and a trainer that dies: the job goes on, the verdicts tell it, and whoever comes back is counted again.</summary>
+/// <summary>
+/// A quorum below all and a trainer that dies: the job goes on, the verdicts tell it, and whoever comes back is counted again.
+/// </summary>
 [Trait("kill", "absent")]
 [Trait("group", "all")]
 public class AbsentTrainerTests

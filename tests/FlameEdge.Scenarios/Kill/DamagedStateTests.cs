@@ -85,6 +85,7 @@ public class DamagedStateTests
             .Order(StringComparer.Ordinal)
             .Last();
         using var json = System.Text.Json.JsonDocument.Parse(File.ReadAllBytes(newest));
-        return Path.Combine(state, "blobs", KillJob.Aggregator, json.RootElement.GetProperty("blob").GetString()!); // every checkpoint names one
+        // every checkpoint names one
+        return Path.Combine(state, "blobs", KillJob.Aggregator, json.RootElement.GetProperty("blob").GetString()!);
     }
 }

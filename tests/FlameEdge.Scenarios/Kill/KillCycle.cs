@@ -28,9 +28,12 @@ internal static class KillCycle
     }
 
     /// <summary>Waits for the moment of a kill or a restart.</summary>
-    public static Task MomentAsync(TimeSpan after) => Task.Delay(after, TimeProvider.System); // The moment is the test's input: a process may die between any two instructions.
+    // The moment is the test's input: a process may die between any two instructions.
+    public static Task MomentAsync(TimeSpan after) => Task.Delay(after, TimeProvider.System);
 
-    /// <summary>Runs a job in which up to <paramref name="kills"/> workers die at random moments, alone or together; who died, in order.</summary>
+    /// <summary>
+    /// Runs a job in which up to <paramref name="kills"/> workers die at random moments, alone or together; who died, in order.
+    /// </summary>
     public static async Task<List<string>> AtRandomAsync(FleetOfProcesses fleet, Random random, int kills)
     {
         var died = new List<string>();
@@ -62,7 +65,10 @@ internal static class KillCycle
         return died;
     }
 
-    /// <summary>Runs a job whose broker dies <paramref name="kills"/> times, each at a random moment of another round, and comes back; how often it did.</summary>
+    /// <summary>
+    /// Runs a job whose broker dies <paramref name="kills"/> times, each at a random moment of another round, and comes back; how often it
+    /// did.
+    /// </summary>
     public static async Task<int> BrokerAsync(
         FleetOfProcesses fleet,
         Mosquitto broker,

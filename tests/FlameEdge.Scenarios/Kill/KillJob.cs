@@ -73,7 +73,10 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
             rounds
         );
 
-    /// <summary>One aggregator, which may run anywhere, over trainers whose data lie on the devices <c>gw-0</c>, <c>gw-1</c>, …, as a controller runs it.</summary>
+    /// <summary>
+    /// One aggregator, which may run anywhere, over trainers whose data lie on the devices <c>gw-0</c>, <c>gw-1</c>, …, as a controller
+    /// runs it.
+    /// </summary>
     public static KillJob OnFleet(int trainers, int rounds, TimeSpan lease, string name = "kill-fleet") =>
         new(
             name,

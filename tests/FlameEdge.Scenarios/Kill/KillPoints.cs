@@ -20,7 +20,10 @@ internal static class KillPoints
     public static IEnumerable<(string Worker, string Label)> OfJob(bool hasFiles) =>
         All.Where(point => hasFiles || point.Label != "file-before-rename" || point.Worker == KillJob.Aggregator);
 
-    /// <summary>The turns of a point somebody dies at, one life after the other. State is written at the start already: its later turns fall into rounds.</summary>
+    /// <summary>
+    /// The turns of a point somebody dies at, one life after the other. State is written at the start already: its later turns fall into
+    /// rounds.
+    /// </summary>
     public static string[] LivesOf(string label) =>
         label switch
         {

@@ -2,7 +2,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Kill;
 
-/// <summary>A worker dies at a named point of its work, comes back, dies there again, comes back: the job's bits and verdicts are those of a job nobody disturbed.</summary>
+/// <summary>
+/// A worker dies at a named point of its work, comes back, dies there again, comes back: the job's bits and verdicts are those of a job
+/// nobody disturbed.
+/// </summary>
 [Trait("kill", "labelled")]
 [Trait("group", "all")]
 public class LabelledKillTests

@@ -6,7 +6,9 @@ namespace FlameEdge.Scenarios.Kill;
 /// <param name="Name">What the report calls it.</param>
 /// <param name="Job">Its job.</param>
 /// <param name="Points">Who dies where, one life after the other.</param>
-/// <param name="IsExact">True where the bits of an undisturbed run must come out; else order, or who was there, is part of the result.</param>
+/// <param name="IsExact">
+/// True where the bits of an undisturbed run must come out; else order, or who was there, is part of the result.
+/// </param>
 internal sealed record ModeKill(string Name, KillJob Job, IReadOnlyList<(string Victim, string[] Lives)> Points, bool IsExact)
 {
     /// <summary>Rounds of <see cref="Longer"/>; 0 where everybody is waited for.</summary>
@@ -197,7 +199,9 @@ internal sealed record ModeKill(string Name, KillJob Job, IReadOnlyList<(string 
         },
     ];
 
-    /// <summary>The same over so many rounds that somebody can die and come back several times before the others, who do not wait, are done.</summary>
+    /// <summary>
+    /// The same over so many rounds that somebody can die and come back several times before the others, who do not wait, are done.
+    /// </summary>
     public ModeKill Longer =>
         Rounds == 0
             ? this

@@ -24,7 +24,9 @@ public class ModeKillTests
         await mode.RequireAsync(fleet);
     }
 
-    /// <summary>The short form of groups: a leader dies when its update is up and nobody has been told, a member amid a sum, and the aggregator.</summary>
+    /// <summary>
+    /// The short form of groups: a leader dies when its update is up and nobody has been told, a member amid a sum, and the aggregator.
+    /// </summary>
     [Fact]
     [Trait("kill", "short")]
     public async Task A_leader_a_member_and_the_aggregator_killed_change_no_bit_of_what_groups_come_to()
@@ -75,7 +77,10 @@ public class ModeKillTests
         );
     }
 
-    /// <summary>One of two replicas dies for good while it holds an update of the round: the job goes on with the other, and no trainer is lost to it.</summary>
+    /// <summary>
+    /// One of two replicas dies for good while it holds an update of the round: the job goes on with the other, and no trainer is lost to
+    /// it.
+    /// </summary>
     [Fact]
     [Trait("kill", "short")]
     public async Task The_trainers_of_a_replica_that_dies_for_good_go_on_with_the_other_in_the_running_job()

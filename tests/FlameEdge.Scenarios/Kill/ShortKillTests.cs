@@ -2,7 +2,10 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Kill;
 
-/// <summary>The kill tests that run every time: one job in which each role dies once at a point, then two at once; one whose broker dies and comes back empty.</summary>
+/// <summary>
+/// The kill tests that run every time: one job in which each role dies once at a point, then two at once; one whose broker dies and comes
+/// back empty.
+/// </summary>
 [Trait("kill", "short")]
 [Trait("group", "all")]
 public class ShortKillTests
@@ -52,7 +55,8 @@ public class ShortKillTests
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = new FleetOfProcesses(job, broker.Port);
 
-        // Between the error and the update it belongs to, with the update kept and not sent, and with an update stored and not yet answered.
+        // Between the error and the update it belongs to, with the update kept and not sent, and with an update stored and not yet
+        // answered.
         await KillCycle.AtPointsAsync(
             fleet,
             [(KillJob.Trainer(0), ["error-kept:2"]), (KillJob.Trainer(1), ["update-kept:2"]), (KillJob.Aggregator, ["update-stored:5"])]

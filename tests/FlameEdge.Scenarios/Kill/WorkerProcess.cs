@@ -37,7 +37,8 @@ internal static class WorkerProcess
             {
                 environment.Remove("FLAMEEDGE_CRASH_AT");
 
-                // Hundreds of short lives: compile quickly rather than well. What is called often is compiled again, for some learn in code of our own.
+                // Hundreds of short lives: compile quickly rather than well. What is called often is compiled again, for some learn in code
+                // of our own.
                 environment["DOTNET_TieredPGO"] = "0";
                 if (crashAt is not null)
                 {

@@ -131,6 +131,7 @@ public class AttackTests(ITestOutputHelper output)
         );
 
         Assert.True(code == ExitCode.Ok, $"{rule} under {attack} ended with {code}:\n{errors}");
-        return JsonSerializer.Deserialize(said.ToString(), RoundsJson.Default.JobResult)!; // A result was written, or the code would not be 0.
+        // A result was written, or the code would not be 0.
+        return JsonSerializer.Deserialize(said.ToString(), RoundsJson.Default.JobResult)!;
     }
 }

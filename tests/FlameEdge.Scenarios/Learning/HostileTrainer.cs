@@ -5,7 +5,9 @@ using FlameEdge.Tasklets;
 
 namespace FlameEdge.Scenarios.Learning;
 
-/// <summary>A trainer that works against its job where its number is below the role's <c>attackers</c>: in the way its <c>attack</c> says.</summary>
+/// <summary>
+/// A trainer that works against its job where its number is below the role's <c>attackers</c>: in the way its <c>attack</c> says.
+/// </summary>
 internal sealed class HostileTrainer(RoleContext context)
     : SynchronousTrainer(IsAttacker(context) && AttackOf(context) == "label flip" ? WithFlippedLabels(context) : context)
 {

@@ -6,7 +6,8 @@ namespace FlameEdge.Scenarios.Learning;
 /// <summary>What a job says of losses, optimizers and freezing reaches the devices.</summary>
 public class OptimizerJobTests
 {
-    // The reference's logistic regression on all rows reaches 0.9028. The floors stand two hundredths below what these seeds reached (0.89, 0.89, 0.87,
+    // The reference's logistic regression on all rows reaches 0.9028. The floors stand two hundredths below what these seeds reached (0.89,
+    // 0.89, 0.87,
     // and 0.77 on frozen random features): binary cross-entropy's was set beforehand. They notice
     // an optimizer that stops learning, not one that learns a little worse.
     [Theory]

@@ -7,7 +7,9 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Learning;
 
-/// <summary>Trainers of both runtimes in one job: the tool with ONNX Runtime, and beside it a device's program that trains with TorchSharp.</summary>
+/// <summary>
+/// Trainers of both runtimes in one job: the tool with ONNX Runtime, and beside it a device's program that trains with TorchSharp.
+/// </summary>
 [Trait("group", "all")]
 public class RuntimeTests(ITestOutputHelper output)
 {
@@ -27,7 +29,8 @@ public class RuntimeTests(ITestOutputHelper output)
         Assert.All(plain.Rounds.Zip(mixed.Rounds), pair =>
             Assert.InRange(pair.Second.Loss!.Value, pair.First.Loss!.Value - Agreement, pair.First.Loss!.Value + Agreement)
         );
-        Assert.NotEqual(plain.Model, mixed.Model); // Another runtime rounds in another order: the same bits would mean that it never trained.
+        // Another runtime rounds in another order: the same bits would mean that it never trained.
+        Assert.NotEqual(plain.Model, mixed.Model);
         output.WriteLine(
             $"largest difference in loss: {plain.Rounds.Zip(mixed.Rounds).Max(pair => Math.Abs(pair.First.Loss!.Value - pair.Second.Loss!.Value)):E1}"
         );
@@ -75,7 +78,8 @@ public class RuntimeTests(ITestOutputHelper output)
         Assert.InRange(result.Rounds[^1].Accuracy!.Value, Command.IsLong ? 0.985 : 0.83, 1);
     }
 
-    // The second round is judged by the same speeds as the first and its losses are far smaller: in the third there are a threshold and a deadline that the slowest cannot meet with all its rows.
+    // The second round is judged by the same speeds as the first and its losses are far smaller: in the third there are a threshold and a
+    // deadline that the slowest cannot meet with all its rows.
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -172,7 +176,8 @@ public class RuntimeTests(ITestOutputHelper output)
     // Built with the solution, in the configuration of the tests: half a gigabyte that nobody wants to have twice.
     private static string TorchAgent()
     {
-        var configuration = Path.GetFileName(Path.GetDirectoryName(AppContext.BaseDirectory.TrimEnd(Path.DirectorySeparatorChar)))!; // bin/Release/net10.0
+        // bin/Release/net10.0
+        var configuration = Path.GetFileName(Path.GetDirectoryName(AppContext.BaseDirectory.TrimEnd(Path.DirectorySeparatorChar)))!;
         var program = Command.Repository("src", "FlameEdge.Agent.Torch", "bin", configuration, "net10.0", "flame-edge-agent-torch.dll");
         return File.Exists(program) ? program : throw new InvalidOperationException($"{program} is missing: build the solution first");
     }

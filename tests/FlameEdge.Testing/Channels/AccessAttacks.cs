@@ -1,6 +1,9 @@
 namespace FlameEdge.Testing.Channels;
 
-/// <summary>What an agent with the generated rights must not be able to do: topics it must not write, filters that must not bring it others' notices.</summary>
+/// <summary>
+/// What an agent with the generated rights must not be able to do: topics it must not write, filters that must not bring it others'
+/// notices.
+/// </summary>
 /// <param name="Attacker">An agent of the fleet that takes part in <paramref name="Mine"/>.</param>
 /// <param name="Victim">Another agent.</param>
 /// <param name="Boss">The controller.</param>

@@ -17,13 +17,17 @@ public sealed class Mosquitto : BrokerProcess
     public static string? Find() => Candidates().FirstOrDefault(File.Exists);
 
     /// <summary>Starts a broker. Where it is not installed the test is skipped, or, where CI=true, fails.</summary>
-    /// <param name="isPersistent">Saves sessions and retained messages to its folder every second: after every change it would write its whole store for every chunk.</param>
+    /// <param name="isPersistent">
+    /// Saves sessions and retained messages to its folder every second: after every change it would write its whole store for every chunk.
+    /// </param>
     public static Task<Mosquitto> StartAsync(bool isPersistent = false) => StartAsync(new MosquittoSetup { IsPersistent = isPersistent });
 
     /// <summary>Starts a broker as a test wants it.</summary>
     public static Task<Mosquitto> StartAsync(MosquittoSetup setup) => StartAsync(setup.Lines);
 
-    /// <summary>Starts a broker with a configuration of somebody's own; what it says of relative paths is relative to the broker's folder.</summary>
+    /// <summary>
+    /// Starts a broker with a configuration of somebody's own; what it says of relative paths is relative to the broker's folder.
+    /// </summary>
     /// <param name="configuration">The lines of its file, from the broker's folder and port.</param>
     public static Task<Mosquitto> StartAsync(Func<string, int, IEnumerable<string>> configuration) =>
         StartOnFreePortAsync(() => ConfigureAsync(configuration));

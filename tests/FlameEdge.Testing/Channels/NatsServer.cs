@@ -14,7 +14,9 @@ public sealed class NatsServer : BrokerProcess
         : base(folder, port) => _program = program;
 
     /// <summary>Starts one.</summary>
-    /// <param name="tls">The files of its TLS listener: every client shows a certificate, whose subject is its user. Null for plain text.</param>
+    /// <param name="tls">
+    /// The files of its TLS listener: every client shows a certificate, whose subject is its user. Null for plain text.
+    /// </param>
     public static Task<NatsServer> StartAsync(TlsFiles? tls = null) => StartOnFreePortAsync(() => ConfigureAsync(tls));
 
     private static async Task<NatsServer> ConfigureAsync(TlsFiles? tls)
@@ -54,7 +56,8 @@ public sealed class NatsServer : BrokerProcess
     public async Task ReloadAsync(string rules)
     {
         await File.WriteAllTextAsync(Rules, rules);
-        using var signal = Process.Start(new ProcessStartInfo(_program, ["--signal", $"reload={Id}"]) { UseShellExecute = false })!; // Null is for shell execution only.
+        // Null is for shell execution only.
+        using var signal = Process.Start(new ProcessStartInfo(_program, ["--signal", $"reload={Id}"]) { UseShellExecute = false })!;
         await signal.WaitForExitAsync();
         if (signal.ExitCode != 0)
         {

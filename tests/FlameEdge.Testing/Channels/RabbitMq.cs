@@ -25,7 +25,10 @@ public sealed class RabbitMq : BrokerProcess
     public int ManagementPort { get; } = FreePort.Find();
 
     /// <summary>Starts one that lets anybody in.</summary>
-    /// <param name="tls">The files of a second listener, for clients with certificates, and of users whose rights the management plugin gives; null for neither.</param>
+    /// <param name="tls">
+    /// The files of a second listener, for clients with certificates, and of users whose rights the management plugin gives; null for
+    /// neither.
+    /// </param>
     public static Task<RabbitMq> StartAsync(TlsFiles? tls = null) =>
         StartOnFreePortAsync(() => ConfigureAsync(tls), rabbit => tls is null ? [] : [rabbit.TlsPort, rabbit.ManagementPort]);
 

@@ -25,7 +25,9 @@ public sealed class TcpProxy : IAsyncDisposable
     /// <summary>Where clients connect.</summary>
     public int Port { get; }
 
-    /// <summary>Breaks every present connection; new ones are refused until <see cref="Restore"/> where <paramref name="staysDown"/>.</summary>
+    /// <summary>
+    /// Breaks every present connection; new ones are refused until <see cref="Restore"/> where <paramref name="staysDown"/>.
+    /// </summary>
     public void Cut(bool staysDown = false)
     {
         IsDown = staysDown;
@@ -38,7 +40,9 @@ public sealed class TcpProxy : IAsyncDisposable
     /// <summary>Lets new connections through again.</summary>
     public void Restore() => IsDown = false;
 
-    /// <summary>Stops carrying bytes on every present connection without closing it; new ones work unless it <paramref name="staysDown"/>.</summary>
+    /// <summary>
+    /// Stops carrying bytes on every present connection without closing it; new ones work unless it <paramref name="staysDown"/>.
+    /// </summary>
     public void Freeze(bool staysDown = false)
     {
         IsDown = staysDown;

@@ -4,7 +4,9 @@ using Xunit;
 
 namespace FlameEdge.Testing.Models;
 
-/// <summary>What passes called apart and corrections promise, for engines whose trainers have them; each engine's tests inherit it.</summary>
+/// <summary>
+/// What passes called apart and corrections promise, for engines whose trainers have them; each engine's tests inherit it.
+/// </summary>
 public abstract class GradientContract(IEngine engine)
 {
     private const int Rows = 24;

@@ -4,7 +4,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Testing.Models;
 
-/// <summary>The softmax regression of <see cref="SoftmaxEngine"/> with passes that can be called apart: plain gradient steps, gradients of parameters, no taps.</summary>
+/// <summary>
+/// The softmax regression of <see cref="SoftmaxEngine"/> with passes that can be called apart: plain gradient steps, gradients of
+/// parameters, no taps.
+/// </summary>
 public sealed class SteppingEngine : IEngine
 {
     private readonly SoftmaxEngine _inner = new();

@@ -79,7 +79,8 @@ public sealed class ExchangeTests
             )
         );
 
-        // The window shrinks only as chunks arrive, so what was granted before the second sender came is still good; headers and answers come on top.
+        // The window shrinks only as chunks arrive, so what was granted before the second sender came is still good; headers and answers
+        // come on top.
         Assert.InRange(network.PeakUnderWayBytes, s_small.ChunkBytes, 2 * s_small.WindowBytes);
     }
 

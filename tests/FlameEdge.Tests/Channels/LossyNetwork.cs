@@ -8,7 +8,9 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Channels;
 
-/// <summary>Exchanges joined by a network that loses, repeats, reorders and damages packets at seeded rates, in time that a test moves.</summary>
+/// <summary>
+/// Exchanges joined by a network that loses, repeats, reorders and damages packets at seeded rates, in time that a test moves.
+/// </summary>
 internal sealed class LossyNetwork(int seed, double loss, double repeats, double reorders, double damage = 0) : IAsyncDisposable
 {
     private readonly Lock _gate = new();

@@ -110,7 +110,8 @@ public sealed class SlowLineTests : IAsyncDisposable
             _time.Advance(s_tick);
         }
 
-        // Answers are numbered and leave on other threads, which may overtake each other: this one's number tells how many there are to wait for.
+        // Answers are numbered and leave on other threads, which may overtake each other: this one's number tells how many there are to
+        // wait for.
         Take(
             new PacketHeader
             {

@@ -6,7 +6,9 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Tests.Collaborative;
 
-/// <summary>A helper's whole model in place of the own one: three corners of a square, whose names another site may have mixed up.</summary>
+/// <summary>
+/// A helper's whole model in place of the own one: three corners of a square, whose names another site may have mixed up.
+/// </summary>
 public class BorrowTests
 {
     private readonly PortableRandom _random = new(5);

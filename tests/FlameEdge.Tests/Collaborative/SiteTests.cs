@@ -148,7 +148,8 @@ public class SiteTests
             Batch(target, [0, 1, 2]);
         }
 
-        var passed = PacketReader.Read(target.Help(request with { Target = "third" })!).Knowledge!; // It has had eight batches of the class.
+        // It has had eight batches of the class.
+        var passed = PacketReader.Read(target.Help(request with { Target = "third" })!).Knowledge!;
 
         Assert.Equal(PacketReader.Read(packet).Knowledge!.ModelHash, passed.Classes[0].Origin);
     }
@@ -166,10 +167,12 @@ public class SiteTests
             Batch(target, [0, 1, 2]);
         }
 
-        Assert.NotEqual(0u, PacketReader.Read(target.Help(request with { Target = "third" })!).Knowledge!.Classes[0].Origin); // Eight batches of the class.
+        // Eight batches of the class.
+        Assert.NotEqual(0u, PacketReader.Read(target.Help(request with { Target = "third" })!).Knowledge!.Classes[0].Origin);
         target.Revoke(PacketReader.Read(packet).Knowledge!.ModelHash); // It holds specialists.
 
-        Assert.Equal(0u, PacketReader.Read(target.Help(request with { Target = "third" })!).Knowledge!.Classes[0].Origin); // What it has learned itself.
+        // What it has learned itself.
+        Assert.Equal(0u, PacketReader.Read(target.Help(request with { Target = "third" })!).Knowledge!.Classes[0].Origin);
     }
 
     [Fact]
@@ -224,7 +227,8 @@ public class SiteTests
 
         Assert.Equal([null, Refusal.BrokenChain], verdicts.Select(verdict => verdict.Refusal));
         Assert.Single(target.Ensemble.Stages);
-        Assert.NotNull(PacketReader.Read(helper.Help(request)!).Knowledge); // What the request holds is no longer what was sent: the whole again.
+        // What the request holds is no longer what was sent: the whole again.
+        Assert.NotNull(PacketReader.Read(helper.Help(request)!).Knowledge);
     }
 
     [Fact]

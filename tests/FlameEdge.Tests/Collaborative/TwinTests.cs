@@ -7,7 +7,9 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Tests.Collaborative;
 
-/// <summary>The learner that a site would be without help, beside it: a target that knows two corners of a square, and a helper that knows three.</summary>
+/// <summary>
+/// The learner that a site would be without help, beside it: a target that knows two corners of a square, and a helper that knows three.
+/// </summary>
 public class TwinTests
 {
     private static readonly int[] s_widths = [2, 24, 12, 3];
@@ -74,7 +76,8 @@ public class TwinTests
 
         twin.Judge(rows, labels, helped);
 
-        // Two classes seen, so that each has eight rows' worth: a common row counts 8/15, the rare one would count eight times and counts three.
+        // Two classes seen, so that each has eight rows' worth: a common row counts 8/15, the rare one would count eight times and counts
+        // three.
         var expected = Enumerable
             .Range(0, 16)
             .Sum(row =>

@@ -285,7 +285,8 @@ public sealed class FirmwareProfileTests : IDisposable
 
     private string Refusal(Action<JsonObject> spoil)
     {
-        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(s_folder, "raspberry-pi-5", "profile.json")))!.AsObject(); // Sound, as another test shows.
+        // Sound, as another test shows.
+        var sound = JsonNode.Parse(File.ReadAllText(Path.Combine(s_folder, "raspberry-pi-5", "profile.json")))!.AsObject();
         spoil(sound);
         File.WriteAllText(_folder["profile.json"], sound.ToJsonString());
         var message = Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["profile.json"])).Message;

@@ -55,7 +55,8 @@ public class AsynchronousStepsTests
     [Fact]
     public async Task An_update_from_too_old_a_model_is_refused_and_its_worker_gets_a_new_one()
     {
-        // The third worker trains while the others, who begin after it, make steps; what it brings then is stale. They wait until it has a new model, and it until a step has written down that it was refused.
+        // The third worker trains while the others, who begin after it, make steps; what it brings then is stale. They wait until it has a
+        // new model, and it until a step has written down that it was refused.
         // Then they wait until it begins for the fourth time: what it brought before that, nobody could overtake.
         using var begun = new ManualResetEventSlim();
         using var isLate = new ManualResetEventSlim();

@@ -27,7 +27,8 @@ public class EagerRoundsTests
     [InlineData(2, 0, 3, 1)]
     public async Task Four_like_clients_count_a_quarter_each_in_whatever_order_they_come(params int[] order)
     {
-        // Client i changes value i by 1, and nothing else: what the model has there is its factor. Each waits until the one before it has trained.
+        // Client i changes value i by 1, and nothing else: what the model has there is its factor. Each waits until the one before it has
+        // trained.
         var turns = Enumerable.Range(0, 4).Select(_ => new SemaphoreSlim(0)).ToList();
         turns[order[0]].Release();
         var next = 1;

@@ -7,7 +7,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated;
 
-/// <summary>Rounds of a fleet while a device is away: each worker runs apart, and starts again where too few are there, as agents do.</summary>
+/// <summary>
+/// Rounds of a fleet while a device is away: each worker runs apart, and starts again where too few are there, as agents do.
+/// </summary>
 [Collection(VirtualClock.Alone)]
 public class MissingQuorumTests
 {

@@ -13,7 +13,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Tests.Federated;
 
-/// <summary>Faults in the code of a user's own kinds: the job ends with the name of the kind, and a job that is stopped does not wait for code that never ends.</summary>
+/// <summary>
+/// Faults in the code of a user's own kinds: the job ends with the name of the kind, and a job that is stopped does not wait for code that
+/// never ends.
+/// </summary>
 public class OwnKindFaultTests
 {
     public static TheoryData<string, string> Choices =>
@@ -129,7 +132,8 @@ public class OwnKindFaultTests
     {
         var found = new SpecProblems();
         var list = (SpecSequence)
-            JsonSpecReader.Read("""[{ "name": "rows", "format": "odd", "path": "rows.odd" }]"""u8.ToArray(), "agent.json", found)!; // not null: it is JSON
+            // not null: it is JSON
+            JsonSpecReader.Read("""[{ "name": "rows", "format": "odd", "path": "rows.odd" }]"""u8.ToArray(), "agent.json", found)!;
         return DatasetDeclarations.Read(list, folder, found, kinds).Single().Value;
     }
 

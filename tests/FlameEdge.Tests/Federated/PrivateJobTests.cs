@@ -39,7 +39,8 @@ public class PrivateJobTests
         );
 
         var values = observer.End!.Model.Values.ToArray();
-        Assert.InRange(Math.Sqrt(values.Average(value => (double)value * value)), 0.9 * deviation, 1.1 * deviation); // Six deviations of 2002 values.
+        // Six deviations of 2002 values.
+        Assert.InRange(Math.Sqrt(values.Average(value => (double)value * value)), 0.9 * deviation, 1.1 * deviation);
     }
 
     [Theory]

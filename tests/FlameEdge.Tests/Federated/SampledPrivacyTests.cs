@@ -41,7 +41,8 @@ public class SampledPrivacyTests
     {
         Assert.Equal(RdpAccountant.Divergence(1, 1e-9, 2), RdpAccountant.Divergence(0.25, 1e-9, 2));
 
-        // Where the integral begins to be used it is below that bound, and by no more than the logarithm of the rate allows: A is at least q^α times the unsampled moment.
+        // Where the integral begins to be used it is below that bound, and by no more than the logarithm of the rate allows: A is at least
+        // q^α times the unsampled moment.
         var sampled = RdpAccountant.Divergence(0.25, 0.05, 2);
         var plain = RdpAccountant.Divergence(1, 0.05, 2);
         Assert.InRange(sampled, plain + (2 * Math.Log(0.25)) - 1e-9, plain);
@@ -79,7 +80,8 @@ public class SampledPrivacyTests
         Assert.Equal((RoundOutcome.Completed, 0), (round.Outcome, round.Samples));
         Assert.All(round.Verdicts, verdict => Assert.Equal(Verdict.NotSelected, verdict.Verdict));
         var deviation = 0.5 * 2 / (1e-9 * Clients);
-        Assert.InRange(round.Norm / Math.Sqrt(observer.End!.Model.Values.Length), 0.8 * deviation, 1.2 * deviation); // Seven deviations of 602 values.
+        // Seven deviations of 602 values.
+        Assert.InRange(round.Norm / Math.Sqrt(observer.End!.Model.Values.Length), 0.8 * deviation, 1.2 * deviation);
         Assert.NotNull(round.Epsilon);
     }
 

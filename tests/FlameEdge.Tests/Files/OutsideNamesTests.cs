@@ -7,7 +7,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Files;
 
-/// <summary>Every reader of files that are named from outside asks the data folder: each name works for the machine's own user, and is refused in a job.</summary>
+/// <summary>
+/// Every reader of files that are named from outside asks the data folder: each name works for the machine's own user, and is refused in a
+/// job.
+/// </summary>
 public sealed class OutsideNamesTests : IDisposable
 {
     private readonly TemporaryFolder _machine = new();

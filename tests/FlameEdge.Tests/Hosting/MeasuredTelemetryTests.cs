@@ -13,7 +13,9 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Hosting;
 
-/// <summary>Jobs learn measured values from sensors. Each value is the minute in which it was measured, so a wrong one shows itself.</summary>
+/// <summary>
+/// Jobs learn measured values from sensors. Each value is the minute in which it was measured, so a wrong one shows itself.
+/// </summary>
 public sealed class MeasuredTelemetryTests
 {
     private static readonly DatasetSpec s_dataset = new DatasetSpec { Id = new("oven") }.WithNumbers();
@@ -192,7 +194,8 @@ public sealed class MeasuredTelemetryTests
             _time.Advance(TimeSpan.FromMinutes(1));
         }
 
-        var measured = (await collector.LoadAsync(s_dataset, TimeSpan.Zero, TestContext.Current.CancellationToken)).Measured!; // Rows of measured values have them.
+        // Rows of measured values have them.
+        var measured = (await collector.LoadAsync(s_dataset, TimeSpan.Zero, TestContext.Current.CancellationToken)).Measured!;
         Assert.Equal<double[]>([2, 3, 4], measured.Values.ToArray());
         Assert.Equal<double[]>([0, 1, 2], measured.Last.ToArray());
     }

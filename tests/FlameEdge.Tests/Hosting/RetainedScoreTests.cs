@@ -61,7 +61,9 @@ public sealed class RetainedScoreTests
         Assert.Equal((hasCounts, hasClasses), (notice.Matrix?.HasCounts == true, notice.Matrix is not null));
     }
 
-    /// <summary>Eight labels are the most that a job may have; a column's name may have 200 letters, which take six bytes each as JSON.</summary>
+    /// <summary>
+    /// Eight labels are the most that a job may have; a column's name may have 200 letters, which take six bytes each as JSON.
+    /// </summary>
     [Theory]
     [InlineData("temperature at the inlet", true)]
     [InlineData("磨", false)]

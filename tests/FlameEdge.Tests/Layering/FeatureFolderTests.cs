@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace FlameEdge.Tests.Layering;
 
-/// <summary>A feature of federated learning is a folder: nothing outside names it but <c>Features.cs</c>, and the few places below.</summary>
+/// <summary>
+/// A feature of federated learning is a folder: nothing outside names it but <c>Features.cs</c>, and the few places below.
+/// </summary>
 public partial class FeatureFolderTests
 {
     private static readonly string s_federated = Path.Combine(SourceTree.Root, "src", "FlameEdge", "Federated");

@@ -219,7 +219,8 @@ public partial class LayeringTests
             project switch
             {
                 "FlameEdge" => s_otherNamespaces.Select(file => $"{file.Key}: FlameEdge.{file.Value}"),
-                "FlameEdge.Sdk" => ["Services/FlameEdgeServices.cs: Microsoft.Extensions.DependencyInjection"], // Where .NET programs find it without a using.
+                // Where .NET programs find it without a using.
+                "FlameEdge.Sdk" => ["Services/FlameEdgeServices.cs: Microsoft.Extensions.DependencyInjection"],
                 _ => [],
             },
             broken

@@ -81,7 +81,8 @@ public class PublicSurfaceTests
                 : $"{field.Name} : {Name(field.FieldType)}",
             PropertyInfo property when IsSeen(property.GetMethod ?? property.SetMethod) =>
                 $"{property.Name}{Parameters(property.GetIndexParameters(), "[]")} {{ {string.Join(' ', Accessors(property))} }} : {Name(property.PropertyType)}",
-            EventInfo happening when IsSeen(happening.AddMethod) => $"{happening.Name} : event {Name(happening.EventHandlerType!)}", // An event has a type.
+            // An event has a type.
+            EventInfo happening when IsSeen(happening.AddMethod) => $"{happening.Name} : event {Name(happening.EventHandlerType!)}",
             ConstructorInfo { IsStatic: false } constructor when IsSeen(constructor) && !IsCopy(constructor) =>
                 $"new{Parameters(constructor.GetParameters(), "()")}",
             MethodInfo method
@@ -136,7 +137,8 @@ public class PublicSurfaceTests
             return Name(type.GetElementType()!) + (type.IsArray ? "[]" : "&"); // Both have one.
         }
 
-        var name = (type.IsNested && !type.IsGenericParameter ? Name(type.DeclaringType!) + "." : string.Empty) + type.Name.Split('`')[0]; // A nested type stands in one.
+        // A nested type stands in one.
+        var name = (type.IsNested && !type.IsGenericParameter ? Name(type.DeclaringType!) + "." : string.Empty) + type.Name.Split('`')[0];
         return type.IsGenericType ? $"{name}<{string.Join(", ", type.GetGenericArguments().Select(Name))}>" : name;
     }
 }

@@ -4,7 +4,10 @@ using System.Reflection.Emit;
 
 namespace FlameEdge.Tests.Layering;
 
-/// <summary>The types that a compiled type names: in its signatures and in the code of its methods. Constants are copied by the compiler, so they are not seen.</summary>
+/// <summary>
+/// The types that a compiled type names: in its signatures and in the code of its methods. Constants are copied by the compiler, so they
+/// are not seen.
+/// </summary>
 internal static class TypeUses
 {
     private const BindingFlags Own =

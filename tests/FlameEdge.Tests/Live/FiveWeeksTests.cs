@@ -4,7 +4,10 @@ using FlameEdge.Tests.Live.Devices;
 
 namespace FlameEdge.Tests.Live;
 
-/// <summary>Five weeks of a plant on a clock of the test's own: shifts, nights, weekends, a sensor that is replaced, a planned stop, and one machine that wears out.</summary>
+/// <summary>
+/// Five weeks of a plant on a clock of the test's own: shifts, nights, weekends, a sensor that is replaced, a planned stop, and one machine
+/// that wears out.
+/// </summary>
 public sealed class FiveWeeksTests
 {
     private const int Weeks = 5;

@@ -175,7 +175,8 @@ public class ExactSumTests
             .Sample(
                 (picks, weight) =>
                 {
-                    // The middle has 25 bits; with the weight and this shift the sum has 53, so that a step more or less is lost in the quotient.
+                    // The middle has 25 bits; with the weight and this shift the sum has 53, so that a step more or less is lost in the
+                    // quotient.
                     var shift = Math.Max(0, 27 - (BitOperations.Log2((uint)weight) + 1));
                     var sums = picks
                         .Select(pick => (pick.Item3 ? -1 : 1) * ((weight * (((2L * pick.Item1) + 1) << shift)) + pick.Item2))
@@ -215,7 +216,8 @@ public class ExactSumTests
     }
 
     /// <summary>
-    /// The oracle's mean is exact over the rationals. Ours rounds each term to the step, so it is bit for bit the oracle's where every term is a whole number of
+    /// The oracle's mean is exact over the rationals. Ours rounds each term to the step, so it is bit for bit the oracle's where every term
+    /// is a whole number of
     /// steps, and otherwise within half a step per term (and the last rounding to float32) of it.
     /// </summary>
     [Theory]

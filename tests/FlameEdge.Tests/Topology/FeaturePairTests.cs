@@ -3,7 +3,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Topology;
 
-/// <summary>Which features of a job can stand beside each other, for every pair of them on four topologies. A change of the list is a decision: run with FLAMEEDGE_APPROVE=1 and read the difference.</summary>
+/// <summary>
+/// Which features of a job can stand beside each other, for every pair of them on four topologies. A change of the list is a decision: run
+/// with FLAMEEDGE_APPROVE=1 and read the difference.
+/// </summary>
 public class FeaturePairTests
 {
     private static readonly string s_list = Path.Combine(

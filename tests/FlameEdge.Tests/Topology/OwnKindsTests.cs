@@ -32,7 +32,8 @@ public class OwnKindsTests
         var loader = new DatasetLoader();
         var (job, found) = Read(Job, roles.Kinds);
         Assert.Empty(found.All);
-        var run = new InMemoryJob(Expansion.Expand(job!)) { Roles = roles, Load = spec => loader.Load(spec) }; // not null: nothing was found
+        // not null: nothing was found
+        var run = new InMemoryJob(Expansion.Expand(job!)) { Roles = roles, Load = spec => loader.Load(spec) };
 
         var rounds = (await run.RunAsync()).Rounds;
 
@@ -92,12 +93,14 @@ public class OwnKindsTests
         );
         Assert.Empty(found.All);
 
-        var rounds = (await new InMemoryJob(Expansion.Expand(job!)) { Roles = roles, Load = loader.Load }.RunAsync()).Rounds; // not null: nothing was found
+        // not null: nothing was found
+        var rounds = (await new InMemoryJob(Expansion.Expand(job!)) { Roles = roles, Load = loader.Load }.RunAsync()).Rounds;
 
         var square = Math.Pow(rounds[0].Norm * WholeNumbers.Steps, 2);
         Assert.True(square >= 1, "nothing was learned");
         Assert.Equal(Math.Round(square), square, 1e-3); // The model starts at zero, and every change is a number of whole steps.
-        Assert.All(job!.Graph.Roles, role => Assert.Contains("codec/whole-numbers", job.OwnKindsOf(role).Select(kind => kind.Id))); // As above.
+        // As above.
+        Assert.All(job!.Graph.Roles, role => Assert.Contains("codec/whole-numbers", job.OwnKindsOf(role).Select(kind => kind.Id)));
         Assert.Throws<ArgumentException>(() => Roles().AddValueFormat(static () => new WholeNumbers(4)));
     }
 

@@ -4,7 +4,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Tests.Topology;
 
-/// <summary>Values as people and their programs write them mean what the documented form means, and reach devices in that form: each version reads it.</summary>
+/// <summary>
+/// Values as people and their programs write them mean what the documented form means, and reach devices in that form: each version reads
+/// it.
+/// </summary>
 public class PlainWordsTests
 {
     private const string Job = """

@@ -3,7 +3,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Tests.Topology;
 
-/// <summary>Flame folders that cannot work, most of which Flame accepts in silence. Each row changes one text in one file; § marks the place named.</summary>
+/// <summary>
+/// Flame folders that cannot work, most of which Flame accepts in silence. Each row changes one text in one file; § marks the place named.
+/// </summary>
 public sealed class RefusedFlameFolderTests : IDisposable
 {
     private static readonly Dictionary<string, string> s_files = new(StringComparer.Ordinal)

@@ -2,7 +2,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Topology;
 
-/// <summary>The expansions that Flame's own builder was seen to make, rebuilt as jobs of ours; they hold without the reference folder.</summary>
+/// <summary>
+/// The expansions that Flame's own builder was seen to make, rebuilt as jobs of ours; they hold without the reference folder.
+/// </summary>
 public class WorkedExpansionTests
 {
     [Fact]

@@ -60,7 +60,8 @@ public class BackboneTests
         Assert.Contains(Take(target, packet, random), verdict => verdict.IsAccepted);
         Assert.Equal(Refusal.OtherBackbone, Assert.Single(Take(stranger, packet, random)).Refusal);
         Assert.Equal(Refusal.OtherBackbone, Assert.Single(Take(plain, packet, random)).Refusal);
-        Assert.NotEqual(target.Record().InputContract, stranger.Record().InputContract); // So the directory does not even bring them together.
+        // So the directory does not even bring them together.
+        Assert.NotEqual(target.Record().InputContract, stranger.Record().InputContract);
     }
 
     private static IReadOnlyList<Verdict> Take(Site site, byte[] packet, PortableRandom random)

@@ -54,7 +54,8 @@ public class ConvolutionTests
 
         var scores = new TaylorSignificance().Score(model, sample);
 
-        // What a channel adds to the margin, to first order, is what the margin loses by its slope when the channel shrinks by a little: filters and bias of the first layer by one part in a thousand.
+        // What a channel adds to the margin, to first order, is what the margin loses by its slope when the channel shrinks by a little:
+        // filters and bias of the first layer by one part in a thousand.
         Assert.Equal([6, 16, 120, 84], scores.Select(layer => layer.Length));
         for (var channel = 0; channel < 6; channel++)
         {

@@ -7,7 +7,8 @@ namespace FlameEdge.Torch.Tests.Oracle;
 /// <summary>Every gradient rule of the training graphs against torch's autograd.</summary>
 public class OracleTests
 {
-    // The largest difference relative to the largest value; a gradient that is small beside the case's largest counts as a hundredth of that.
+    // The largest difference relative to the largest value; a gradient that is small beside the case's largest counts as a hundredth of
+    // that.
     private const double Tolerance = 1e-4;
 
     private static readonly Dictionary<string, OracleCase> s_cases = AllCases.All.ToDictionary(

@@ -77,17 +77,17 @@ internal sealed class BrokerReport
         line($"");
         const string SetupNote =
             "Five sites and a directory, a process each, in lockstep over a broker; "
-                + "a relay before its port counted every byte of every client both ways, MQTT's headers, "
-                + "connecting and pings included, from the first to the last.";
+            + "a relay before its port counted every byte of every client both ways, MQTT's headers, "
+            + "connecting and pings included, from the first to the last.";
         line($"{SetupNote}");
         const string WindowsNote =
             "W6, in which nothing changes, is what joining, being there and leaving cost. "
-                + "Lines \"100 batches\" are what passed from the batch of the change to the end of the hundredth, "
-                + "at twenty batches a second, whatever it was for; of FedAvg from the first model to the last.";
+            + "Lines \"100 batches\" are what passed from the batch of the change to the end of the hundredth, "
+            + "at twenty batches a second, whatever it was for; of FedAvg from the first model to the last.";
         line($"{WindowsNote}");
         const string FederatedNote =
             "FedAvg is a real job of five trainers and an aggregator with a network of the same size, ten rounds: "
-                + "100 batches with an average after every ten; compressed is `up: top-k 1% + int8`, `down: delta + top-k 1% + int8`.";
+            + "100 batches with an average after every ten; compressed is `up: top-k 1% + int8`, `down: delta + top-k 1% + int8`.";
         line($"{FederatedNote}");
         line($"");
         line(

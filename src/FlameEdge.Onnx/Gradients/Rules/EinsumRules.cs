@@ -2,7 +2,9 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Gradients.Rules;
 
-/// <summary>Sums of products by index letters: the gradient of a factor is the product of the output's gradient with the other factors.</summary>
+/// <summary>
+/// Sums of products by index letters: the gradient of a factor is the product of the output's gradient with the other factors.
+/// </summary>
 internal static class EinsumRules
 {
     public static IReadOnlyList<GradientRule> All { get; } = [new("Einsum", Einsum, [.. Enumerable.Range(0, 16)])];

@@ -25,7 +25,10 @@ internal sealed record AgentPolicy
     /// <summary>Operators whose configuration and requests are accepted, if <see cref="RequireSigned"/> is set.</summary>
     public IReadOnlyList<string>? Operators { get; init; }
 
-    /// <summary><c>true</c> accepts work and configuration only if they are signed. Needs <see cref="Controllers"/>, <see cref="Operators"/> and <c>broker.caFile</c>.</summary>
+    /// <summary>
+    /// <c>true</c> accepts work and configuration only if they are signed. Needs <see cref="Controllers"/>, <see cref="Operators"/> and
+    /// <c>broker.caFile</c>.
+    /// </summary>
     public bool RequireSigned { get; init; }
 
     /// <summary>Upper limits on the agent's resources, which its configuration cannot raise.</summary>

@@ -15,7 +15,10 @@ internal sealed class ConfigLayer
 
     private ConfigLayer(string name) => Name = name;
 
-    /// <summary><c>file</c>, <c>drop-in</c>, <c>environment</c>, <c>command line</c>, <c>topic</c>, or a part of the program that contains the agent.</summary>
+    /// <summary>
+    /// <c>file</c>, <c>drop-in</c>, <c>environment</c>, <c>command line</c>, <c>topic</c>, or a part of the program that contains the
+    /// agent.
+    /// </summary>
     public string Name { get; }
 
     public IReadOnlyDictionary<string, ConfigValue> Values => _values;

@@ -4,7 +4,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.InMemory;
 
-/// <summary>A worker's end of an in-memory channel. Messages are copied, as a network would, so a sender may reuse its buffers at once.</summary>
+/// <summary>
+/// A worker's end of an in-memory channel. Messages are copied, as a network would, so a sender may reuse its buffers at once.
+/// </summary>
 internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
 {
     private readonly MemoryHub _hub;

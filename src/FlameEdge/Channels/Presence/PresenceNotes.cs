@@ -47,7 +47,10 @@ public sealed record HereNote(string Session, long Incarnation, long Samples)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReplicaChoice? Replica { get; init; }
 
-    /// <summary>Part in the comparison of classes and columns: <c>open</c> (it asks), <c>settled</c> (it has nothing to ask) or <c>agrees</c> (it answers).</summary>
+    /// <summary>
+    /// Part in the comparison of classes and columns: <c>open</c> (it asks), <c>settled</c> (it has nothing to ask) or <c>agrees</c> (it
+    /// answers).
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Data { get; init; }
 }

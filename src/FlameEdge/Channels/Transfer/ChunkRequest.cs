@@ -5,7 +5,10 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Channels.Transfer;
 
 /// <summary>The payload of a request: how far the sender may go, and which chunks before that got lost.</summary>
-/// <remarks><code>0 credit: chunks below this index may be sent    4 first: a multiple of 64    8 bitmap of the missing from there, 64 bits at a time</code></remarks>
+/// <remarks>
+/// <code>0 credit: chunks below this index may be sent    4 first: a multiple of 64    8 bitmap of the missing from there, 64 bits at a
+/// time</code>
+/// </remarks>
 internal static class ChunkRequest
 {
     /// <summary>One request lists at most this many chunks; the next lists the rest.</summary>
@@ -13,7 +16,9 @@ internal static class ChunkRequest
 
     private const int FixedBytes = 8;
 
-    /// <summary>Writes a request for everything below <paramref name="credit"/> that is in <paramref name="missing"/>; null lists nothing.</summary>
+    /// <summary>
+    /// Writes a request for everything below <paramref name="credit"/> that is in <paramref name="missing"/>; null lists nothing.
+    /// </summary>
     public static byte[] Write(int credit, ChunkMap? missing)
     {
         var first = missing?.NextFrom(0) ?? -1;

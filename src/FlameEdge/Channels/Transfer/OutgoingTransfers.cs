@@ -6,7 +6,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Channels.Transfer;
 
 /// <summary>The messages that a worker is sending, with the answers of their receivers. The exchange's lock guards it.</summary>
-internal sealed class OutgoingTransfers(ChannelEndpoint endpoint, TransferOptions options, TimeProvider time, Action<Outbound> post, Action wake)
+internal sealed class OutgoingTransfers(
+    ChannelEndpoint endpoint,
+    TransferOptions options,
+    TimeProvider time,
+    Action<Outbound> post,
+    Action wake
+)
 {
     // A message of one packet above this size travels with the bulk, so that answers never wait behind it.
     private const int SmallBytes = 64 * 1024;

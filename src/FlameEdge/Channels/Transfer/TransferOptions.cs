@@ -42,7 +42,9 @@ public sealed class TransferOptions
     /// <summary>The longest pause between repetitions.</summary>
     public TimeSpan RepeatAtMost { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Pause in the arrival of chunks after which a receiver asks for the missing ones; doubled each time up to ten times this.</summary>
+    /// <summary>
+    /// Pause in the arrival of chunks after which a receiver asks for the missing ones; doubled each time up to ten times this.
+    /// </summary>
     public TimeSpan StallAfter { get; set; } = TimeSpan.FromSeconds(1);
 
     /// <summary>The time without an answer from a peer after which a send fails.</summary>

@@ -3,7 +3,10 @@ namespace FlameEdge.Collaborative.Bench;
 /// <summary>Measures how long a site takes to recover its accuracy, and its accuracy meanwhile.</summary>
 internal static class Measures
 {
-    /// <summary>First batch, counted from 1, from which <paramref name="inRow"/> accuracies in a row reach <paramref name="threshold"/>; one more than there are batches if never.</summary>
+    /// <summary>
+    /// First batch, counted from 1, from which <paramref name="inRow"/> accuracies in a row reach <paramref name="threshold"/>; one more
+    /// than there are batches if never.
+    /// </summary>
     public static int BatchesTo(double threshold, IReadOnlyList<double> accuracies, int inRow = 3)
     {
         for (var start = 0; start + inRow <= accuracies.Count; start++)
@@ -17,7 +20,10 @@ internal static class Measures
         return accuracies.Count + 1;
     }
 
-    /// <summary>First batch, counted from 1, from which the mean of five accuracies reaches <paramref name="threshold"/>; one more than there are batches if never.</summary>
+    /// <summary>
+    /// First batch, counted from 1, from which the mean of five accuracies reaches <paramref name="threshold"/>; one more than there are
+    /// batches if never.
+    /// </summary>
     public static int SmoothBatchesTo(double threshold, IReadOnlyList<double> accuracies)
     {
         for (var start = 0; start + 5 <= accuracies.Count; start++)

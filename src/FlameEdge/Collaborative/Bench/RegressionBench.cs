@@ -5,8 +5,13 @@ using FlameEdge.Collaborative.Stored;
 
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>The regression form of beijing-air: PM2.5 itself is predicted, and the band that is new to the target is a region of it.</summary>
-/// <remarks>Values are ln(1 + µg/m³) − 4, near mean 0 and deviation 1. One batch of delay, packets as bytes. Error: mean over the regions present of the mean absolute error.</remarks>
+/// <summary>
+/// The regression form of beijing-air: PM2.5 itself is predicted, and the band that is new to the target is a region of it.
+/// </summary>
+/// <remarks>
+/// Values are ln(1 + µg/m³) − 4, near mean 0 and deviation 1. One batch of delay, packets as bytes. Error: mean over the regions present of
+/// the mean absolute error.
+/// </remarks>
 public sealed class RegressionBench(string streams, string data)
 {
     private const int RequestBytes = 48;
@@ -16,7 +21,10 @@ public sealed class RegressionBench(string streams, string data)
         [.. new[] { 35.0, 75, 150 }.Select(Scaled).Select(MathF.BitIncrement)]
     );
 
-    /// <summary>Errors after each batch of every seed of a workload: the isolated learner at <paramref name="isolatedRate"/>, and Canoe with these settings.</summary>
+    /// <summary>
+    /// Errors after each batch of every seed of a workload: the isolated learner at <paramref name="isolatedRate"/>, and Canoe with these
+    /// settings.
+    /// </summary>
     public IReadOnlyList<RegressionResult> Run(string dataset, string workload, float isolatedRate, CanoeSettings settings) =>
         [
             .. new StreamFolder(streams, data)
@@ -123,7 +131,8 @@ public sealed class RegressionBench(string streams, string data)
     private static SiteStep Learn(StreamData data, RegionSite site, IReadOnlyList<int> rows) =>
         site.Learn(data.Rows.Features(rows), Values(data, rows));
 
-    private static float[] Values(StreamData data, IReadOnlyList<int> rows) => [.. rows.Select(row => Scaled(data.Rows.Value!(row)))]; // beijing-air has values.
+    // beijing-air has values.
+    private static float[] Values(StreamData data, IReadOnlyList<int> rows) => [.. rows.Select(row => Scaled(data.Rows.Value!(row)))];
 
     private static double Error(StreamData data, RegionSite site, int[] present)
     {

@@ -9,7 +9,9 @@ public static class SensorDifficulty
     /// <summary>Deviation of the noise that the streams have.</summary>
     public static double Noise => SensorRows.Noise;
 
-    /// <summary>Mean accuracy of the last thirty batches over <paramref name="seeds"/>, at the rate of the grid whose mean accuracy is highest.</summary>
+    /// <summary>
+    /// Mean accuracy of the last thirty batches over <paramref name="seeds"/>, at the rate of the grid whose mean accuracy is highest.
+    /// </summary>
     public static (double Accuracy, float Rate) Of(double noise, IReadOnlyList<int> seeds)
     {
         var card = DatasetCard.All.Single(card => card.Name == "sensors");

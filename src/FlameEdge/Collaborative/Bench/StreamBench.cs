@@ -6,7 +6,10 @@ using FlameEdge.Files;
 namespace FlameEdge.Collaborative.Bench;
 
 /// <summary>Runs workloads with methods side by side, on stored streams or on fresh ones.</summary>
-/// <remarks>Deterministic on a machine: the same streams give the same figures, however many jobs there are. Not thread-safe; keeps the rows of one dataset in memory.</remarks>
+/// <remarks>
+/// Deterministic on a machine: the same streams give the same figures, however many jobs there are. Not thread-safe; keeps the rows of one
+/// dataset in memory.
+/// </remarks>
 public sealed class StreamBench
 {
     private readonly IStreamSource _source;

@@ -341,7 +341,8 @@ internal sealed class StreamRun
             return;
         }
 
-        Send(target, helper!, _options.IsUntrained ? Faults.Apply("random", packet, () => null, (ulong)_data.Base.Seed) : packet, 0, batch); // A packet has a sender.
+        // A packet has a sender.
+        Send(target, helper!, _options.IsUntrained ? Faults.Apply("random", packet, () => null, (ulong)_data.Base.Seed) : packet, 0, batch);
     }
 
     // Stored offers come from the right helper, in their order, one class each.

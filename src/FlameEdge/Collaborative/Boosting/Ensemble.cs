@@ -3,10 +3,14 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>The additive model of a target: its own network first, then a stage per accepted specialist, trained together (our design).</summary>
+/// <summary>
+/// The additive model of a target: its own network first, then a stage per accepted specialist, trained together (our design).
+/// </summary>
 /// <remarks>
-/// S are the classes with a stage, L = ln Σ exp(z_j) over the others. F_j = z_j for j ∉ S; F_c = η_c z_c + (1 − η_c) L + Σ φ (κ clip(s) + δ) for c ∈ S. At arrival η = 0,
-/// so that the class's probability is the specialist's own; with local examples it goes to 1, so that knowledge is handed over to the network. Not thread-safe.
+/// S are the classes with a stage, L = ln Σ exp(z_j) over the others. F_j = z_j for j ∉ S; F_c = η_c z_c + (1 − η_c) L + Σ φ (κ clip(s) +
+/// δ) for c ∈ S. At arrival η = 0,
+/// so that the class's probability is the specialist's own; with local examples it goes to 1, so that knowledge is handed over to the
+/// network. Not thread-safe.
 /// </remarks>
 public sealed class Ensemble
 {
@@ -62,7 +66,10 @@ public sealed class Ensemble
     /// <summary>Sets η of a class, in [0, 1]: how far its own logit is trusted.</summary>
     public void SetOwnTrust(int label, float trust) => _trust[label] = trust;
 
-    /// <summary>Writes combined logits F of samples [rows, features] to <paramref name="combined"/> [rows, classes] and the network's own to <paramref name="own"/>.</summary>
+    /// <summary>
+    /// Writes combined logits F of samples [rows, features] to <paramref name="combined"/> [rows, classes] and the network's own to
+    /// <paramref name="own"/>.
+    /// </summary>
     public void Combine(ReadOnlyMemory<float> samples, Span<float> own, Span<float> combined)
     {
         var classes = Model.ClassCount;

@@ -12,7 +12,9 @@ public static class Hardening
     private const int Half = 16;
     private const float Pull = 0.02f;
 
-    /// <summary>Makes <paramref name="steps"/> steps of balanced logistic loss, pulled towards the packet's values; few positives count less.</summary>
+    /// <summary>
+    /// Makes <paramref name="steps"/> steps of balanced logistic loss, pulled towards the packet's values; few positives count less.
+    /// </summary>
     public static void Apply(
         Stage stage,
         IReadOnlyList<float[]> positives,

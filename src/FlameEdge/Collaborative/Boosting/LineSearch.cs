@@ -2,7 +2,10 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>Boosting's line search: how much each stage of a class counts, by ridge logistic regression of σ(Σ κ s + δ) on the target's rows (§5.1, our design).</summary>
+/// <summary>
+/// Boosting's line search: how much each stage of a class counts, by ridge logistic regression of σ(Σ κ s + δ) on the target's rows (§5.1,
+/// our design).
+/// </summary>
 public static class LineSearch
 {
     private const double SlopeStrength = 4;
@@ -29,7 +32,8 @@ public static class LineSearch
         }
     }
 
-    // A step that does not lower the loss is halved: far from the optimum, where all scores are saturated, Newton's own step leaps beyond it.
+    // A step that does not lower the loss is halved: far from the optimum, where all scores are saturated, Newton's own step leaps beyond
+    // it.
     private static double[] Newton(double[] prior, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
         var fitted = (double[])prior.Clone();

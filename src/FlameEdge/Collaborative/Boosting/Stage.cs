@@ -78,7 +78,9 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
             _rowsOfOthers = _rowsOfOthers,
         };
 
-    /// <summary>True once each when the class has 8 and 16 rows here: a packet that passed the gate on one or two is tested again.</summary>
+    /// <summary>
+    /// True once each when the class has 8 and 16 rows here: a packet that passed the gate on one or two is tested again.
+    /// </summary>
     public bool IsDueForTest(long positives)
     {
         if (_testsMade >= s_tests.Length || positives < s_tests[_testsMade])

@@ -45,7 +45,8 @@ public static class HelperRanking
         var known = records.ToDictionary(record => record.Site, StringComparer.Ordinal);
         var second = ranked
             .Skip(1)
-            .MaxBy(helper => (0.7 * helper.Score) - (0.3 * Likeness(Counts(known[helper.Site]), Counts(known[ranked[0].Site]))))!; // There is at least one.
+            // There is at least one.
+            .MaxBy(helper => (0.7 * helper.Score) - (0.3 * Likeness(Counts(known[helper.Site]), Counts(known[ranked[0].Site]))))!;
         return [ranked[0], second];
     }
 

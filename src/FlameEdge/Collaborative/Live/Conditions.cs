@@ -12,7 +12,9 @@ internal readonly record struct Conditions(IReadOnlyList<sbyte> Means)
     public static Conditions Of(IEnumerable<double> means) =>
         new([.. means.Select(static mean => (sbyte)Math.Clamp(Math.Round(mean * Steps), -127, 127))]);
 
-    /// <summary>The mean squared difference of two, in squared deviations. Two means of 250 rows each that differ by chance alone are 0.008 apart.</summary>
+    /// <summary>
+    /// The mean squared difference of two, in squared deviations. Two means of 250 rows each that differ by chance alone are 0.008 apart.
+    /// </summary>
     public double DistanceTo(Conditions other)
     {
         var sum = 0.0;

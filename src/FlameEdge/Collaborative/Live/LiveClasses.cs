@@ -3,7 +3,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>The classes of a live site: those that its job began with, and spare outputs of its network for classes that people name later. Thread-safe.</summary>
+/// <summary>
+/// The classes of a live site: those that its job began with, and spare outputs of its network for classes that people name later.
+/// Thread-safe.
+/// </summary>
 internal sealed class LiveClasses : IRemembered
 {
     private const int Step = 8;

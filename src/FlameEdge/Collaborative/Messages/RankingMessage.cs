@@ -3,7 +3,10 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;
 
-/// <summary>A directory's answer on the wire: version, the request's number 4; per helper its name, score 4, and the labels it can help with, 8 each.</summary>
+/// <summary>
+/// A directory's answer on the wire: version, the request's number 4; per helper its name, score 4, and the labels it can help with, 8
+/// each.
+/// </summary>
 internal static class RankingMessage
 {
     private const byte Version = 1;

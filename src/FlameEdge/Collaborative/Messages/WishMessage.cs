@@ -4,7 +4,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Collaborative.Messages;
 
 /// <summary>
-/// A live site's request for a model, and the head of the answer: version, number 4, distance 4, conditions (count 2, a byte for each feature). The distance is that of the closest model the site has,
+/// A live site's request for a model, and the head of the answer: version, number 4, distance 4, conditions (count 2, a byte for each
+/// feature). The distance is that of the closest model the site has,
 /// or of the model that comes; an answer without conditions has no model.
 /// </summary>
 internal static class WishMessage

@@ -33,7 +33,8 @@ public sealed class ConvolutionFront
     public ReadOnlySpan<float> Parameters => _parameters;
 
     /// <summary>Values of a sample.</summary>
-    public int Inputs => Layers[0].Convolution!.Channels * Layers[0].Convolution!.Height * Layers[0].Convolution!.Width; // All are convolutions.
+    // All are convolutions.
+    public int Inputs => Layers[0].Convolution!.Channels * Layers[0].Convolution!.Height * Layers[0].Convolution!.Width;
 
     /// <summary>Features of a sample: channels · rows · columns.</summary>
     public int Outputs => Layers[^1].Outputs * Layers[^1].Convolution!.PooledHigh * Layers[^1].Convolution!.PooledWide;

@@ -19,7 +19,9 @@ internal static class DenseKernels
     // A dot product has this many partial sums. Narrow vectors need two passes for them.
     private static int PartialSums => Math.Max(8, Lanes);
 
-    /// <summary>outputs[r, u] = inputs[r] · weights[u] + biases[u]; inputs [rows, width], weights [units, width], outputs [rows, units].</summary>
+    /// <summary>
+    /// outputs[r, u] = inputs[r] · weights[u] + biases[u]; inputs [rows, width], weights [units, width], outputs [rows, units].
+    /// </summary>
     public static void Forward(
         ReadOnlySpan<float> inputs,
         ReadOnlySpan<float> weights,

@@ -73,7 +73,10 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     /// <inheritdoc/>
     public ReadOnlySpan<float> ParameterGradients => _gradients;
 
-    /// <summary>A network drawn from <paramref name="seed"/>: weights normal with variance 2 / fan-in, those of the logits times <paramref name="outputScale"/>, biases zero.</summary>
+    /// <summary>
+    /// A network drawn from <paramref name="seed"/>: weights normal with variance 2 / fan-in, those of the logits times
+    /// <paramref name="outputScale"/>, biases zero.
+    /// </summary>
     /// <seealso href="https://arxiv.org/abs/1502.01852">He et al. 2015, equation 10</seealso>
     public static DenseNetwork Drawn(ulong seed, ReadOnlySpan<int> widths, float outputScale = 0.3f, float weightDecay = 0)
     {
@@ -151,7 +154,10 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
         Descend();
     }
 
-    /// <summary>Makes the step for the gradient of the last <see cref="Backward"/>, moved by <paramref name="pull"/> · (parameters − <paramref name="anchor"/>).</summary>
+    /// <summary>
+    /// Makes the step for the gradient of the last <see cref="Backward"/>, moved by <paramref name="pull"/> · (parameters −
+    /// <paramref name="anchor"/>).
+    /// </summary>
     public void Descend(float pull = 0, ReadOnlySpan<float> anchor = default)
     {
         TensorPrimitives.MultiplyAdd(_parameters, WeightDecay + pull, _gradients, _gradients);

@@ -4,8 +4,12 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Networks;
 
-/// <summary>A backbone that an engine computes: its model up to a tap point. The same parameters give the same content hash on every engine.</summary>
-/// <remarks>Owns its trainer and never trains it. Open it without frozen tensors: those are outside the layout, and the hash would not see them.</remarks>
+/// <summary>
+/// A backbone that an engine computes: its model up to a tap point. The same parameters give the same content hash on every engine.
+/// </summary>
+/// <remarks>
+/// Owns its trainer and never trains it. Open it without frozen tensors: those are outside the layout, and the hash would not see them.
+/// </remarks>
 public sealed class TrainerBackbone : IBackbone
 {
     private readonly ITrainer _trainer;

@@ -32,7 +32,9 @@ public sealed class RegionSite : ISite
     private readonly ulong[] _regionIds;
 
     /// <summary>A site with a network [features, units…, 1]; <paramref name="setup"/> names the regions as its classes.</summary>
-    /// <exception cref="ModelMismatchException">The network gives more than one value, or takes other rows, or the classes are not the regions.</exception>
+    /// <exception cref="ModelMismatchException">
+    /// The network gives more than one value, or takes other rows, or the classes are not the regions.
+    /// </exception>
     public RegionSite(SiteSetup setup, ValueRegions regions, ISiteModel model, CanoeSettings settings, TimeProvider clock)
     {
         if (model.ClassCount != 1 || model.FeatureCount != setup.RowSize || !setup.Classes.SequenceEqual(regions.Names))

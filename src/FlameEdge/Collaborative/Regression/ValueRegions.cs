@@ -15,11 +15,7 @@ public sealed record ValueRegions(string Quantity, IReadOnlyList<float> Edges)
         [
             .. Enumerable
                 .Range(0, Count)
-                .Select(region =>
-                    FormattableString.Invariant(
-                        $"{Quantity} in [{LowerEdgeOf(region)}, {UpperEdgeOf(region)})"
-                    )
-                ),
+                .Select(region => FormattableString.Invariant($"{Quantity} in [{LowerEdgeOf(region)}, {UpperEdgeOf(region)})")),
         ];
 
     /// <summary>The region of a value.</summary>

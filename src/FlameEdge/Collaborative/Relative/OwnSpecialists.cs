@@ -55,7 +55,10 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         || time.GetElapsedTime(before.At) >= s_lasts;
 
     private IEnumerable<(string Device, IReadOnlyList<float[]> Usual)> TrustedOf(IEnumerable<(string Device, float[] Values)> rows) =>
-        rows.Select(static row => row.Device).Distinct(StringComparer.Ordinal).Select(device => (device, devices.UsualOf(device)!.Trusted)); // not null: the rows are usable
+        // not null: the rows are usable
+        rows.Select(static row => row.Device)
+            .Distinct(StringComparer.Ordinal)
+            .Select(device => (device, devices.UsualOf(device)!.Trusted));
 
     // Each row is measured against its own device.
     private VariedRows RowsFor(int label, IReadOnlyList<(string Device, float[] Values)>[] rows)

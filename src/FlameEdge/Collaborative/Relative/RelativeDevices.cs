@@ -74,7 +74,8 @@ internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeC
     /// <summary>Up to 80 rows of a class, from devices that have usual windows.</summary>
     public IReadOnlyList<(string Device, float[] Values)> Usable(int label)
     {
-        var usable = from row in rows.Of(label) let device = DeviceOf(row) where UsualOf(device) is not null select (device!, row.Values); // not null: it has usual windows
+        // not null: it has usual windows
+        var usable = from row in rows.Of(label) let device = DeviceOf(row) where UsualOf(device) is not null select (device!, row.Values);
         return Quantiles.Thinned([.. usable], RelativeRows.MaxRows);
     }
 

@@ -76,7 +76,8 @@ internal sealed class KnowledgeRequester(
     {
         foreach (var part in Pending.Rank(number, helpers))
         {
-            outbox.Send(packets, new WorkerId(part.Helper!), MessageKind.Pull, RequestMessage.Write(part.Request), batch); // Only parts with a helper come back.
+            // Only parts with a helper come back.
+            outbox.Send(packets, new WorkerId(part.Helper!), MessageKind.Pull, RequestMessage.Write(part.Request), batch);
         }
     }
 

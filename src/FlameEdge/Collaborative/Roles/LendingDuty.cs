@@ -16,7 +16,14 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="events">Reports each step.</param>
 /// <param name="outbox">Sends the messages.</param>
 /// <param name="packets">The channel to the neighbours.</param>
-internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetup setup, SiteEvents events, SiteSender outbox, IChannel packets)
+internal sealed class LendingDuty(
+    RoleContext context,
+    SharedSite site,
+    SiteSetup setup,
+    SiteEvents events,
+    SiteSender outbox,
+    IChannel packets
+)
 {
     private const int MaxModelBytes = 1 << 20;
     private const int MaxPerDay = 100;

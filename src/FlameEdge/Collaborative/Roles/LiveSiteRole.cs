@@ -81,7 +81,10 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         _site = SharedSite.Of(job, context.Worker.Id.Value, description, (float)context.Training.WeightDecay, context.Time);
         var classes = _site.Classes;
         _events = new SiteEvents(context, classes.Known);
-        _messages = new SiteMessages(context, _site, _site.Setup, _events, null, static (_, _) => Task.CompletedTask, KeepAsync) { WarmUp = 0 };
+        _messages = new SiteMessages(context, _site, _site.Setup, _events, null, static (_, _) => Task.CompletedTask, KeepAsync)
+        {
+            WarmUp = 0,
+        };
         var learner = new LiveRows(job.Name.Value, maker, _site, context.Time)
         {
             BytesToday = () => _messages.BytesToday,
@@ -113,7 +116,10 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     {
         var start = context.Time.GetTimestamp();
         await _messages!.TakeUntilAsync(
-            () => _rows!.IsDue || _messages.HasAnswers || _site!.IsReviewDue ? TimeSpan.Zero : s_pollInterval - context.Time.GetElapsedTime(start),
+            () =>
+                _rows!.IsDue || _messages.HasAnswers || _site!.IsReviewDue
+                    ? TimeSpan.Zero
+                    : s_pollInterval - context.Time.GetElapsedTime(start),
             cancellationToken
         );
         if (_askedAt is not { } asked || context.Time.GetElapsedTime(asked) >= s_pollInterval)

@@ -40,9 +40,7 @@ internal sealed class PendingRequests(TimeProvider time)
         {
             // These stay open for months. As in the directory, the newer request for a class replaces the older one.
             _open.ForEach(open => open.Withdraw(request.Classes));
-            _open.RemoveAll(static open =>
-                open.IsComplete && !open.LacksHelper && open.Parts.TrueForAll(static part => part.IsTaken)
-            );
+            _open.RemoveAll(static open => open.IsComplete && !open.LacksHelper && open.Parts.TrueForAll(static part => part.IsTaken));
         }
 
         if (_open.Count >= MaxOpen)

@@ -152,7 +152,13 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     }
 
     public void Recalled(long batch, IEnumerable<ulong> labels) =>
-        Publish(Event("recalled", batch) with { Classes = Names(labels) }, $"brings back {string.Join(", ", Names(labels))} without asking");
+        Publish(
+            Event("recalled", batch) with
+            {
+                Classes = Names(labels),
+            },
+            $"brings back {string.Join(", ", Names(labels))} without asking"
+        );
 
     public void Retired(long batch, ulong label, PacketOrigin origin) =>
         Publish(

@@ -6,7 +6,9 @@ namespace FlameEdge.Collaborative.Significance;
 /// <summary>m_c = z_c − ln Σ_{j≠c} exp(z_j): the log-odds that a network gives a class, a loss that needs no labels (§4.1).</summary>
 internal static class ClassMargin
 {
-    /// <summary>Turns logits [rows, classes] into the margin's gradients in place: 1 at the class, −softmax over the others elsewhere.</summary>
+    /// <summary>
+    /// Turns logits [rows, classes] into the margin's gradients in place: 1 at the class, −softmax over the others elsewhere.
+    /// </summary>
     public static void Gradients(Span<float> logits, int classCount, int label)
     {
         for (var row = 0; row < logits.Length; row += classCount)

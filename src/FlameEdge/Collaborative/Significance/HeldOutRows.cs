@@ -16,7 +16,9 @@ internal sealed record HeldOutRows(
     IReadOnlyList<int> Rest
 )
 {
-    /// <summary>Up to <paramref name="count"/> rows of the class and three times as many others; null below 5 rows of the class or without others.</summary>
+    /// <summary>
+    /// Up to <paramref name="count"/> rows of the class and three times as many others; null below 5 rows of the class or without others.
+    /// </summary>
     public static HeldOutRows? Of(ExampleStore examples, int label, int count, PortableRandom random)
     {
         int[] rest = [.. examples.Classes.Where(other => other != label)];

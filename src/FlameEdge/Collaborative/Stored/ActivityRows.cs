@@ -3,7 +3,10 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>Windows of a phone's acceleration while its user moves, 43 features; the owner is the user. After a concept shift the sensor's gain is 1.5.</summary>
+/// <summary>
+/// Windows of a phone's acceleration while its user moves, 43 features; the owner is the user. After a concept shift the sensor's gain is
+/// 1.5.
+/// </summary>
 internal static class ActivityRows
 {
     private const double ShiftedGain = 1.5;

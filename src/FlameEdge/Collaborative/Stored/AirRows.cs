@@ -4,7 +4,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>Hours of air quality stations, 15 features, classes by PM2.5; the owner is the station. After a concept shift the gas sensors' gain is 1.5.</summary>
+/// <summary>
+/// Hours of air quality stations, 15 features, classes by PM2.5; the owner is the station. After a concept shift the gas sensors' gain is
+/// 1.5.
+/// </summary>
 internal static class AirRows
 {
     private const double ShiftedGain = 1.5;

@@ -14,7 +14,10 @@ internal static class SensorFeatures
     private const int Bands = 16;
     private const int Beats = 4;
 
-    /// <summary>Mean, RMS, peak and slope; crest, kurtosis, skewness and shape factor; log10 of the energy in 16 equal bands; amplitudes of the envelope at its four slowest bands.</summary>
+    /// <summary>
+    /// Mean, RMS, peak and slope; crest, kurtosis, skewness and shape factor; log10 of the energy in 16 equal bands; amplitudes of the
+    /// envelope at its four slowest bands.
+    /// </summary>
     public static double[] Of(ReadOnlySpan<double> window)
     {
         var mean = PortableSums.Sum(window) / window.Length;

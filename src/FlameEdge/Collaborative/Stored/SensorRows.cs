@@ -2,7 +2,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>Windows of five machines, each with a sensor of its own, in ten states; the owner is the machine. After a concept shift a sensor's gain is 1.5.</summary>
+/// <summary>
+/// Windows of five machines, each with a sensor of its own, in ten states; the owner is the machine. After a concept shift a sensor's gain
+/// is 1.5.
+/// </summary>
 internal static class SensorRows
 {
     /// <summary>

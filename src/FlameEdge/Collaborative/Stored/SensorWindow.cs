@@ -25,7 +25,9 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
 
     private readonly double[] _samples = new double[Length];
 
-    /// <summary>A window of a machine in a state; noise of deviation <paramref name="noise"/> for a rotation of amplitude about 0.5.</summary>
+    /// <summary>
+    /// A window of a machine in a state; noise of deviation <paramref name="noise"/> for a rotation of amplitude about 0.5.
+    /// </summary>
     public static double[] Measure(SensorMachine machine, int fault, double noise, PortableRandom random)
     {
         var window = new SensorWindow(machine.TurnsPerSample * random.Uniform(0.97, 1.03), random);

@@ -3,7 +3,10 @@ namespace FlameEdge.Control.Fleet;
 /// <summary>Something that happened on an agent.</summary>
 public sealed record AgentEvent
 {
-    /// <summary><c>log</c> for a line of the log, <c>dropped</c> for lines that were left out, <c>refused</c> for work or a request that the agent refused.</summary>
+    /// <summary>
+    /// <c>log</c> for a line of the log, <c>dropped</c> for lines that were left out, <c>refused</c> for work or a request that the agent
+    /// refused.
+    /// </summary>
     public required string Event { get; init; }
 
     /// <summary>The worker that the event is about.</summary>

@@ -27,10 +27,14 @@ public sealed record AgentMetrics
     /// <summary>What it has collected from sensors, by dataset. At most once a minute.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? Telemetry { get; init; }
 
-    /// <summary>Number of watched devices by condition: <c>normal</c>, <c>alarm</c>, <c>silent</c> or <c>paused</c>. Missing without monitors.</summary>
+    /// <summary>
+    /// Number of watched devices by condition: <c>normal</c>, <c>alarm</c>, <c>silent</c> or <c>paused</c>. Missing without monitors.
+    /// </summary>
     public IReadOnlyDictionary<string, int>? Devices { get; init; }
 
-    /// <summary>Number of devices with an alarm, by kind: <c>silent</c>, <c>class</c>, <c>unusual</c> or <c>test</c>. Missing without alarms.</summary>
+    /// <summary>
+    /// Number of devices with an alarm, by kind: <c>silent</c>, <c>class</c>, <c>unusual</c> or <c>test</c>. Missing without alarms.
+    /// </summary>
     public IReadOnlyDictionary<string, int>? Alarms { get; init; }
 
     /// <summary>Windows that the monitors have looked at since the agent's start, by dataset. Missing without monitors.</summary>

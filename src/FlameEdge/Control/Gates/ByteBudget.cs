@@ -92,7 +92,8 @@ public sealed class ByteBudget
         }
 
         var root = JsonDocument.Parse(json).RootElement;
-        return (root.GetProperty("day").GetString()!, root.GetProperty("bytes").GetInt64()); // We wrote it, and the store checks what it reads.
+        // We wrote it, and the store checks what it reads.
+        return (root.GetProperty("day").GetString()!, root.GetProperty("bytes").GetInt64());
     }
 
     private void Count()

@@ -77,7 +77,8 @@ public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
 
         long? least = null;
         var root = Path.Combine(sources.SysFolder, "fs", "cgroup");
-        for (var folder = Path.Combine(root, group[4..]); folder.Length >= root.Length; folder = Path.GetDirectoryName(folder)!) // not null: the root is above none of them
+        // not null: the root is above none of them
+        for (var folder = Path.Combine(root, group[4..]); folder.Length >= root.Length; folder = Path.GetDirectoryName(folder)!)
         {
             if (Figures.Read(Path.Combine(folder, "memory.max")) is { } limit)
             {

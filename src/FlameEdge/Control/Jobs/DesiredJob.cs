@@ -5,7 +5,10 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>An operator's request for a job.</summary>
 public sealed record DesiredJob
 {
-    /// <summary><c>running</c>, <c>paused</c>, <c>stopped</c> or <c>deleted</c>. <c>previous</c> returns to the former model on live data. <c>read</c> asks the controller to answer on the job's channel <c>spec</c>.</summary>
+    /// <summary>
+    /// <c>running</c>, <c>paused</c>, <c>stopped</c> or <c>deleted</c>. <c>previous</c> returns to the former model on live data.
+    /// <c>read</c> asks the controller to answer on the job's channel <c>spec</c>.
+    /// </summary>
     public required string State { get; init; }
 
     /// <summary>The job file as JSON, for a submission.</summary>

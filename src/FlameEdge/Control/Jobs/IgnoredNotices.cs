@@ -19,8 +19,7 @@ internal sealed class IgnoredNotices
     {
         Total++;
         FlameEdgeMeter.Drop("no effect");
-        var key =
-            _entries.Count < MaxPairs || _entries.ContainsKey((sender, why)) ? (sender, why) : ("others", "too many senders to list");
+        var key = _entries.Count < MaxPairs || _entries.ContainsKey((sender, why)) ? (sender, why) : ("others", "too many senders to list");
         var entry = _entries.TryGetValue(key, out var known) ? known : _entries[key] = new();
         entry.Count++;
     }

@@ -3,7 +3,10 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Something that happened to a job on a fleet.</summary>
 public sealed record JobEvent
 {
-    /// <summary><c>phase</c>: the job has a new phase. <c>place</c>, <c>move</c>, <c>retry</c>, <c>leave</c>: a worker was given to an agent, was moved, is tried again, or has left the job. <c>refused</c>: a request was refused.</summary>
+    /// <summary>
+    /// <c>phase</c>: the job has a new phase. <c>place</c>, <c>move</c>, <c>retry</c>, <c>leave</c>: a worker was given to an agent, was
+    /// moved, is tried again, or has left the job. <c>refused</c>: a request was refused.
+    /// </summary>
     public required string Event { get; init; }
 
     /// <summary>The submission of the job.</summary>

@@ -20,7 +20,7 @@ internal static class JobReasons
             .GroupBy(entry => entry.Why, StringComparer.Ordinal)
             .Select(group =>
                 $"{string.Join(", ", group.Take(MaxWorkers).Select(entry => entry.Worker))}"
-                    + $"{(group.Count() > MaxWorkers ? $" and {group.Count() - MaxWorkers} more" : "")}: {group.Key}"
+                + $"{(group.Count() > MaxWorkers ? $" and {group.Count() - MaxWorkers} more" : "")}: {group.Key}"
             );
         var text = string.Join("; ", whys);
         return text.Length <= Longest ? text : $"{text[..Longest]}…";

@@ -69,7 +69,9 @@ public sealed record FirmwareProfile
     /// <summary>The charge below which training waits while on battery, in percent; null for a device without one.</summary>
     public int? LeastBatteryPercent { get; init; }
 
-    /// <summary>Times of day at which training is allowed, by the device's clock, such as <c>22:00-06:00</c>; null or empty for always.</summary>
+    /// <summary>
+    /// Times of day at which training is allowed, by the device's clock, such as <c>22:00-06:00</c>; null or empty for always.
+    /// </summary>
     public IReadOnlyList<string>? TrainingWindows { get; init; }
 
     /// <summary>The processor's temperature above which training waits, in degrees Celsius.</summary>
@@ -94,7 +96,9 @@ public sealed record FirmwareProfile
         };
 
     /// <summary>Reads a profile.</summary>
-    /// <exception cref="TopologyException">The file is missing, no JSON, lacks a key or holds a value out of its range; the message names the key and the range.</exception>
+    /// <exception cref="TopologyException">
+    /// The file is missing, no JSON, lacks a key or holds a value out of its range; the message names the key and the range.
+    /// </exception>
     public static FirmwareProfile Read(string path) =>
         ProfileFile.Read(
             path,

@@ -11,7 +11,9 @@ internal static class ProfileFile
 {
     private const int LargestBytes = 64 << 10;
 
-    /// <exception cref="TopologyException">The file is missing, of another kind, or does not keep to its schema; the message names the key.</exception>
+    /// <exception cref="TopologyException">
+    /// The file is missing, of another kind, or does not keep to its schema; the message names the key.
+    /// </exception>
     public static T Read<T>(string path, string kind, JsonTypeInfo<T> type, Func<T, IEnumerable<string>> problemsOf, string schema)
         where T : class
     {

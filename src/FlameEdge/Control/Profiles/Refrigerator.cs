@@ -2,7 +2,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Control.Profiles;
 
-/// <summary>A refrigerator in a kitchen, with a plug that measures its power and a sensor inside. A warm afternoon and an open door make its compressor run longer.</summary>
+/// <summary>
+/// A refrigerator in a kitchen, with a plug that measures its power and a sensor inside. A warm afternoon and an open door make its
+/// compressor run longer.
+/// </summary>
 internal sealed class Refrigerator(PortableRandom random)
 {
     private const double StepSeconds = 10;

@@ -15,9 +15,10 @@ internal static class CsvFaults
             path,
             names switch
             {
-                [var only] when !only.All(char.IsLetterOrDigit) => (DataText)
-                    ($"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; "
-                        + $"remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}"),
+                [var only] when !only.All(char.IsLetterOrDigit) => (DataText)(
+                    $"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; "
+                    + $"remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}"
+                ),
                 var columns
                     when columns.Any(CsvLayout.IsNumber)
                         && !columns.Any(other => other.Contains(name, StringComparison.OrdinalIgnoreCase)) =>

@@ -228,7 +228,8 @@ internal sealed record CsvFeatures(
         from table in tables
         let numbers = table.Numbers(column.Key)
         where numbers is { IsNumeric: false, Odd.Count: > 0 }
-        select (DataText)
-            ($"{table.Name:shown}:{numbers.Odd.Line}: column '{column.Key:shown}' is not learned from: "
-                + $"{numbers.Odd.Count} of {table.Count} cells are no numbers, the first is \"{numbers.Odd.First}\".");
+        select (DataText)(
+            $"{table.Name:shown}:{numbers.Odd.Line}: column '{column.Key:shown}' is not learned from: "
+            + $"{numbers.Odd.Count} of {table.Count} cells are no numbers, the first is \"{numbers.Odd.First}\"."
+        );
 }

@@ -75,7 +75,8 @@ internal sealed class CsvNumbers
         for (var i = 0; i < Rows.Count; i++)
         {
             var (table, row) = Rows[i];
-            var known = _source.Ahead is null && last.Length > 0 ? _older[table][0]?[row] ?? row : row; // Lags ascend: the first is the newest.
+            // Lags ascend: the first is the newest.
+            var known = _source.Ahead is null && last.Length > 0 ? _older[table][0]?[row] ?? row : row;
             for (var label = 0; label < width; label++)
             {
                 values[(i * width) + label] = _values[table][label][LabelRow(table, row)];

@@ -16,7 +16,7 @@ internal sealed class CsvText : TextReader
 {
     private static readonly string s_windows =
         "\u20AC\u0081\u201A\u0192\u201E\u2026\u2020\u2021\u02C6\u2030\u0160\u2039\u0152\u008D\u017D\u008F\u0090\u2018\u2019\u201C\u201D"
-            + "\u2022\u2013\u2014\u02DC\u2122\u0161\u203A\u0153\u009D\u017E\u0178";
+        + "\u2022\u2013\u2014\u02DC\u2122\u0161\u203A\u0153\u009D\u017E\u0178";
 
     private readonly Stream _stream;
     private readonly string _path;
@@ -128,7 +128,7 @@ internal sealed class CsvText : TextReader
         _isWindows = true;
         Warning =
             $"{Path.GetFileName(_path):shown}:{_line}: the text is not UTF-8 and is read as Windows-1252. "
-                + $"If letters look wrong, save the file as \"CSV UTF-8\".";
+            + $"If letters look wrong, save the file as \"CSV UTF-8\".";
         return FromWindows(bytes, chars);
     }
 

@@ -279,8 +279,7 @@ public sealed class MeasuredFile
         times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))
         ?? throw SourceFile.Fault(_table.Path, $"the model needs {feature.Input:shown}: add a column of this name{TimeHint():shown}");
 
-    private string TimeHint() =>
-        _description.Time is { } columns ? $", or the time columns ({string.Join(", ", columns)})" : string.Empty;
+    private string TimeHint() => _description.Time is { } columns ? $", or the time columns ({string.Join(", ", columns)})" : string.Empty;
 
     private NumberColumn? Numbers(string name) =>
         _table.Numbers(_table.NameLike(_older.TryGetValue(name, out var older) ? older.Column : name)) is { IsNumeric: true } found

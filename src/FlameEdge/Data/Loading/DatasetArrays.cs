@@ -68,9 +68,10 @@ internal static class DatasetArrays
         SourceFile.Fault(
             table.Place(row),
             isMissing
-                ? (DataText)
-                    ($"{table.FeatureName(feature):shown} is empty; name it under 'require' to drop such rows, or standardize, "
-                        + $"which makes a missing value the mean")
+                ? (DataText)(
+                    $"{table.FeatureName(feature):shown} is empty; name it under 'require' to drop such rows, or standardize, "
+                    + $"which makes a missing value the mean"
+                )
                 : $"{table.FeatureName(feature):shown} does not fit a float; scale it or correct the file"
         );
 }

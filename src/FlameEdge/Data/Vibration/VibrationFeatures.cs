@@ -3,7 +3,8 @@ using FlameEdge.Models;
 namespace FlameEdge.Data.Vibration;
 
 /// <summary>What a condition monitoring sensor sends instead of the raw samples: twenty numbers per window.</summary>
-/// <seealso href="https://doi.org/10.1016/j.ymssp.2005.09.012">Jardine, Lin, Banjevic 2006: machinery diagnostics and prognostics, section 3</seealso>
+/// <seealso href="https://doi.org/10.1016/j.ymssp.2005.09.012">Jardine, Lin, Banjevic 2006: machinery diagnostics and prognostics, section
+/// 3</seealso>
 internal static class VibrationFeatures
 {
     /// <summary>The features in order. Amplitudes in m/s², energies as log10 of (m/s²)², factors without unit.</summary>

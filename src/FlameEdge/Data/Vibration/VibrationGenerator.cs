@@ -8,7 +8,10 @@ namespace FlameEdge.Data.Vibration;
 internal sealed record VibrationSample(double[] Features, VibrationClass Label);
 
 /// <summary>Makes the windows of a machine, the same on every platform.</summary>
-/// <remarks>A window depends only on seed, site, its index and whether it is held out: the pooled rows are the sites' rows, one site after the other.</remarks>
+/// <remarks>
+/// A window depends only on seed, site, its index and whether it is held out: the pooled rows are the sites' rows, one site after the
+/// other.
+/// </remarks>
 internal static class VibrationGenerator
 {
     private const ulong OwnWindows = 0x6F776E;

@@ -9,8 +9,12 @@ namespace FlameEdge.Data.Vibration;
 /// <param name="Windows">Windows of each site.</param>
 /// <param name="Seed">Another seed is another fleet.</param>
 /// <param name="Test">True for held-out windows: the same machines, other moments, every class equally often.</param>
-/// <param name="Skew">How far the mix of classes differs between sites: 0 the same everywhere, 1 each site knows healthy and one fault only.</param>
-/// <param name="Variation">How far the machines differ (gain, offset, speed, resonance, noise): 0 equal, 1 as sensors of one type do, 2 a mixed fleet.</param>
+/// <param name="Skew">
+/// How far the mix of classes differs between sites: 0 the same everywhere, 1 each site knows healthy and one fault only.
+/// </param>
+/// <param name="Variation">
+/// How far the machines differ (gain, offset, speed, resonance, noise): 0 equal, 1 as sensors of one type do, 2 a mixed fleet.
+/// </param>
 /// <param name="Noise">Noise as a multiple of a usual shop floor's.</param>
 /// <param name="Severity">Size of the faults as a multiple of a usual one.</param>
 /// <param name="Drift">How far gain and noise have grown by the last window, relative to the first: wear, a loosening sensor.</param>
@@ -60,7 +64,10 @@ internal sealed record VibrationSettings(
         }
 
         double Value(string name) =>
-            generator.TryGetValue(name, out var value) ? value : Array.Find(s_known, known => known.Name == name)!.Default; // The names below are all known.
+            // The names below are all known.
+            generator.TryGetValue(name, out var value)
+                ? value
+                : Array.Find(s_known, known => known.Name == name)!.Default;
         var settings = new VibrationSettings(
             (int)Value("site"),
             (int)Value("sites"),

@@ -61,7 +61,9 @@ public sealed class FedBuff
     public static double Factor(long staleness) => 1 / Math.Sqrt(1 + (double)staleness);
 
     /// <summary>Takes the change a client computed from the model of <paramref name="baseVersion"/>.</summary>
-    /// <exception cref="ArgumentException">A length or version is wrong, a value is not finite, or the buffer is full and waits for <see cref="Step"/>.</exception>
+    /// <exception cref="ArgumentException">
+    /// A length or version is wrong, a value is not finite, or the buffer is full and waits for <see cref="Step"/>.
+    /// </exception>
     public UpdateFold Fold(ReadOnlySpan<float> change, long baseVersion)
     {
         _layout.RequireLength(change);

@@ -3,7 +3,9 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>The server's part of dynamic regularization: h ← h − α |S|/N mean(y − θ); θ ← mean(y) − h/α. Updates count alike.</summary>
-/// <remarks>N is all clients, not those of the round: with the mean over the present ones only, absent clients' drift would be forgotten.</remarks>
+/// <remarks>
+/// N is all clients, not those of the round: with the mean over the present ones only, absent clients' drift would be forgotten.
+/// </remarks>
 /// <seealso href="https://arxiv.org/abs/2111.04263">Acar et al. 2021, algorithm 1</seealso>
 public sealed class FedDynServer : ServerOptimizer
 {

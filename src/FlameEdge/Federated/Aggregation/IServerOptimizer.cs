@@ -1,7 +1,9 @@
 namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>Makes the next model from the updates of a round. Not thread-safe.</summary>
-/// <remarks>Buffers of a model (running statistics of batch normalisation) have no gradient: every optimizer averages them plainly.</remarks>
+/// <remarks>
+/// Buffers of a model (running statistics of batch normalisation) have no gradient: every optimizer averages them plainly.
+/// </remarks>
 public interface IServerOptimizer
 {
     /// <summary>How updates are weighted in the mean that the optimizer receives.</summary>

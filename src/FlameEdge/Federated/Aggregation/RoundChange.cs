@@ -9,7 +9,9 @@ public readonly ref struct RoundChange
     /// <summary>Mean of the clients' changes (trained − received), weighted as the optimizer asks.</summary>
     public ReadOnlySpan<float> Mean { get; init; }
 
-    /// <summary>Mean of the second vector of each update, for algorithms that send one (SCAFFOLD's change of control variate); else empty.</summary>
+    /// <summary>
+    /// Mean of the second vector of each update, for algorithms that send one (SCAFFOLD's change of control variate); else empty.
+    /// </summary>
     public ReadOnlySpan<float> MeanSecond { get; init; }
 
     /// <summary>Mean of all values that the algorithm sends after the change; empty if there are none.</summary>

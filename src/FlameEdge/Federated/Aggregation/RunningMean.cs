@@ -4,7 +4,8 @@ namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>Weighted mean of updates folded in as they arrive (eager aggregation): m ← m + (n / N) (d − m), N with n in it.</summary>
 /// <remarks>
-/// After every fold m is the mean of all so far, in any order of arrival, to float32 rounding; a mean of means with their total counts is the mean of all.
+/// After every fold m is the mean of all so far, in any order of arrival, to float32 rounding; a mean of means with their total counts is
+/// the mean of all.
 /// Where the same bits are wanted in every order, use <see cref="Parameters.ExactSum"/>.
 /// </remarks>
 public sealed class RunningMean(int length)
@@ -18,7 +19,9 @@ public sealed class RunningMean(int length)
     public ReadOnlySpan<float> Mean => _mean;
 
     /// <summary>Folds in a change, or the mean of a group of <paramref name="count"/> samples.</summary>
-    /// <exception cref="ArgumentException">The length differs, the count is not positive, or a value is not finite; nothing was changed.</exception>
+    /// <exception cref="ArgumentException">
+    /// The length differs, the count is not positive, or a value is not finite; nothing was changed.
+    /// </exception>
     public void Fold(ReadOnlySpan<float> change, long count)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(change.Length, _mean.Length, nameof(change));

@@ -75,5 +75,5 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
 
     private static string KeyOf(StandardizeSpec spec) =>
         $"{spec.Kind} {string.Join(' ', spec.Mean.Concat(spec.Deviation).Select(value => value.ToString("R")))} "
-            + $"{string.Concat(spec.Pool.Select(source => SourceKey.Of(source, path => path)))}";
+        + $"{string.Concat(spec.Pool.Select(source => SourceKey.Of(source, path => path)))}";
 }

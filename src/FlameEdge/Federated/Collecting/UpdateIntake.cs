@@ -152,8 +152,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             return verdict;
         }
 
-        var refusal =
-            CheckSender(round, required, worker, head, report) ?? AddToSum(round, layout, worker, head, arrived.Message.Body);
+        var refusal = CheckSender(round, required, worker, head, report) ?? AddToSum(round, layout, worker, head, arrived.Message.Body);
         if (refusal is not null)
         {
             return refusal;
@@ -211,12 +210,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
 
         if (round.Groups.HasRings && !round.Groups.Accounts(worker, report, head.Samples))
         {
-            return Refuse(
-                round,
-                worker,
-                $"a group's update needs a report that accounts for its {head.Samples} samples",
-                isHostile: true
-            );
+            return Refuse(round, worker, $"a group's update needs a report that accounts for its {head.Samples} samples", isHostile: true);
         }
 
         return null;

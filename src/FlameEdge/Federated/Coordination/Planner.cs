@@ -47,7 +47,9 @@ internal sealed class Planner(CoordinationSettings settings)
             if (seconds.GetValueOrDefault(name) is { } whole and >= 0 && double.IsFinite(whole))
             {
                 var report =
-                    measured.GetValueOrDefault(name) is { } reported && reported.Run == state.Run && reported.Number == state.Plan ? reported : null;
+                    measured.GetValueOrDefault(name) is { } reported && reported.Run == state.Run && reported.Number == state.Plan
+                        ? reported
+                        : null;
                 took[name] = (whole, PaceOf(name, members, whole, report, trainers));
             }
         }

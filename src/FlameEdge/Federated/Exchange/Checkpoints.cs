@@ -39,7 +39,9 @@ internal sealed record Checkpoint
     /// </summary>
     public ConfusionMatrix? Matrix { get; init; }
 
-    /// <summary>The round's errors in measured values, with the matrices that its record lacks for the same reason; null in other jobs.</summary>
+    /// <summary>
+    /// The round's errors in measured values, with the matrices that its record lacks for the same reason; null in other jobs.
+    /// </summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 }
 

@@ -25,7 +25,9 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
             : null;
     }
 
-    /// <summary>Scores the model and sends the counts to the worker that asked. A score that is lost makes the sum smaller, never wrong.</summary>
+    /// <summary>
+    /// Scores the model and sends the counts to the worker that asked. A score that is lost makes the sum smaller, never wrong.
+    /// </summary>
     public override async Task ReceiveAsync(LocalRound round, CancellationToken cancellationToken)
     {
         using var both = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);

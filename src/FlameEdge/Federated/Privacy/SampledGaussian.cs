@@ -2,8 +2,10 @@ namespace FlameEdge.Federated.Privacy;
 
 /// <summary>The moment A = E over z ~ N(0, σ²) of (1 − q + q e^((2z − 1) / (2σ²)))^α, for any order α above 1.</summary>
 /// <remarks>
-/// By the trapezoidal rule, one method for whole and fractional orders: for a smooth integrand that fades at both ends its error falls exponentially with the step.
-/// What is summed is A − 1 = E[(1 + x)^α − 1 − αx], x = q (e^w − 1), E[x] = 0: every term is at least 0, so small divergences keep their digits.
+/// By the trapezoidal rule, one method for whole and fractional orders: for a smooth integrand that fades at both ends its error falls
+/// exponentially with the step.
+/// What is summed is A − 1 = E[(1 + x)^α − 1 − αx], x = q (e^w − 1), E[x] = 0: every term is at least 0, so small divergences keep their
+/// digits.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1908.10530">Mironov, Talwar and Zhang 2019, section 3.3, definition of A_α</seealso>
 internal static class SampledGaussian
@@ -14,7 +16,8 @@ internal static class SampledGaussian
     /// <summary>ln A.</summary>
     public static double LogMoment(double q, double sigma, double order)
     {
-        // The integrand's nearest singularities lie πσ² off the real line, and its Gaussians are σ wide: with this step the rule's error is below 1e-16.
+        // The integrand's nearest singularities lie πσ² off the real line, and its Gaussians are σ wide: with this step the rule's error is
+        // below 1e-16.
         var step = Math.Min(sigma / 6, sigma * sigma / 2.2);
         var from = -Tails * sigma;
         var to = order + (Tails * sigma);

@@ -47,8 +47,12 @@ public sealed class FedBalancerControl
     /// <summary>Samples with this loss or more are worth training on; 0 in the first round.</summary>
     public double LossThreshold => _low + ((_high - _low) * LossRatio);
 
-    /// <summary>The most efficient deadline for that many epochs: the time at which (clients done) / time is largest, the earliest on ties.</summary>
-    /// <param name="speeds">Each client's time for both transfers and for one epoch over its chosen samples; at least one, above zero together.</param>
+    /// <summary>
+    /// The most efficient deadline for that many epochs: the time at which (clients done) / time is largest, the earliest on ties.
+    /// </summary>
+    /// <param name="speeds">
+    /// Each client's time for both transfers and for one epoch over its chosen samples; at least one, above zero together.
+    /// </param>
     /// <param name="epochs">At least 1.</param>
     public static TimeSpan MostEfficient(IReadOnlyCollection<(TimeSpan Transfer, TimeSpan Epoch)> speeds, int epochs)
     {
@@ -77,7 +81,9 @@ public sealed class FedBalancerControl
         return one + ((MostEfficient(speeds, _settings.Epochs) - one) * DeadlineRatio);
     }
 
-    /// <summary>Ends a round that waited at most <paramref name="deadline"/> and returns its benefit: mean selected loss per second.</summary>
+    /// <summary>
+    /// Ends a round that waited at most <paramref name="deadline"/> and returns its benefit: mean selected loss per second.
+    /// </summary>
     /// <exception cref="ArgumentException">There are no reports, a number is not finite, or the deadline is not above zero.</exception>
     public double Complete(IReadOnlyCollection<FedBalancerReport> reports, TimeSpan deadline)
     {

@@ -5,7 +5,8 @@ using FlameEdge.Models;
 namespace FlameEdge.Federated.Training;
 
 /// <summary>
-/// A feature's hooks into a trainer's rounds. The default hooks do nothing. Calls never overlap, except for <see cref="OnMessage"/>. A part is
+/// A feature's hooks into a trainer's rounds. The default hooks do nothing. Calls never overlap, except for <see cref="OnMessage"/>. A part
+/// is
 /// disposed before the trainer's model.
 /// </summary>
 internal abstract class TrainerPart : IAsyncDisposable

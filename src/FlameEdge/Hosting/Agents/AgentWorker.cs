@@ -277,7 +277,13 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 await runner.PlaceAsync(latest, stop.Token);
             }
 
-            await Signal.AnyAsync(_judge.Left < s_checkInterval ? _judge.Left.Value : s_checkInterval, _core.Setup.Time, _stopping.Token, run, changed);
+            await Signal.AnyAsync(
+                _judge.Left < s_checkInterval ? _judge.Left.Value : s_checkInterval,
+                _core.Setup.Time,
+                _stopping.Token,
+                run,
+                changed
+            );
             if (_stopping.IsCancellationRequested)
             {
                 await StopAsync(run, null, stop);

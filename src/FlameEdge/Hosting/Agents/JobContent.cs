@@ -10,7 +10,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>An agent's end of a job's <c>spec</c> channel: it fetches the job's document and files, and hands over what its aggregators have committed.</summary>
+/// <summary>
+/// An agent's end of a job's <c>spec</c> channel: it fetches the job's document and files, and hands over what its aggregators have
+/// committed.
+/// </summary>
 internal sealed class JobContent : IAsyncDisposable
 {
     private static readonly TimeSpan s_fetchBound = TimeSpan.FromSeconds(60);

@@ -22,7 +22,8 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
             var areAllHere = missing is not null;
             foreach (var (model, hash) in missing ?? [])
             {
-                areAllHere &= await TryFetchAsync(new(LearnedModelName.Read(model)!.Job), hash, cancellationToken); // not null: the task was checked
+                // not null: the task was checked
+                areAllHere &= await TryFetchAsync(new(LearnedModelName.Read(model)!.Job), hash, cancellationToken);
             }
 
             await Task.Delay(areAllHere ? s_checkInterval : s_retry, core.Setup.Time, cancellationToken);

@@ -89,7 +89,8 @@ internal static class NoticeSize
         var counted = all with { WorkCount = Count(work) };
         var refused = counted.Config?.Refused ?? [];
         return Cut(bare, reports => Write(counted with { Work = reports }))?.Json
-            ?? Cut(refused, keys => Write(counted with { Work = [], Config = counted.Config! with { Refused = keys } }))?.Json // not null: it is what is too long
+            // not null: it is what is too long
+            ?? Cut(refused, keys => Write(counted with { Work = [], Config = counted.Config! with { Refused = keys } }))?.Json
             ?? Write(counted with { Work = [], Config = null });
     }
 

@@ -78,7 +78,8 @@ internal sealed class JobModelWatch(
             { Current: null } when newest is null => _isMissingReported || name.Version is null ? null : throw Missing(),
             { Current: null } => await SwitchAsync(newest, cancellationToken),
             _ when _namesOneClass && newest is not null => await SwitchAsync(newest, cancellationToken), // Any model is better.
-            { Previous: { } previous } when previous == newest => await SwitchAsync(newest, cancellationToken), // An operator has brought it back.
+            // An operator has brought it back.
+            { Previous: { } previous } when previous == newest => await SwitchAsync(newest, cancellationToken),
             { Trial: { } trial, Current: { } used } => await JudgeAsync(trial, used, cancellationToken),
             _ => newest is null ? null : await TryAsync(newest, cancellationToken),
         };
@@ -127,7 +128,8 @@ internal sealed class JobModelWatch(
 
     private async Task<IWindowClassifier?> TryAsync(string newest, CancellationToken cancellationToken)
     {
-        if (!_memory!.Left.Contains(newest) && !_unfit.Contains(newest) && await models.ReadAsync(newest, cancellationToken) is not null) // not null: recalled before
+        // not null: recalled before
+        if (!_memory!.Left.Contains(newest) && !_unfit.Contains(newest) && await models.ReadAsync(newest, cancellationToken) is not null)
         {
             await RememberAsync(_memory with { Trial = new(newest, time.GetUtcNow() + Trial) }, cancellationToken);
         }

@@ -12,7 +12,8 @@ namespace FlameEdge.Live.Detecting;
 /// </remarks>
 internal static class ModeFinder
 {
-    // Groups are apart where a value's means differ by more than this many times the sum of both deviations. Numbers that are spread evenly, as after a drift, reach 1.7.
+    // Groups are apart where a value's means differ by more than this many times the sum of both deviations. Numbers that are spread
+    // evenly, as after a drift, reach 1.7.
     private const double Apart = 6;
 
     // The resolution of sensors, as a fraction of a value. Two adjacent readings are not two modes.

@@ -41,7 +41,11 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     /// <summary>The error message for an unknown device.</summary>
     public string Unknown(string level) =>
         $"'{terms.Dataset}' has no device '{level}'"
-        + (NearestName.Of(level, _byName.Values.Select(static device => device.Level)) is { } near ? $"; did you mean '{near}'?" : string.Empty);
+        + (
+            NearestName.Of(level, _byName.Values.Select(static device => device.Level)) is { } near
+                ? $"; did you mean '{near}'?"
+                : string.Empty
+        );
 
     /// <summary>Restores the devices of an earlier run.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories, TimeSpan now, DateTimeOffset utc)

@@ -133,7 +133,8 @@ public sealed class LiveMonitors : IAsyncDisposable
     }
 
     /// <summary>Publishes the monitors' results and handles people's answers and commands, until cancelled.</summary>
-    public Task RunAsync(CancellationToken cancellationToken) => TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, FindRetainedAsync);
+    public Task RunAsync(CancellationToken cancellationToken) =>
+        TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, FindRetainedAsync);
 
     /// <summary>Stores the monitors' state. Their retained messages stay, because the agent is expected to start again.</summary>
     public async ValueTask DisposeAsync()
@@ -301,7 +302,11 @@ public sealed class LiveMonitors : IAsyncDisposable
         await Task.Delay(Timeout.InfiniteTimeSpan, _host.Time, cancellationToken);
     }
 
-    private List<MonitorRules> TermsOf(IReadOnlyList<MonitorSettings> settings, IReadOnlyList<TelemetrySettings> datasets, bool isMetered) =>
+    private List<MonitorRules> TermsOf(
+        IReadOnlyList<MonitorSettings> settings,
+        IReadOnlyList<TelemetrySettings> datasets,
+        bool isMetered
+    ) =>
         (
             from monitor in settings
             from dataset in datasets

@@ -58,8 +58,11 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
                     .. strangers.Select(monitor => new MonitorRefusal(
                         $"{monitor.Key}.dataset",
                         $"the section telemetry has no dataset '{monitor.Dataset}'"
- + (NearestName.Of(monitor.Dataset, datasets) is { } near ? $"; did you mean '{near}'?"
- : datasets.Count > 0 ? $"; it has {string.Join(", ", datasets)}" : string.Empty)
+                            + (
+                                NearestName.Of(monitor.Dataset, datasets) is { } near ? $"; did you mean '{near}'?"
+                                : datasets.Count > 0 ? $"; it has {string.Join(", ", datasets)}"
+                                : string.Empty
+                            )
                     )),
                 ]
             );

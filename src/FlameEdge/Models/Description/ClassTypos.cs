@@ -27,7 +27,7 @@ internal static class ClassTypos
             .. from pair in classes.SelectMany((first, index) => classes.Skip(index + 1).Select(second => (First: first, Second: second)))
             where IsTypo(pair.First, pair.Second) && !files[pair.First].Intersect(files[pair.Second], StringComparer.Ordinal).Any()
             select $"{files[pair.First].First()} has the class '{pair.First}', {files[pair.Second].First()} '{pair.Second}': "
-                    + "they count as 2 classes. Write one spelling if they mean the same.",
+                + "they count as 2 classes. Write one spelling if they mean the same.",
         ];
     }
 

@@ -62,7 +62,7 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
             {
                 warnings.Add(
                     $"column '{column.Key}' is not learned from: only {column.Count()} of {reports.Count} files have it as numbers, "
-                    + $"the first is {column.First().Source}."
+                        + $"the first is {column.First().Source}."
                 );
             }
         }

@@ -122,7 +122,7 @@ internal static class DescriptionMerge
             ? $"{report.Source}: it learns {LabelMerge.Text(report)}, {other.Source} {LabelMerge.Text(other)}. Write the same label and unit for both."
         : report.Shape is null && other.Shape is null
             ? $"{report.Source}: column '{report.Label}' holds {Holds(report)}, {other.Source} has {Holds(other)}. "
-                    + "Write the same in both files, or correct 'label'."
+                + "Write the same in both files, or correct 'label'."
         : $"{report.Source}: its rows are {Form(report)}, those of {other.Source} are {Form(other)}. Use files of one form.";
 
     private static string Holds(DataReport report)

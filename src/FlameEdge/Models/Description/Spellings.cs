@@ -47,7 +47,9 @@ internal sealed class Spellings
 
             var name =
                 // There is at least one; of equals MaxBy takes the first.
-                stated.Count > 0 ? stated[0] : spellings.MaxBy(spelling => alike.Where(use => use.Name == spelling).Sum(use => use.Rows))!;
+                stated.Count > 0
+                    ? stated[0]
+                    : spellings.MaxBy(spelling => alike.Where(use => use.Name == spelling).Sum(use => use.Rows))!;
             found.Join(what, name, spellings, spelling => alike.First(use => use.Name == spelling).File);
         }
 
@@ -64,7 +66,7 @@ internal sealed class Spellings
     {
         found.Warnings.Add(
             $"{file} has {string.Join(" and ", spellings.Select(spelling => $"'{spelling}'"))}: "
-                    + $"they count as {spellings.Length} names of a {what}. Write one spelling if they mean the same."
+                + $"they count as {spellings.Length} names of a {what}. Write one spelling if they mean the same."
         );
         return true;
     }

@@ -45,7 +45,8 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
 
         var why =
             places.HasRefused ? _full
-            : _foreignMessages >= RecentLosses.Enough && HasOnlyForeignMessages ? "all messages are dropped, since none has any of the fields"
+            : _foreignMessages >= RecentLosses.Enough && HasOnlyForeignMessages
+                ? "all messages are dropped, since none has any of the fields"
             : _dropping;
         if (why == Impairment)
         {

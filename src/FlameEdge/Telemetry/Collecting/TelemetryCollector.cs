@@ -127,7 +127,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             {
                 throw new DatasetException(
                     $"dataset '{dataset.Id}' has {windows.Count} windows of telemetry after {patience.TotalSeconds:0} s, and a scale needs {EnoughForScale}; "
-                    + $"{Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
+                        + $"{Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
                 );
             }
 
@@ -219,7 +219,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             {
                 throw new DatasetException(
                     $"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {source.Settings.Reservoir.Least}; "
-                    + $"{Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
+                        + $"{Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
                 );
             }
 
@@ -251,9 +251,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                 ? $"dataset '{dataset.Id}' has classes as labels, and the job has 'predict: number': remove that, "
                     + "or give the dataset a measured 'label' without 'classes' in the section telemetry of the agent's configuration"
                 : $"dataset '{dataset.Id}' has measured values as labels "
- + $"({string.Join(", ", NumberLabelRules.Of(source.Settings)!.Labels.Select(static label => label.Column))})"
- + (dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")
- + " give the dataset 'classes' in the section telemetry of the agent's configuration"
+                    + $"({string.Join(", ", NumberLabelRules.Of(source.Settings)!.Labels.Select(static label => label.Column))})"
+                    + (dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")
+                    + " give the dataset 'classes' in the section telemetry of the agent's configuration"
         ); // They are measured.
     }
 
@@ -267,9 +267,8 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                 + $"{string.Join(", ", settings.Topics.Values.Prepend(settings.Filter).Where(static filter => filter.Length > 0))}: "
                 + "check the topic, the rights at the broker, and that the sensors send",
             { Waiting: { } waiting, DroppedPercent: 0 } => $"{waiting}: wait longer ('rounds.patience')",
-            { DroppedByField.Count: > 0 } =>
-                $"{status.Messages} messages have come, of which were dropped: "
-                    + $"{string.Join(", ", status.DroppedByField.Select(drop => $"{drop.Key} {drop.Value}"))}. The log explains each kind",
+            { DroppedByField.Count: > 0 } => $"{status.Messages} messages have come, of which were dropped: "
+                + $"{string.Join(", ", status.DroppedByField.Select(drop => $"{drop.Key} {drop.Value}"))}. The log explains each kind",
             _ => $"{status.Messages} messages have come: wait longer ('rounds.patience'), or lower 'reservoir.least'",
         };
 

@@ -63,7 +63,7 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             ? collector!.FollowAsync(dataset.Id, learner, withPast, cancellationToken)
             : throw new DatasetException(
                 $"dataset '{dataset.Id}' is not telemetry of this agent, and a live job needs telemetry; "
- + "name it in the section telemetry of the agent's configuration"
+                    + "name it in the section telemetry of the agent's configuration"
             );
 
     /// <inheritdoc/>

@@ -63,5 +63,5 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
     // No class can have such a name.
     private static string TextOf(NumberLabelRules numbers) =>
         $"{string.Join('\n', numbers.Labels.Select(static label => $"{label.Column}\t{label.Unit}"))}\n"
-                    + $"{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";
+        + $"{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";
 }

@@ -135,7 +135,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     // The meaning of a row's values, in the format of version 6f28c15.
     private string Meaning() =>
         $"{string.Join(',', _form.Features)}|{string.Join(',', _form.Classes)}|{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|"
-                    + $"{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}";
+        + $"{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}";
 
     private (int Place, TelemetryRow Row)? Read(KeyValuePair<string, byte[]> document, TelemetryForm stored)
     {

@@ -85,9 +85,7 @@ internal static class FieldKinds
         return Words.Of(name).Exists(s_counters.Contains)
             || (
                 !IsQuantity(name)
-                && devices.Any(static field =>
-                    field.Rises >= MinRises || field is { IsWhole: true, Rises: > 0, Count: >= MinWholeValues }
-                )
+                && devices.Any(static field => field.Rises >= MinRises || field is { IsWhole: true, Rises: > 0, Count: >= MinWholeValues })
             );
     }
 

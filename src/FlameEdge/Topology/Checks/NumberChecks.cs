@@ -75,9 +75,8 @@ internal static class NumberChecks
                 when source.Features.FirstOrDefault(feature =>
                     feature.Kind == "value" && source.Numbers.Any(label => label.Column == feature.Column)
                 )
-                    is { } leaked =>
-                $"the label '{leaked.Column}' is a feature of the same row, which gives away the answer; "
-                    + "remove it from 'features', or learn a later value with 'ahead'",
+                    is { } leaked => $"the label '{leaked.Column}' is a feature of the same row, which gives away the answer; "
+                + "remove it from 'features', or learn a later value with 'ahead'",
             { Source: { } source }
                 when (job.Privacy is not null || job.SecureAggregation is not null)
                     && job.Evaluation is null

@@ -8,7 +8,9 @@ public static class TopicLength
 
     private const string Prefix = "flameedge/data/";
 
-    /// <summary>Bytes of the longest <c>{prefix}/data/{job}/{channel}/{group}/{agent}/{worker}/{to}</c> that workers of the channel can publish to.</summary>
+    /// <summary>
+    /// Bytes of the longest <c>{prefix}/data/{job}/{channel}/{group}/{agent}/{worker}/{to}</c> that workers of the channel can publish to.
+    /// </summary>
     public static int OnChannel(JobSpec job, ChannelSpec channel)
     {
         var ends = new[] { channel.Pair.First, channel.Pair.Second }.Select(name => Names(job, name)).ToArray();

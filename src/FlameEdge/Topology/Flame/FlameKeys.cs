@@ -1,6 +1,8 @@
 namespace FlameEdge.Topology.Flame;
 
-/// <summary>The keys of Flame's structures. Some are read, the others are known and have no meaning here (<c>realm</c>, <c>priority</c>, …).</summary>
+/// <summary>
+/// The keys of Flame's structures. Some are read, the others are known and have no meaning here (<c>realm</c>, <c>priority</c>, …).
+/// </summary>
 internal static class FlameKeys
 {
     public static readonly string[] Schema =

@@ -99,8 +99,11 @@ internal static class CanoeReader
     {
         if ((canoe["stream"] ?? canoe["classes"]) is { } other)
         {
-            problems.Add(other, "canoe: a value has regions in place of classes, and stored streams have classes; "
-                + "remove 'value', or remove 'stream' and 'classes'");
+            problems.Add(
+                other,
+                "canoe: a value has regions in place of classes, and stored streams have classes; "
+                    + "remove 'value', or remove 'stream' and 'classes'"
+            );
         }
 
         var fields = new Fields(node, "value", JobKeys.Value, problems);

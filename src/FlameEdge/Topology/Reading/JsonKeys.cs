@@ -68,7 +68,8 @@ public static class JsonKeys
 
         if (error.Message.Split(OfType, 2) is [var before, _])
         {
-            return $"'{JsonNamingPolicy.CamelCase.ConvertName(before.Split('\'')[^1])}' is null, but must have a value."; // A property's name.
+            // A property's name.
+            return $"'{JsonNamingPolicy.CamelCase.ConvertName(before.Split('\'')[^1])}' is null, but must have a value.";
         }
 
         return error.Path is ['$', '.', .. var path] && ValueAt(path, utf8) is { } value

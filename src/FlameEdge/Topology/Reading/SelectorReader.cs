@@ -97,7 +97,10 @@ internal sealed class SelectorReader(string channel, KindCatalog kinds, SpecProb
         }
         else if (keys.Contains("of") && spec.Of > 0 && spec.Of < spec.Drawn)
         {
-            problems.Add(kind.Node, $"{channel}: selector: of is {spec.Of}, fewer than the {spec.Drawn} clients that are chosen from them; raise it");
+            problems.Add(
+                kind.Node,
+                $"{channel}: selector: of is {spec.Of}, fewer than the {spec.Drawn} clients that are chosen from them; raise it"
+            );
         }
 
         return spec;

@@ -167,7 +167,9 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
                 Groups = groups,
                 GroupLabel = label,
                 FunctionTags = channel.Mapping("funcTags") is { } tags ? ReadTags(channel, tags) : null,
-                Backend = channel.Scalar("backend") is { } backend ? LocatedName.Of(Fields.NormalizeCase(backend, Vocabulary.Own.Backends)) : null,
+                Backend = channel.Scalar("backend") is { } backend
+                    ? LocatedName.Of(Fields.NormalizeCase(backend, Vocabulary.Own.Backends))
+                    : null,
                 UpCodec = up,
                 DownCodec = down,
                 NamesDownCodec = (channel["codec"] is SpecMapping codec ? codec["down"] : channel["codec"]) is not null,

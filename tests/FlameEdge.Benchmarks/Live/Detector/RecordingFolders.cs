@@ -44,7 +44,9 @@ internal static class RecordingFolders
         ];
     }
 
-    /// <summary>One machine that changes between two ways of running: a part of the first recording, then as large a share of the second, and so on.</summary>
+    /// <summary>
+    /// One machine that changes between two ways of running: a part of the first recording, then as large a share of the second, and so on.
+    /// </summary>
     public static Recording Alternating(Recording faulty, Recording sound)
     {
         var parts = faulty.Parts.Count;

@@ -9,7 +9,10 @@ namespace FlameEdge.Tests.Collaborative.Drift;
 public class GoldenDriftTests
 {
     public static TheoryData<string> Streams =>
-        SharedData.IsAbsent ? [] : [.. Root().EnumerateArray().Select(stream => stream.GetProperty("name").GetString()!)]; // Every stream has a name.
+        // Every stream has a name.
+        SharedData.IsAbsent
+            ? []
+            : [.. Root().EnumerateArray().Select(stream => stream.GetProperty("name").GetString()!)];
 
     [Theory(SkipTestWithoutData = true)]
     [MemberData(nameof(Streams))]

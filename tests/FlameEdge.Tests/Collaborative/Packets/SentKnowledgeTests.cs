@@ -14,7 +14,8 @@ public class SentKnowledgeTests
         var goal = sent.Held.ToArray().Select((value, i) => value + (0.1f * (i - 5))).ToArray();
         var first = Distance(sent.Held, goal);
 
-        // Three places of fifteen at a time: after five the target has it all, up to what int8 rounds; without the residual it would stay behind.
+        // Three places of fifteen at a time: after five the target has it all, up to what int8 rounds; without the residual it would stay
+        // behind.
         List<double> distances =
         [
             .. Enumerable

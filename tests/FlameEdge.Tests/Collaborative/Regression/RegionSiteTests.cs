@@ -9,7 +9,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Tests.Collaborative.Regression;
 
-/// <summary>The load of a machine from two sensors: below 1 it grows with the first, above it jumps with the second, which the target has never seen.</summary>
+/// <summary>
+/// The load of a machine from two sensors: below 1 it grows with the first, above it jumps with the second, which the target has never
+/// seen.
+/// </summary>
 public class RegionSiteTests
 {
     private static readonly ValueRegions s_regions = new("load", [1]);

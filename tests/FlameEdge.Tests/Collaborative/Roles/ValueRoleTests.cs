@@ -24,7 +24,8 @@ public class ValueRoleTests
             await sites.UntilAsync("site_0", happened => happened.Event == "score" && happened.Batch > verdict.Batch + 2);
             Assert.Equal([High], sites.Told("site_0").First(happened => happened.Event == "request").Classes!);
 
-            // High loads lie about 1.25 from where the site's low ones do, scaled; half of the regions' mean is what not knowing them costs.
+            // High loads lie about 1.25 from where the site's low ones do, scaled; half of the regions' mean is what not knowing them
+            // costs.
             var scores = sites
                 .Told("site_0")
                 .Where(happened => happened.Event == "score")

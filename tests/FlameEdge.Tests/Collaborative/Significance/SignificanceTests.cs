@@ -10,7 +10,8 @@ public class SignificanceTests
 {
     private static readonly ClassSample s_sample = new(0, [1, 0], [0, 1]);
 
-    // Two inputs, three units: the first sees feature 0 and speaks for class 0, the second sees feature 1 and speaks for class 1, the third is large and speaks for neither.
+    // Two inputs, three units: the first sees feature 0 and speaks for class 0, the second sees feature 1 and speaks for class 1, the third
+    // is large and speaks for neither.
     private static readonly float[] s_parameters = [2, 0, 0, 1, 9, 9, 0, 0, 0, 3, 0, 0, 0, 3, 0, 0, 0];
 
     public static TheoryData<string> Criteria => ["taylor", "fisher", "activation", "magnitude", "random"];
@@ -20,7 +21,8 @@ public class SignificanceTests
     {
         var scores = new TaylorSignificance().Score(Network(), s_sample);
 
-        // With two classes the margin is z0 − z1. Unit 0: E_c[a · 3] = 6, elsewhere 0. Unit 1: E_rest[1 · −3] = −3. Unit 2 reaches no logit.
+        // With two classes the margin is z0 − z1. Unit 0: E_c[a · 3] = 6, elsewhere 0. Unit 1: E_rest[1 · −3] = −3. Unit 2 reaches no
+        // logit.
         Assert.Equal([6f, 3f, 0f], scores[0]);
     }
 
@@ -64,7 +66,8 @@ public class SignificanceTests
         };
         var extractor = new SpecialistExtractor(criterion, new ExtractionSettings { Units = [6, 4] });
 
-        var knowledge = extractor.Extract(1, 2, model, null, examples, InputAveraging.None(4), new PortableRandom(5))!; // There are examples.
+        // There are examples.
+        var knowledge = extractor.Extract(1, 2, model, null, examples, InputAveraging.None(4), new PortableRandom(5))!;
 
         Assert.Equal([6, 4], knowledge.Units.Select(units => units.Kept.Count));
         Assert.True(knowledge.Claims.Auc > 0.9, $"{name}: {knowledge.Claims}");
@@ -121,7 +124,8 @@ public class SignificanceTests
         );
         var before = target.Parameters.ToArray();
 
-        Assert.False(lineage.Accept(aligned, target, stage, examples.Rows(0), examples, _ => true)); // The rows of another class do not become likelier.
+        // The rows of another class do not become likelier.
+        Assert.False(lineage.Accept(aligned, target, stage, examples.Rows(0), examples, _ => true));
         Assert.Equal(before, target.Parameters);
         Assert.True(lineage.Accept(aligned, target, stage, examples.Rows(2), examples, _ => true));
         Assert.NotEqual(before, target.Parameters.ToArray());

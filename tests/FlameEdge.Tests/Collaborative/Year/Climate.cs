@@ -2,7 +2,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Tests.Collaborative.Year;
 
-/// <summary>What a fleet's machines have in common: how each class shows in their values, which changes with the seasons and comes back a year later.</summary>
+/// <summary>
+/// What a fleet's machines have in common: how each class shows in their values, which changes with the seasons and comes back a year
+/// later.
+/// </summary>
 internal sealed class Climate(ulong seed)
 {
     /// <summary>Values of a window.</summary>

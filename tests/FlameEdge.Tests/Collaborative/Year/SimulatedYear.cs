@@ -7,7 +7,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Collaborative.Year;
 
-/// <summary>Live sites and their directory as they run, on a clock that goes on as soon as each has taken its window and no message is under way.</summary>
+/// <summary>
+/// Live sites and their directory as they run, on a clock that goes on as soon as each has taken its window and no message is under way.
+/// </summary>
 internal sealed class SimulatedYear : IAsyncDisposable
 {
     /// <summary>Time from window to window.</summary>
@@ -117,7 +119,9 @@ internal sealed class SimulatedYear : IAsyncDisposable
         _members.ForEach(static member => member.Worker.Check());
     }
 
-    /// <summary>How much better each site was than the same site without neighbours: the difference of the shares of windows named rightly.</summary>
+    /// <summary>
+    /// How much better each site was than the same site without neighbours: the difference of the shares of windows named rightly.
+    /// </summary>
     public async Task<(double Alone, double Gain)[]> CompareAsync() =>
         await Task.WhenAll(
             _left

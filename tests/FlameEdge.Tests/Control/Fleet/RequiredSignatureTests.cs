@@ -46,7 +46,8 @@ public class RequiredSignatureTests
     {
         var core = new ControllerCore(_fleet.Options);
         Take(s_wish, """{"state":"stopped"}""", Signed("desk", 50));
-        var stored = _fleet.Review().Last.Changes.Last(change => change.Key == ControllerCore.Self).Document!.Value.ToArray(); // not null: it is no deletion
+        // not null: it is no deletion
+        var stored = _fleet.Review().Last.Changes.Last(change => change.Key == ControllerCore.Self).Document!.Value.ToArray();
         core.Load(stored, []);
         Assert.False(core.Numbers.Take("desk", 50));
         Assert.False(core.Numbers.Take("desk", 49));

@@ -7,7 +7,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Fleet;
 
-/// <summary>Who counts as what for a controller that runs a job. <c>boss</c> is the controller, <c>boss-2</c> another one, <c>desk</c> an operator, all others are agents.</summary>
+/// <summary>
+/// Who counts as what for a controller that runs a job. <c>boss</c> is the controller, <c>boss-2</c> another one, <c>desk</c> an operator,
+/// all others are agents.
+/// </summary>
 public class SenderRulesTests
 {
     private const string Birth =
@@ -58,7 +61,9 @@ public class SenderRulesTests
         Assert.Null(fleet.Core.Claims.Superseded);
     }
 
-    /// <summary>Every kind of notice that a controller reads, from every kind of sender under its own name, each as a sender of that part writes it.</summary>
+    /// <summary>
+    /// Every kind of notice that a controller reads, from every kind of sender under its own name, each as a sender of that part writes it.
+    /// </summary>
     [Theory]
     [InlineData(BulletinKind.Birth, Birth, "a")]
     [InlineData(BulletinKind.State, """{"agent":"NAME","incarnation":1,"state":"ready"}""", "a")]
@@ -96,7 +101,10 @@ public class SenderRulesTests
         var fleet = Running();
         fleet.Post("a", BulletinKind.State, """{"agent":"a","incarnation":1,"state":"ready","epoch":6000}"""u8.ToArray());
         Assert.Null(fleet.Core.Claims.Superseded);
-        Assert.Equal(BulletinTopic.OfFleet(new AgentId("a"), BulletinKind.Task), fleet.Core.Claims.TakeSourceToCheck(TimeSpan.FromMinutes(1)));
+        Assert.Equal(
+            BulletinTopic.OfFleet(new AgentId("a"), BulletinKind.Task),
+            fleet.Core.Claims.TakeSourceToCheck(TimeSpan.FromMinutes(1))
+        );
 
         fleet.Post("a", BulletinKind.State, """{"agent":"a","incarnation":1,"state":"ready","epoch":7000}"""u8.ToArray());
         Assert.Null(fleet.Core.Claims.TakeSourceToCheck(TimeSpan.FromMinutes(2)));

@@ -4,7 +4,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Jobs;
 
-/// <summary>Bytes of a round by hand: a model of six values is 24 bytes behind a header of 48, and 400 are reckoned for every message's head: 472.</summary>
+/// <summary>
+/// Bytes of a round by hand: a model of six values is 24 bytes behind a header of 48, and 400 are reckoned for every message's head: 472.
+/// </summary>
 public class FleetPlanTests
 {
     private static readonly RoundSpec s_rounds = new();

@@ -10,7 +10,8 @@ public sealed class ModelMemoryTests
 {
     private const string Wide = """, "model":{"kind":"mlp","hidden":[7000,7000],"input":[8],"classes":2}""";
 
-    // The most memory that workers had resident beyond an idle process, in MB, on x64 with ONNX Runtime: 3000 x 3000 with 8 features and 2 classes, and 5000 x 5000.
+    // The most memory that workers had resident beyond an idle process, in MB, on x64 with ONNX Runtime: 3000 x 3000 with 8 features and 2
+    // classes, and 5000 x 5000.
     [Theory]
     [InlineData(3000, OptimizerKind.Sgd, 0.0, "trainer", 265)]
     [InlineData(3000, OptimizerKind.Sgd, 0.9, "trainer", 337)]

@@ -10,7 +10,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Jobs;
 
-/// <summary>A controller's core with agents that are only their notices: what it posts is kept, what it stores survives <see cref="Restart"/>.</summary>
+/// <summary>
+/// A controller's core with agents that are only their notices: what it posts is kept, what it stores survives <see cref="Restart"/>.
+/// </summary>
 internal sealed class ScriptedFleet
 {
     public static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
@@ -259,7 +261,8 @@ internal sealed class ScriptedFleet
         )!;
 
     private byte[]? Read(string key) =>
-        _state.ReadAsync(ControllerCore.Self, key, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
+        // in memory: it is done already
+        _state.ReadAsync(ControllerCore.Self, key, CancellationToken.None).AsTask().GetAwaiter().GetResult();
 
     private void Keep(BulletinTopic topic, byte[]? json)
     {

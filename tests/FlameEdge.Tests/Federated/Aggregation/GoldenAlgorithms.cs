@@ -6,7 +6,9 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Federated.Aggregation;
 
-/// <summary>The independent traces of algorithms in the reference data, enumerated by topic: a file that is added there is run here.</summary>
+/// <summary>
+/// The independent traces of algorithms in the reference data, enumerated by topic: a file that is added there is run here.
+/// </summary>
 internal static class GoldenAlgorithms
 {
     private static readonly ConcurrentDictionary<string, JsonElement> s_read = new(StringComparer.Ordinal);

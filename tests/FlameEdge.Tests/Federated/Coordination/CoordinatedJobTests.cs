@@ -45,7 +45,8 @@ public class CoordinatedJobTests
             Assert.Equal(6, b.Verdicts.Count(verdict => verdict is { Verdict: Verdict.Counted, Via: not null }));
         }
 
-        // Nothing is measured before the first round, so nobody is left out of it; in later ones an aggregator may be that this machine kept waiting.
+        // Nothing is measured before the first round, so nobody is left out of it; in later ones an aggregator may be that this machine
+        // kept waiting.
         Assert.Equal(
             3,
             coordinated.Rounds[0].Verdicts.Where(verdict => verdict.Via is not null).Select(verdict => verdict.Via).Distinct().Count()

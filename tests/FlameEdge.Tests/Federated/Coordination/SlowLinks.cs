@@ -5,7 +5,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Coordination;
 
-/// <summary>A backend on which some workers have a slow link: whatever is sent to one takes its time, one message after the other. What they tell of themselves may take its time as well.</summary>
+/// <summary>
+/// A backend on which some workers have a slow link: whatever is sent to one takes its time, one message after the other. What they tell of
+/// themselves may take its time as well.
+/// </summary>
 internal sealed class SlowLinks(
     IChannelBackend inner,
     VirtualClock clock,

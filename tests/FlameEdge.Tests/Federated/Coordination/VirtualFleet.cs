@@ -5,7 +5,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Federated.Coordination;
 
 /// <summary>
-/// Aggregators and trainers in virtual time. An aggregator takes a group's updates one after the other as they become ready, each for its pace. What comes of a round is told to a planner as the real ones would.
+/// Aggregators and trainers in virtual time. An aggregator takes a group's updates one after the other as they become ready, each for its
+/// pace. What comes of a round is told to a planner as the real ones would.
 /// </summary>
 internal sealed class VirtualFleet(int aggregators, int trainers)
 {

@@ -115,7 +115,8 @@ public class FairJobTests
         return FairnessTerms.Of(FairnessSpec.Parity, [.. scores], [.. positive], [.. group]).Bias;
     }
 
-    // The group is the first feature. In one group three of four are positive, in the other one of four; the second feature tells them apart as well as it can.
+    // The group is the first feature. In one group three of four are positive, in the other one of four; the second feature tells them
+    // apart as well as it can.
     private static Dataset Rows(DatasetId id)
     {
         var rows = TestJobs.Rows(id);

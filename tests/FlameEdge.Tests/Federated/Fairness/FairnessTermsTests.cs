@@ -3,7 +3,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Fairness;
 
-/// <summary>Six rows worked by hand: three of the group with scores 0.8, 0.6, 0.1, three others with 0.5, 0.3, 0.4; positive are the first, third, fourth and sixth.</summary>
+/// <summary>
+/// Six rows worked by hand: three of the group with scores 0.8, 0.6, 0.1, three others with 0.5, 0.3, 0.4; positive are the first, third,
+/// fourth and sixth.
+/// </summary>
 public class FairnessTermsTests
 {
     private const double Nudge = 1e-6;

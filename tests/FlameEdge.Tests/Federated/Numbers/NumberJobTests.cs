@@ -21,7 +21,10 @@ public sealed class NumberJobTests : IDisposable
 
     public NumberJobTests() => _meters = new PowerMeters(_folder.Path).Write();
 
-    /// <summary>How far above the best linear model's error a job may end, and its settings. Rules that leave updates out, and noise, end a little higher.</summary>
+    /// <summary>
+    /// How far above the best linear model's error a job may end, and its settings. Rules that leave updates out, and noise, end a little
+    /// higher.
+    /// </summary>
     public static TheoryData<double, string> Settings =>
         new()
         {

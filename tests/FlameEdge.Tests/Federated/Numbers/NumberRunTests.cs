@@ -12,7 +12,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Numbers;
 
-/// <summary>A model keeps the scale of its labels for as long as it learns: with another one the same weights would mean other values.</summary>
+/// <summary>
+/// A model keeps the scale of its labels for as long as it learns: with another one the same weights would mean other values.
+/// </summary>
 [Collection(VirtualClock.Alone)]
 public sealed class NumberRunTests : IDisposable
 {

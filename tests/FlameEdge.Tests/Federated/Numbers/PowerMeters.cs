@@ -6,7 +6,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Numbers;
 
-/// <summary>Meters whose power and heat follow from two features, with noise; jobs that learn them, and what can be worked out from the files alone.</summary>
+/// <summary>
+/// Meters whose power and heat follow from two features, with noise; jobs that learn them, and what can be worked out from the files alone.
+/// </summary>
 /// <param name="folder">Where the files are.</param>
 /// <param name="devices">How many meters there are.</param>
 internal sealed class PowerMeters(string folder, int devices = 4)

@@ -62,7 +62,8 @@ public class PrivacyTests
     [Fact]
     public void A_mask_is_the_key_stream_of_the_published_test_vector()
     {
-        // NIST SP 800-38A starts its counters elsewhere; block n of ours is AES-256 of n. FIPS 197, C.3, gives the cipher: checked through AES itself for blocks 0 and 256.
+        // NIST SP 800-38A starts its counters elsewhere; block n of ours is AES-256 of n. FIPS 197, C.3, gives the cipher: checked through
+        // AES itself for blocks 0 and 256.
         var key = Convert.FromHexString("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f");
         using var aes = Aes.Create();
         aes.SetKey(key);

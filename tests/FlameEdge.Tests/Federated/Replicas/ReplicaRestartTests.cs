@@ -47,7 +47,8 @@ public sealed class ReplicaRestartTests : IAsyncDisposable
         var answers = Task.WhenAll(staying.Select(channel => AnswerAsync(channel, incarnation: 2)));
         var round = await second;
 
-        // An eager round ends with its quorum, here all four. It would end at once if the two stored updates met the quorum of the two trainers that are there.
+        // An eager round ends with its quorum, here all four. It would end at once if the two stored updates met the quorum of the two
+        // trainers that are there.
         Assert.Equal(
             s_gone.Concat(s_staying).Select(trainer => trainer.Value).Order(),
             round.Counted.Select(update => update.Member).Order()

@@ -16,7 +16,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Hosting.Agents;
 
-/// <summary>An agent in memory, and a controller's hand to write its tasks and serve its documents. Its programs only wait, and count who runs.</summary>
+/// <summary>
+/// An agent in memory, and a controller's hand to write its tasks and serve its documents. Its programs only wait, and count who runs.
+/// </summary>
 internal sealed class AgentBench : IAsyncDisposable
 {
     public const string Generation = "0123456789ab";
@@ -137,7 +139,9 @@ internal sealed class AgentBench : IAsyncDisposable
         return StopAsync();
     }
 
-    /// <summary>Serves a document of a job of two workers on this agent, trainer_0 with the dataset d and aggregator_0, and gives its hash.</summary>
+    /// <summary>
+    /// Serves a document of a job of two workers on this agent, trainer_0 with the dataset d and aggregator_0, and gives its hash.
+    /// </summary>
     public async Task<string> ServeAsync(
         string job = "study",
         string dataset = """{ "name": "d", "path": "rows.csv", "label": "y" }""",

@@ -8,7 +8,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Hosting.Agents;
 
-/// <summary>A job names files of a device that are not what it says: the fleet reads what is wrong, the device's log also reads what stands there.</summary>
+/// <summary>
+/// A job names files of a device that are not what it says: the fleet reads what is wrong, the device's log also reads what stands there.
+/// </summary>
 [Collection(VirtualClock.Alone)]
 public sealed class DeviceFilesTests : IAsyncLifetime
 {

@@ -6,7 +6,9 @@ using FlameEdge.Live.Settings;
 
 namespace FlameEdge.Tests.Live.Classifying;
 
-/// <summary>A monitor that uses the model of a job: which one is at work, from the first to the third, through trials and restarts.</summary>
+/// <summary>
+/// A monitor that uses the model of a job: which one is at work, from the first to the third, through trials and restarts.
+/// </summary>
 public class JobModelTests
 {
     private static readonly byte[] s_first = LimitModel.File(5, "healthy", "bearing");

@@ -4,7 +4,10 @@ using FlameEdge.Live.Classifying;
 
 namespace FlameEdge.Tests.Live.Classifying;
 
-/// <summary>A model whose file is text: its last class above a limit of the first value, and its first class below. Without a limit its outputs are no numbers.</summary>
+/// <summary>
+/// A model whose file is text: its last class above a limit of the first value, and its first class below. Without a limit its outputs are
+/// no numbers.
+/// </summary>
 internal sealed class LimitModel : IWindowClassifier
 {
     private readonly float _limit;

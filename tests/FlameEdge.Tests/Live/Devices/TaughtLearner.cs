@@ -2,7 +2,9 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Tests.Live.Devices;
 
-/// <summary>A site that takes every window for healthy, as sure as the window's first value says; its neighbour sees a worn bearing.</summary>
+/// <summary>
+/// A site that takes every window for healthy, as sure as the window's first value says; its neighbour sees a worn bearing.
+/// </summary>
 internal sealed class TaughtLearner : IWindowLearner
 {
     public string Job => "presses";

@@ -7,7 +7,9 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Live.HomeAssistant;
 
-/// <summary>The message keeps to the rules of Home Assistant's documentation for device discovery: one unknown key at its root refuses all of it.</summary>
+/// <summary>
+/// The message keeps to the rules of Home Assistant's documentation for device discovery: one unknown key at its root refuses all of it.
+/// </summary>
 public sealed class DeviceAnnouncementTests
 {
     private static readonly string[] s_root =

@@ -13,7 +13,8 @@ public sealed class PooledScaleTests : TemporaryFiles
     [Fact]
     public void Files_on_several_devices_get_the_mean_and_deviation_of_all_their_rows()
     {
-        // 10, 20 and 60 together: mean 30, variance (400 + 100 + 900) / 3. The second file writes the column in another case, the third lacks it.
+        // 10, 20 and 60 together: mean 30, variance (400 + 100 + 900) / 3. The second file writes the column in another case, the third
+        // lacks it.
         var merged = DescriptionMerge
             .Of([Report("a", ("temp", [10, 20]), ("load", [1])), Report("b", ("Temp", [60]), ("load", [3])), Report("c", ("load", [5]))])
             .Description;

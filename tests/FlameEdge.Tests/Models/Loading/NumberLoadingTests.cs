@@ -7,7 +7,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Models.Loading;
 
-/// <summary>Measured values as labels: those of the row, or later ones, with older ones as features. Values are their own times, so that each shows where it comes from.</summary>
+/// <summary>
+/// Measured values as labels: those of the row, or later ones, with older ones as features. Values are their own times, so that each shows
+/// where it comes from.
+/// </summary>
 public class NumberLoadingTests : TemporaryFiles
 {
     private static readonly DatasetLoader s_loader = new();

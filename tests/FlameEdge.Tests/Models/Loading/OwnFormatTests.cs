@@ -94,7 +94,8 @@ public sealed class OwnFormatTests : IDisposable
     {
         var found = new SpecProblems();
         var text = $$"""[{ "name": "machines", "format": "lines", "path": "{{path}}", "partition": {{partition}} }]""";
-        var list = (SpecSequence)JsonSpecReader.Read(System.Text.Encoding.UTF8.GetBytes(text), "agent.json", found)!; // Not null: it is JSON.
+        // Not null: it is JSON.
+        var list = (SpecSequence)JsonSpecReader.Read(System.Text.Encoding.UTF8.GetBytes(text), "agent.json", found)!;
         List<DatasetSpec> parts =
         [
             .. DatasetDeclarations.Read(list, _folder.Path, found, new KindCatalog().AddDatasetFormat("lines", Read)).Values,

@@ -6,7 +6,9 @@ using static FlameEdge.Tests.Models.Loading.ReferenceSpecs;
 
 namespace FlameEdge.Tests.Models.Loading;
 
-/// <summary>The loader's numbers lead to the published curves: a row in the wrong part, a wrong scale or deviation would bend them.</summary>
+/// <summary>
+/// The loader's numbers lead to the published curves: a row in the wrong part, a wrong scale or deviation would bend them.
+/// </summary>
 [Trait("Category", "Golden")]
 public class ReferenceCurveTests
 {
@@ -80,7 +82,8 @@ public class ReferenceCurveTests
         AssertFollows(Reference("beijing-air").GetProperty("fedavg_det_softmax_lr0.3_E5_T30"), curve, test);
     }
 
-    // The reference folder's tolerance: 1e-5 in loss and one test row. The norm is printed with eight digits; 1e-5 leaves room for float features.
+    // The reference folder's tolerance: 1e-5 in loss and one test row. The norm is printed with eight digits; 1e-5 leaves room for float
+    // features.
     private static void AssertFollows(JsonElement reference, IEnumerable<(double Accuracy, double Loss, double Norm)> curve, Dataset test)
     {
         var oneRow = (1.0 / test.Count) + 1e-6;

@@ -110,7 +110,8 @@ public class ReferenceDataTests
                 .Index()
         )
         {
-            // The loader's own mean and deviation, solved from two rows: x = mean + deviation · z. Printed with six decimals; floats carry seven digits.
+            // The loader's own mean and deviation, solved from two rows: x = mean + deviation · z. Printed with six decimals; floats carry
+            // seven digits.
             var (actualMean, actualDeviation) = Recover(raw, standardized, feature);
             Assert.Equal(mean, actualMean, 1e-6 + (Math.Abs(mean) * 2e-6));
             Assert.Equal(deviation, actualDeviation, 1e-6 + (deviation * 2e-6));

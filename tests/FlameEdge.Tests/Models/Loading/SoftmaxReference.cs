@@ -3,7 +3,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Tests.Models.Loading;
 
-/// <summary>The reference data's protocol "DET-FedAvg", written down once more and independently: softmax regression in double, full-batch steps, weighted average.</summary>
+/// <summary>
+/// The reference data's protocol "DET-FedAvg", written down once more and independently: softmax regression in double, full-batch steps,
+/// weighted average.
+/// </summary>
 internal sealed class SoftmaxReference
 {
     private readonly int _classes;

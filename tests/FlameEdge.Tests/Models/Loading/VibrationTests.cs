@@ -68,7 +68,8 @@ public class VibrationTests : TemporaryFiles
     [Fact]
     public void A_tone_is_measured_as_what_it_is()
     {
-        // An amplitude of 3 at 100 Hz, 20 whole periods in the window: rms 3/√2, crest √2, kurtosis 1.5, energy 9/4 at its line (power is counted on one side).
+        // An amplitude of 3 at 100 Hz, 20 whole periods in the window: rms 3/√2, crest √2, kurtosis 1.5, energy 9/4 at its line (power is
+        // counted on one side).
         double[] samples =
         [
             .. Enumerable

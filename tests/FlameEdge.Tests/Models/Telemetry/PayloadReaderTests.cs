@@ -228,7 +228,8 @@ public sealed class PayloadReaderTests
 
         var (samples, _) = Read(settings, "0,good,1\n1000,good,\n2026-01-05T08:00:11Z,bad,3\n");
 
-        Assert.Equal([("good", 0.0), ("bad", 1767600011.0)], samples.Select(found => (found.Label!, found.TimeSeconds!.Value))); // Each line has both.
+        // Each line has both.
+        Assert.Equal([("good", 0.0), ("bad", 1767600011.0)], samples.Select(found => (found.Label!, found.TimeSeconds!.Value)));
         Assert.Equal(
             [
                 [1, None],

@@ -30,7 +30,8 @@ public sealed class WaitingWindowsTests
         var rows = Take(settings, [.. Enumerable.Range(1, 8).Select(static minute => ("a", 60.0 * minute))]);
 
         // The first two windows have no value of two minutes before; the last three wait.
-        Assert.Equal([(180, 360), (240, 420), (300, 480)], rows.Select(static row => ((int)row.Features[0], (int)row.Values![0]))); // They have values.
+        // They have values.
+        Assert.Equal([(180, 360), (240, 420), (300, 480)], rows.Select(static row => ((int)row.Features[0], (int)row.Values![0])));
         Assert.Equal<float[]>([180, -180, 120, 60], rows[0].Features);
         Assert.Equal<IEnumerable<double>?>([180], rows[0].Last);
         Assert.Equal(
@@ -93,7 +94,8 @@ public sealed class WaitingWindowsTests
         var windows = WaitingWindows.MaxPerDevice + 904;
         var rows = Take(Settings("5000s"), [.. Enumerable.Range(0, 5003).Select(static second => ("a", (double)second))]);
 
-        Assert.Equal([(0, 5000), (1, 5001), (2, 5002)], rows.Select(static row => ((int)row.Features[0], (int)row.Values![0]))); // They have values.
+        // They have values.
+        Assert.Equal([(0, 5000), (1, 5001), (2, 5002)], rows.Select(static row => ((int)row.Features[0], (int)row.Values![0])));
         Assert.Equal(windows - WaitingWindows.MaxPerDevice, _dropped.Count(static reason => reason == "too far ahead"));
     }
 

@@ -2,7 +2,9 @@ using FlameEdge.Federated.Aggregation.Robust;
 
 namespace PressAgent;
 
-/// <summary>Combines the devices' changes of the model: of each parameter, the middle between the smallest and the largest change.</summary>
+/// <summary>
+/// Combines the devices' changes of the model: of each parameter, the middle between the smallest and the largest change.
+/// </summary>
 public sealed class MidRange : IRobustRule
 {
     /// <inheritdoc/>

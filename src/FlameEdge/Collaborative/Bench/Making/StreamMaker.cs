@@ -4,7 +4,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Bench.Making;
 
-/// <summary>Makes the streams of a seed by the rules of the stored ones (docs/canoe-method.md): the same sites, shares, phases and lengths, other rows.</summary>
+/// <summary>
+/// Makes the streams of a seed by the rules of the stored ones (docs/canoe-method.md): the same sites, shares, phases and lengths, other
+/// rows.
+/// </summary>
 internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
 {
     private const int Batch = 16;

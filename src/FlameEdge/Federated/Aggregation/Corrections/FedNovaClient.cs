@@ -20,7 +20,9 @@ public sealed class FedNovaClient : ClientCorrection
     /// <param name="learningRate">Size of the local steps, above 0.</param>
     /// <param name="momentum">ρ of the local steps, in [0, 1).</param>
     /// <param name="mu">Proximal μ, at least 0; lr μ must stay below 1.</param>
-    /// <exception cref="ArgumentException">A setting is out of range, or both momentum and μ are set, for which the paper gives no ‖a‖₁.</exception>
+    /// <exception cref="ArgumentException">
+    /// A setting is out of range, or both momentum and μ are set, for which the paper gives no ‖a‖₁.
+    /// </exception>
     public FedNovaClient(ParameterLayout layout, double learningRate, double momentum = 0, double mu = 0)
         : base(layout)
     {

@@ -12,7 +12,9 @@ public sealed class LocalHeads
     private readonly float[] _values;
 
     /// <param name="layout">The model's layout.</param>
-    /// <param name="names">Personal tensors: each name is a tensor's, or the beginning of names before a dot (<c>head</c> for <c>head.weight</c>).</param>
+    /// <param name="names">
+    /// Personal tensors: each name is a tensor's, or the beginning of names before a dot (<c>head</c> for <c>head.weight</c>).
+    /// </param>
     /// <param name="start">The model at the start, of which the personal layers are taken.</param>
     /// <exception cref="ArgumentException">A name means no tensor, or nothing is left to share.</exception>
     public LocalHeads(ParameterLayout layout, IReadOnlyCollection<string> names, ReadOnlySpan<float> start)

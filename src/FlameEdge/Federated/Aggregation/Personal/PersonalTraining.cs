@@ -155,10 +155,18 @@ internal sealed class PersonalTraining : IDisposable
         }
 
         last.Load(_own.Span);
-        return new(_spec.Kind, new ParameterSet(_layout, _own.ToArray()), ScoreAt(SharedAccuracy), ScoreAt(OwnAccuracy), last as IModelExporter);
+        return new(
+            _spec.Kind,
+            new ParameterSet(_layout, _own.ToArray()),
+            ScoreAt(SharedAccuracy),
+            ScoreAt(OwnAccuracy),
+            last as IModelExporter
+        );
 
         EvaluationResult? ScoreAt(int at) =>
-            _heldOut is null ? null : new(_heldOut.Count, _scores[at], _scores[at + 1]) { Numbers = _data.HasNumbers ? NumbersAt(at) : null };
+            _heldOut is null
+                ? null
+                : new(_heldOut.Count, _scores[at], _scores[at + 1]) { Numbers = _data.HasNumbers ? NumbersAt(at) : null };
     }
 
     /// <inheritdoc/>

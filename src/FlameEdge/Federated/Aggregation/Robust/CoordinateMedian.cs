@@ -1,6 +1,8 @@
 namespace FlameEdge.Federated.Aggregation.Robust;
 
-/// <summary>The median of each value over all updates; for an even number the mean of the two in the middle. Every update counts alike.</summary>
+/// <summary>
+/// The median of each value over all updates; for an even number the mean of the two in the middle. Every update counts alike.
+/// </summary>
 /// <seealso href="https://arxiv.org/abs/1803.01498">Yin et al. 2018, definition 1</seealso>
 public sealed class CoordinateMedian : IRobustRule
 {

@@ -3,8 +3,13 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Robust;
 
-/// <summary>The point whose weighted distances to all updates add up to least, by smoothed Weiszfeld steps: z ← Σ bᵢ xᵢ / Σ bᵢ, bᵢ = aᵢ / max(ν, ‖z − xᵢ‖₂), from the weighted mean.</summary>
-/// <remarks>Each step reads the updates twice. It ends when no value moves by more than the tolerance, or after the given number of steps.</remarks>
+/// <summary>
+/// The point whose weighted distances to all updates add up to least, by smoothed Weiszfeld steps: z ← Σ bᵢ xᵢ / Σ bᵢ, bᵢ = aᵢ / max(ν, ‖z
+/// − xᵢ‖₂), from the weighted mean.
+/// </summary>
+/// <remarks>
+/// Each step reads the updates twice. It ends when no value moves by more than the tolerance, or after the given number of steps.
+/// </remarks>
 /// <seealso href="https://arxiv.org/abs/1912.13445">Pillutla, Kakade and Harchaoui 2022, algorithm 2</seealso>
 public sealed class GeometricMedian : IRobustRule
 {

@@ -8,6 +8,8 @@ public interface IRobustRule
     int MinimumCount { get; }
 
     /// <summary>Writes the round's change; <paramref name="result"/> has the length of a row.</summary>
-    /// <exception cref="ArgumentException">There are fewer updates than <see cref="MinimumCount"/>, a length differs, or a value is not finite.</exception>
+    /// <exception cref="ArgumentException">
+    /// There are fewer updates than <see cref="MinimumCount"/>, a length differs, or a value is not finite.
+    /// </exception>
     void Aggregate(IUpdateRows rows, Span<float> result);
 }

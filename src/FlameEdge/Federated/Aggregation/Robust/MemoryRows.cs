@@ -7,7 +7,9 @@ public sealed class MemoryRows : IUpdateRows
 {
     private readonly IReadOnlyList<ReadOnlyMemory<float>> _rows;
 
-    /// <exception cref="ArgumentException">There is no row, lengths differ, or a value is not finite: such updates are refused before any rule sees them.</exception>
+    /// <exception cref="ArgumentException">
+    /// There is no row, lengths differ, or a value is not finite: such updates are refused before any rule sees them.
+    /// </exception>
     public MemoryRows(IReadOnlyList<ReadOnlyMemory<float>> rows)
     {
         if (rows.Count == 0)

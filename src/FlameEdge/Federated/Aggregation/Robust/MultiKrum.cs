@@ -1,10 +1,12 @@
 namespace FlameEdge.Federated.Aggregation.Robust;
 
 /// <summary>
-/// The plain mean of the m updates with the smallest Krum scores: score(i) = sum of squared distances to the n − f − 2 nearest others; the lowest index wins ties.
+/// The plain mean of the m updates with the smallest Krum scores: score(i) = sum of squared distances to the n − f − 2 nearest others; the
+/// lowest index wins ties.
 /// m = 1 is Krum itself.
 /// </summary>
-/// <seealso href="https://arxiv.org/abs/1703.02757">Blanchard et al. 2017, section 4 (Krum) and section 5 (Multi-Krum); n ≥ 2f + 3</seealso>
+/// <seealso href="https://arxiv.org/abs/1703.02757">Blanchard et al. 2017, section 4 (Krum) and section 5 (Multi-Krum); n ≥ 2f +
+/// 3</seealso>
 public sealed class MultiKrum : IRobustRule
 {
     private readonly int _attackers;

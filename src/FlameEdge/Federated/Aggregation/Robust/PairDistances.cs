@@ -26,7 +26,9 @@ internal sealed class PairDistances
         }
     }
 
-    /// <summary>For each of these updates, the sum of its squared distances to the nearest <paramref name="neighbours"/> of the others.</summary>
+    /// <summary>
+    /// For each of these updates, the sum of its squared distances to the nearest <paramref name="neighbours"/> of the others.
+    /// </summary>
     /// <seealso href="https://arxiv.org/abs/1703.02757">Blanchard et al. 2017, the Krum function</seealso>
     public double[] Scores(IReadOnlyList<int> updates, int neighbours)
     {

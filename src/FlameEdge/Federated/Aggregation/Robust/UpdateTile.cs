@@ -64,8 +64,14 @@ internal sealed class UpdateTile
     /// <summary>The window's values of one update; may be overwritten until the next move.</summary>
     public Span<double> this[int row] => _values[row].AsSpan(0, Length);
 
-    /// <summary>Puts every column of the first <paramref name="count"/> rows into ascending order, by exchanges of whole rows: Batcher's merge exchange.</summary>
-    /// <remarks>The comparisons do not depend on the data, so each is two vector operations over the width of the tile. Knuth, TAOCP 3, 5.2.2, algorithm M.</remarks>
+    /// <summary>
+    /// Puts every column of the first <paramref name="count"/> rows into ascending order, by exchanges of whole rows: Batcher's merge
+    /// exchange.
+    /// </summary>
+    /// <remarks>
+    /// The comparisons do not depend on the data, so each is two vector operations over the width of the tile. Knuth, TAOCP 3, 5.2.2,
+    /// algorithm M.
+    /// </remarks>
     public void SortColumns(int count)
     {
         Span<double> lower = stackalloc double[Width];
@@ -100,7 +106,9 @@ internal sealed class UpdateTile
         }
     }
 
-    /// <summary>Puts the rows of these updates first, in ascending order of index; the window's other rows are lost until the next move.</summary>
+    /// <summary>
+    /// Puts the rows of these updates first, in ascending order of index; the window's other rows are lost until the next move.
+    /// </summary>
     public void Keep(ReadOnlySpan<int> ascending)
     {
         for (var i = 0; i < ascending.Length; i++)

@@ -7,7 +7,9 @@ namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 /// <summary>The payload of a Sparkplug B message. The numbers of its fields are those of the schema in Sparkplug 3.0.</summary>
 internal sealed class SparkplugMessage
 {
-    /// <summary>The maximum payload size. A birth lists all metrics of a machine controller, so it may be larger than other messages.</summary>
+    /// <summary>
+    /// The maximum payload size. A birth lists all metrics of a machine controller, so it may be larger than other messages.
+    /// </summary>
     public const int LargestBytes = 1 << 20;
 
     /// <summary>The maximum number of metrics in one message, including those in templates.</summary>

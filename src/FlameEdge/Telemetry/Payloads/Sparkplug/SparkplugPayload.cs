@@ -44,7 +44,9 @@ internal sealed class SparkplugPayload : IPayloadFormat
             case "NDATA" or "DDATA":
                 return MessageOf(payload, faults) is { } data ? ReadData(parts, data, faults) : [];
             default:
-                faults.Add(string.Empty, static () => $"the topic is not a Sparkplug B topic; set 'filter' to {WholeFilter} with your group");
+                faults.Add(string.Empty, static () =>
+                    $"the topic is not a Sparkplug B topic; set 'filter' to {WholeFilter} with your group"
+                );
                 return [];
         }
     }

@@ -5,7 +5,10 @@ namespace FlameEdge.Tests.Federated.Aggregation.Corrections;
 /// <summary>Writes the gradient of a client's loss at the given parameters.</summary>
 internal delegate void Gradient(ReadOnlySpan<float> parameters, Span<double> gradient);
 
-/// <summary>Local steps as the engines make them, by plain loops: g = gradient + proximal (p − received) + correction; v = momentum v + g; p −= lr v.</summary>
+/// <summary>
+/// Local steps as the engines make them, by plain loops: g = gradient + proximal (p − received) + correction; v = momentum v + g; p −= lr
+/// v.
+/// </summary>
 internal static class LocalSteps
 {
     public static float[] Run(

@@ -4,7 +4,10 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Tests.Federated.Aggregation.Corrections;
 
-/// <summary>Softmax regression of the reference data's protocol on one client's rows: gradient and score. Parameters: weight [features, classes], then bias [classes].</summary>
+/// <summary>
+/// Softmax regression of the reference data's protocol on one client's rows: gradient and score. Parameters: weight [features, classes],
+/// then bias [classes].
+/// </summary>
 internal sealed class SoftmaxClient
 {
     private readonly Dataset _data;
