@@ -51,7 +51,8 @@ public class PredictedScoreTests
         var common = standardize.EndsWith("pooled", StringComparison.Ordinal) ? "standardize: { like: machines }" : standardize;
         bench.Write(
             "job.yaml",
-            $"{Head}  - {{ name: machines, devices: [press, lathe], path: '{{device}}.csv', {columns}, {standardize} }}\n  - {{ name: test, path: test.csv, {columns}, {common} }}\n"
+            $"{Head}  - {{ name: machines, devices: [press, lathe], path: '{{device}}.csv', {columns}, {standardize} }}\n  - {{ "
+                + $"name: test, path: test.csv, {columns}, {common} }}\n"
         );
         var generator = new PortableRandom(14);
         foreach (var (file, rows) in new[] { ("press.csv", 200), ("lathe.csv", 150), ("test.csv", 300) })
@@ -115,7 +116,8 @@ public class PredictedScoreTests
         const string Test = "format: vibration, generator: { sites: 2, windows: 60, site: -1, test: 1 }";
         bench.Write(
             "job.yaml",
-            $"{Head}  - {{ name: machines, format: vibration, devices: [press, lathe], generator: {{ sites: 2, windows: 60 }}, standardize: pooled }}\n  - {{ name: test, {Test}, standardize: {{ like: machines }} }}\n"
+            $"{Head}  - {{ name: machines, format: vibration, devices: [press, lathe], generator: {{ sites: 2, windows: 60 }}, "
+                + $"standardize: pooled }}\n  - {{ name: test, {Test}, standardize: {{ like: machines }} }}\n"
         );
 
         var own = await MatrixOfRunAsync(bench);

@@ -130,7 +130,8 @@ public class VerbTests : Tool
 
         Assert.Equal((2, ""), (exit, output));
         Assert.Contains(
-            $"{path}:8:16: role 'aggregator': this program does not include the program 'hub'; use aggregator, asynchronous-aggregator, coordinator, directory, hybrid-trainer, middle-aggregator, ring-trainer, site, trainer",
+            $"{path}:8:16: role 'aggregator': this program does not include the program 'hub'; use aggregator, "
+                + $"asynchronous-aggregator, coordinator, directory, hybrid-trainer, middle-aggregator, ring-trainer, site, trainer",
             error,
             StringComparison.Ordinal
         );

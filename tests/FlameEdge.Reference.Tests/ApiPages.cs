@@ -77,7 +77,9 @@ internal static class ApiPages
     {
         var page = new Markdown("Types and members for C#", "the XML comments in src");
         page.Paragraph(
-            "[csharp.md](../../csharp.md) shows how to use FlameEdge in a program. These pages list all public types of each package. The package `FlameEdge` also brings `FlameEdge.Core`, `FlameEdge.Mqtt`, `FlameEdge.Onnx` and `FlameEdge.LiteDb`."
+            "[csharp.md](../../csharp.md) shows how to use FlameEdge in a program. These pages list all public types of each "
+                + "package. The package `FlameEdge` also brings `FlameEdge.Core`, `FlameEdge.Mqtt`, `FlameEdge.Onnx` and "
+                + "`FlameEdge.LiteDb`."
         );
         page.Table(
             ["package", "what it is for"],

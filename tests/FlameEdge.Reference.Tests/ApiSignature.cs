@@ -40,7 +40,8 @@ internal static class ApiSignature
             : type.IsInterface ? "interface"
             : type.IsValueType
                 ? $"{(type.IsDefined(typeof(IsReadOnlyAttribute)) ? "readonly " : string.Empty)}{(isRecord ? "record " : string.Empty)}struct"
-            : $"{(type.IsAbstract && type.IsSealed ? "static " : type.IsAbstract ? "abstract " : type.IsSealed ? "sealed " : string.Empty)}{(isRecord ? "record" : "class")}";
+            : $"{(type.IsAbstract && type.IsSealed ? "static " : type.IsAbstract ? "abstract " : type.IsSealed ? "sealed " : string.Empty)}"
+                + $"{(isRecord ? "record" : "class")}";
         var parents = new[] { type.BaseType }
             .Concat(type.GetInterfaces().Except(type.BaseType?.GetInterfaces() ?? []))
             .OfType<Type>()
@@ -63,8 +64,10 @@ internal static class ApiSignature
         member switch
         {
             FieldInfo { DeclaringType.IsEnum: true } => $"{member.Name},",
-            FieldInfo field =>
-                $"{Access(member, field.IsPublic)}{(field.IsLiteral ? "const " : field.IsStatic ? "static readonly " : field.IsInitOnly ? "readonly " : string.Empty)}{CSharpName.Of(field.FieldType, s_nullability.Create(field), field)} {field.Name}{(field.IsLiteral ? $" = {Value(field.GetRawConstantValue())}" : string.Empty)};",
+            FieldInfo field => $"{Access(member, field.IsPublic)}"
+                + $"{(field.IsLiteral ? "const " : field.IsStatic ? "static readonly " : field.IsInitOnly ? "readonly " : string.Empty)}"
+                + $"{CSharpName.Of(field.FieldType, s_nullability.Create(field), field)} {field.Name}"
+                + $"{(field.IsLiteral ? $" = {Value(field.GetRawConstantValue())}" : string.Empty)};",
             PropertyInfo property when Of(property) is var text => text
                 + (usual is null || text.Contains(" required ", StringComparison.Ordinal) ? string.Empty : DefaultOf(property, usual)),
             EventInfo happening =>
@@ -79,7 +82,10 @@ internal static class ApiSignature
 
     /// <summary>A method's result, name and parameters.</summary>
     public static string Of(MethodInfo method, string name) =>
-        $"{(method.Name is "op_Implicit" or "op_Explicit" ? string.Empty : CSharpName.Of(method.ReturnType, s_nullability.Create(method.ReturnParameter), method.ReturnParameter) + " ")}{name}{(method.IsGenericMethod ? $"<{string.Join(", ", method.GetGenericArguments().Select(type => type.Name))}>" : string.Empty)}({Parameters(method)})";
+        $"{(method.Name is "op_Implicit" or "op_Explicit" ? string.Empty : CSharpName.Of(method.ReturnType, s_nullability.Create(method.ReturnParameter), method.ReturnParameter) + " ")}"
+        + $"{name}"
+        + $"{(method.IsGenericMethod ? $"<{string.Join(", ", method.GetGenericArguments().Select(type => type.Name))}>" : string.Empty)}("
+        + $"{Parameters(method)})";
 
     private static string Of(PropertyInfo property)
     {
@@ -93,7 +99,9 @@ internal static class ApiSignature
                 ? " init;"
                 : " set;"
             : string.Empty; // Seen, so it is there.
-        return $"{Access(property, seen.Exists(method => method.IsPublic))}{Modifiers(seen[0])}{isRequired}{CSharpName.Of(property.PropertyType, s_nullability.Create(property), property)} {name} {{{(IsSeen(property.GetMethod) ? " get;" : string.Empty)}{set} }}";
+        return $"{Access(property, seen.Exists(method => method.IsPublic))}{Modifiers(seen[0])}{isRequired}"
+            + $"{CSharpName.Of(property.PropertyType, s_nullability.Create(property), property)} {name} {{"
+            + $"{(IsSeen(property.GetMethod) ? " get;" : string.Empty)}{set} }}";
     }
 
     /// <summary>What a settable property has from the start, where that is something and can be written in a few words.</summary>
@@ -166,7 +174,8 @@ internal static class ApiSignature
                         : parameter.IsIn
                             ? "in "
                             : "ref ";
-                return $"{way}{CSharpName.Of(parameter.ParameterType, s_nullability.Create(parameter), parameter)} {parameter.Name}{(!parameter.HasDefaultValue ? string.Empty : parameter is { DefaultValue: null, ParameterType.IsValueType: false } ? " = null" : $" = {Value(parameter.DefaultValue)}")}";
+                return $"{way}{CSharpName.Of(parameter.ParameterType, s_nullability.Create(parameter), parameter)} {parameter.Name}"
+                    + $"{(!parameter.HasDefaultValue ? string.Empty : parameter is { DefaultValue: null, ParameterType.IsValueType: false } ? " = null" : $" = {Value(parameter.DefaultValue)}")}";
             })
         );
 

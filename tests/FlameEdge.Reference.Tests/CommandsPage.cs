@@ -33,7 +33,8 @@ internal static class CommandsPage
     {
         var page = new Markdown("Commands", "the descriptions of commands and options in src");
         page.Paragraph(
-            "`flame-edge` is the tool for people who write jobs and run a fleet. `flame-edge-agent` is the program on a device. `--help` shows the same texts as this page."
+            "`flame-edge` is the tool for people who write jobs and run a fleet. `flame-edge-agent` is the program on a device. "
+                + "`--help` shows the same texts as this page."
         );
         page.Paragraph(
             """
@@ -78,7 +79,9 @@ internal static class CommandsPage
     {
         page.Heading(2, BrokerHeading);
         page.Paragraph(
-            $"Commands that connect to a broker take these options. All but `run` also take them from environment variables, and from the file `{SettingsFile.DefaultName}` in the current folder. `--config FILE` or `FLAMEEDGE_CONFIG` names another file."
+            $"Commands that connect to a broker take these options. All but `run` also take them from environment variables, and "
+                + $"from the file `{SettingsFile.DefaultName}` in the current folder. `--config FILE` or `FLAMEEDGE_CONFIG` names "
+                + $"another file."
         );
         page.Code(
             "json",
@@ -90,7 +93,8 @@ internal static class CommandsPage
         WriteShared(page, s_shared[BrokerHeading]);
         page.Heading(2, FleetHeading);
         page.Paragraph(
-            $"Commands that work with a running fleet also take these options, in the same ways. For `flame-edge controller`, the key `controller` gives the name of the controller itself."
+            $"Commands that work with a running fleet also take these options, in the same ways. For `flame-edge controller`, the "
+                + $"key `controller` gives the name of the controller itself."
         );
         WriteShared(page, s_shared[FleetHeading]);
     }
@@ -117,7 +121,8 @@ internal static class CommandsPage
         page.Heading(2, name);
         page.Paragraph(verb.Description!); // Every command has a description.
         page.Paragraph(
-            $"`{name}{string.Concat(verb.Arguments.Select(Place))}{string.Concat(verb.Options.Where(option => option.Required).Select(option => $" {NameOf(option)}"))} [options]`"
+            $"`{name}{string.Concat(verb.Arguments.Select(Place))}"
+                + $"{string.Concat(verb.Options.Where(option => option.Required).Select(option => $" {NameOf(option)}"))} [options]`"
         );
         string[] shared =
         [

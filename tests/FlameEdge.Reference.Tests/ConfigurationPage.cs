@@ -20,7 +20,8 @@ internal static partial class ConfigurationPage
             "ConfigKeys.cs, TelemetrySettings.cs, MonitorSettings.cs, AgentPolicy.cs and docs/*.schema.json"
         );
         page.Paragraph(
-            "[configuration.md](../configuration.md) shows where these keys can stand, and which place counts before another. A dot separates the levels: `broker.url` is `{ \"broker\": { \"url\": … } }`."
+            "[configuration.md](../configuration.md) shows where these keys can stand, and which place counts before another. A "
+                + "dot separates the levels: `broker.url` is `{ \"broker\": { \"url\": … } }`."
         );
         page.Paragraph(
             "The column *remote* has the keys that operators can set through the broker. *Next start* means that the agent uses the new value after a restart."

@@ -11,7 +11,8 @@ internal static class JobFilePage
         using var schema = JsonDocument.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "job.schema.json")));
         var page = new Markdown("Keys of a job file", "docs/job.schema.json");
         page.Paragraph(
-            "A job file is YAML or JSON. [job-file.md](../job-file.md) shows how to write one. Editors that know JSON Schema read these texts from [job.schema.json](../job.schema.json)."
+            "A job file is YAML or JSON. [job-file.md](../job-file.md) shows how to write one. Editors that know JSON Schema "
+                + "read these texts from [job.schema.json](../job.schema.json)."
         );
         page.Paragraph(
             """

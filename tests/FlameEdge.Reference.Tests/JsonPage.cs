@@ -106,7 +106,8 @@ internal sealed class JsonPage(Markdown page)
                 [
                     "`counts`",
                     "list of lists",
-                    "A list for each class: how many of its rows the model took for the first class, the second and so on. Missing above 256 classes, or if it does not fit.",
+                    "A list for each class: how many of its rows the model took for the first class, the second and so on. "
+                        + "Missing above 256 classes, or if it does not fit.",
                 ],
             ]
         );

@@ -17,7 +17,8 @@ internal static class MetricsPage
         json.Write(typeof(AgentMetrics), "Agent metrics", 3);
         page.Heading(2, "Jobs");
         page.Paragraph(
-            "`flame-edge run` writes the figures of all rounds to `result.json`. While a job runs, the [newest round](topics.md#round) stands under `flameedge/job/{job}/{agent}/round`."
+            "`flame-edge run` writes the figures of all rounds to `result.json`. While a job runs, the [newest "
+                + "round](topics.md#round) stands under `flameedge/job/{job}/{agent}/round`."
         );
         json.Write(typeof(JobResult), "Result", 3);
         return page.ToString();

@@ -50,7 +50,8 @@ internal static class TopicsPage
         ("warm", "The warm-up is over. Only in `events.jsonl`.", string.Empty),
         (
             "score",
-            "A score on the evaluation rows. The broker gets the one after a `request`, and the one 20 batches after help was accepted. `events.jsonl` has all.",
+            "A score on the evaluation rows. The broker gets the one after a `request`, and the one 20 batches after help was "
+                + "accepted. `events.jsonl` has all.",
             "`accuracy` or `error`"
         ),
         ("done", "The site has come to the end of its data.", string.Empty),
@@ -60,7 +61,8 @@ internal static class TopicsPage
     {
         var page = new Markdown("Topics and messages", "the summaries of the message types in src, and TopicList.cs");
         page.Paragraph(
-            "FlameEdge uses MQTT. Messages for people and tools are JSON, and this page lists them. [protocol.md](../protocol.md) has the binary messages in which models travel."
+            "FlameEdge uses MQTT. Messages for people and tools are JSON, and this page lists them. "
+                + "[protocol.md](../protocol.md) has the binary messages in which models travel."
         );
         page.Paragraph(
             """

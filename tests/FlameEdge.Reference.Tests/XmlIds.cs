@@ -20,7 +20,9 @@ internal static class XmlIds
             FieldInfo => $"F:{owner}.{member.Name}",
             ConstructorInfo constructor => $"M:{owner}.#ctor{Parameters(constructor.GetParameters())}",
             MethodInfo method =>
-                $"M:{owner}.{method.Name}{(method.IsGenericMethod ? $"``{method.GetGenericArguments().Length}" : string.Empty)}{Parameters(method.GetParameters())}{(method.Name is "op_Implicit" or "op_Explicit" ? $"~{Reference(method.ReturnType)}" : string.Empty)}",
+                $"M:{owner}.{method.Name}{(method.IsGenericMethod ? $"``{method.GetGenericArguments().Length}" : string.Empty)}"
+                    + $"{Parameters(method.GetParameters())}"
+                    + $"{(method.Name is "op_Implicit" or "op_Explicit" ? $"~{Reference(method.ReturnType)}" : string.Empty)}",
             _ => throw new ArgumentException($"{member} has no documentation", nameof(member)),
         };
     }

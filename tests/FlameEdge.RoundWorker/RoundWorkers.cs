@@ -59,7 +59,9 @@ public static class RoundWorkers
             Tell(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"round {round.Round} {Stopwatch.GetTimestamp()} {round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)} {round.BytesUp} {round.BytesDown} {round.Model}"
+                    $"round {round.Round} {Stopwatch.GetTimestamp()} "
+                        + $"{round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)} {round.BytesUp} {round.BytesDown} "
+                        + $"{round.Model}"
                 )
             );
 

@@ -216,7 +216,9 @@ internal static class AlgorithmCurves
             writer.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"| {line.Case.Name} | {line.Rate} | {string.Join(" | ", shown.Select(round => line.Accuracies[round - 1].ToString("0.000", CultureInfo.InvariantCulture)))} | {line.Results.Min(result => result.Rounds[^1].Accuracy ?? 0):0.000} | {counted:0.0} |"
+                    $"| {line.Case.Name} | {line.Rate} | "
+                        + $"{string.Join(" | ", shown.Select(round => line.Accuracies[round - 1].ToString("0.000", CultureInfo.InvariantCulture)))} | "
+                        + $"{line.Results.Min(result => result.Rounds[^1].Accuracy ?? 0):0.000} | {counted:0.0} |"
                 )
             );
         }

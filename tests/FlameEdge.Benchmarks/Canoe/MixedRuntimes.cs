@@ -45,7 +45,8 @@ internal static class MixedRuntimes
             output.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"| {row.Method} | {string.Join(' ', row.Batches)} | {row.MedianRatio:0.0} / {row.RatioOfMeans:0.0} | {row.Area.Method:0.000} | {row.WorstSeed:+0.000;-0.000;0.000} | {row.PayloadBytes:0} |"
+                    $"| {row.Method} | {string.Join(' ', row.Batches)} | {row.MedianRatio:0.0} / {row.RatioOfMeans:0.0} | "
+                        + $"{row.Area.Method:0.000} | {row.WorstSeed:+0.000;-0.000;0.000} | {row.PayloadBytes:0} |"
                 )
             );
         }

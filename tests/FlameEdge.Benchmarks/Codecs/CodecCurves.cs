@@ -122,7 +122,9 @@ internal static class CodecCurves
             writer.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"| {name} | {accuracy:0.0000} | {(accuracy - plain) * 100:+0.00;-0.00;0} | {bytes / 1e6:0.000} | {plainBytes / bytes:0.0} × | {Saving(results, round => round.UpdateBytes):0.0} × | {Saving(results, round => round.ModelBytes):0.0} × |"
+                    $"| {name} | {accuracy:0.0000} | {(accuracy - plain) * 100:+0.00;-0.00;0} | {bytes / 1e6:0.000} | "
+                        + $"{plainBytes / bytes:0.0} × | {Saving(results, round => round.UpdateBytes):0.0} × | "
+                        + $"{Saving(results, round => round.ModelBytes):0.0} × |"
                 )
             );
         }
@@ -134,7 +136,8 @@ internal static class CodecCurves
         writer.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"top-k 1%: {plainBytes / sparseBytes:0.0} × fewer bytes for {(plain - sparse) * 100:0.00} points (wanted: at least {LeastSaving:0} × for at most {LargestLoss * 100:0}){(holds ? "" : " **missed**")}"
+                $"top-k 1%: {plainBytes / sparseBytes:0.0} × fewer bytes for {(plain - sparse) * 100:0.00} points (wanted: at "
+                    + $"least {LeastSaving:0} × for at most {LargestLoss * 100:0}){(holds ? "" : " **missed**")}"
             )
         );
         writer.WriteLine();

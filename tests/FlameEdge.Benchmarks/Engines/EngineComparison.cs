@@ -20,7 +20,8 @@ internal static class EngineComparison
     {
         var isMet = true;
         output.WriteLine(
-            "| model, batch | onnx samples/CPU s | torch samples/CPU s | ratio | at least | onnx bytes/step | torch bytes/step | onnx peak MB | torch peak MB | ratio | at most |"
+            "| model, batch | onnx samples/CPU s | torch samples/CPU s | ratio | at least | onnx bytes/step | torch bytes/step | "
+                + "onnx peak MB | torch peak MB | ratio | at most |"
         );
         output.WriteLine("|---|---|---|---|---|---|---|---|---|---|---|");
         foreach (var (model, batch, must) in s_cases)
@@ -39,7 +40,11 @@ internal static class EngineComparison
             output.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"| {model}, {batch} | {Median(onnx.Select(run => run.SamplesPerCpuSecond)):N0} | {Median(torch.Select(run => run.SamplesPerCpuSecond)):N0} | {speed:0.00} ({Range(onnx, torch)}) | {must:0.0} | {Median(onnx.Select(run => run.BytesPerStep)):0} | {Median(torch.Select(run => run.BytesPerStep)):0} | {Median(onnx.Select(run => run.PeakKilobytes / 1024.0)):0} | {Median(torch.Select(run => run.PeakKilobytes / 1024.0)):0} | {memory:0.00} | 0.6 |"
+                    $"| {model}, {batch} | {Median(onnx.Select(run => run.SamplesPerCpuSecond)):N0} | "
+                        + $"{Median(torch.Select(run => run.SamplesPerCpuSecond)):N0} | {speed:0.00} ({Range(onnx, torch)}) | {must:0.0} | "
+                        + $"{Median(onnx.Select(run => run.BytesPerStep)):0} | {Median(torch.Select(run => run.BytesPerStep)):0} | "
+                        + $"{Median(onnx.Select(run => run.PeakKilobytes / 1024.0)):0} | "
+                        + $"{Median(torch.Select(run => run.PeakKilobytes / 1024.0)):0} | {memory:0.00} | 0.6 |"
                 )
             );
             output.Flush();

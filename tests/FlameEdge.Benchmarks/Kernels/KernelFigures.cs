@@ -116,7 +116,8 @@ internal sealed class KernelFigures : IDisposable
             writer.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"| {name} | {median * 1e3:0.00} | {bytes / median / 1e9:0.0} | {median / best:0.00} | {times[name].Least * 1e3:0.00} | {times[name].Least / least:0.00} |"
+                    $"| {name} | {median * 1e3:0.00} | {bytes / median / 1e9:0.0} | {median / best:0.00} | "
+                        + $"{times[name].Least * 1e3:0.00} | {times[name].Least / least:0.00} |"
                 )
             );
         }

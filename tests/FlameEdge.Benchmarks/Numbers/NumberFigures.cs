@@ -85,7 +85,9 @@ internal static class NumberFigures
         writer.WriteLine(
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"| {title} | {Text(rivals.Mean)} | {(rivals.Last is { } last ? Text(last) : "not known")} | {Text(own)} | {Text(central)} | {Text(best)} | **{Text(federated)}** | {mae * 100:+0.0;-0.0;0.0} / {rmse * 100:+0.0;-0.0;0.0} %{(isKept ? "" : " **missed**")} |"
+                $"| {title} | {Text(rivals.Mean)} | {(rivals.Last is { } last ? Text(last) : "not known")} | {Text(own)} | "
+                    + $"{Text(central)} | {Text(best)} | **{Text(federated)}** | {mae * 100:+0.0;-0.0;0.0} / {rmse * 100:+0.0;-0.0;0.0} %"
+                    + $"{(isKept ? "" : " **missed**")} |"
             )
         );
         return isKept;

@@ -39,7 +39,10 @@ internal static class ReadingFigures
             output.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"| {size:0} | {size / Median(loader.Select(run => run.Again)):0} | {size / Median(loader.Select(run => run.First)):0} | {size / Median(library.Select(run => run.Again)):0} | {Median(library.Zip(loader, (other, own) => other.Again / own.Again)):0.00} | {memory:0} | {features:0} | {memory / features:0.0} |"
+                    $"| {size:0} | {size / Median(loader.Select(run => run.Again)):0} | "
+                        + $"{size / Median(loader.Select(run => run.First)):0} | {size / Median(library.Select(run => run.Again)):0} | "
+                        + $"{Median(library.Zip(loader, (other, own) => other.Again / own.Again)):0.00} | {memory:0} | {features:0} | "
+                        + $"{memory / features:0.0} |"
                 )
             );
         }

@@ -53,7 +53,8 @@ internal static class RoundsBench
             output.WriteLine(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"| {played} | {RoundFigures.Median(calm.Seconds):0.00} | {killed.Seconds[^1]:0.00} | {again / 1e6:0.0} | {again / uploads:0.0%} | {killed.Counted} | {(killed.Model == calm.Model ? "identical" : "DIFFERENT")} |"
+                    $"| {played} | {RoundFigures.Median(calm.Seconds):0.00} | {killed.Seconds[^1]:0.00} | {again / 1e6:0.0} | "
+                        + $"{again / uploads:0.0%} | {killed.Counted} | {(killed.Model == calm.Model ? "identical" : "DIFFERENT")} |"
                 )
             );
             output.Flush();
@@ -87,7 +88,12 @@ internal static class RoundsBench
         var needed = job.Codec == "float32" ? bytes / job.NeededBytes : double.NaN;
         return string.Create(
             CultureInfo.InvariantCulture,
-            $"| {figures.Case} | {RoundFigures.Median(figures.Seconds):0.000} | {RoundFigures.Median(figures.FloorSeconds):0.000} | {figures.Ratio:0.00} | {RoundFigures.Median(figures.AggregatorCpuSeconds):0.00} | {RoundFigures.Median(figures.WorkersCpuSeconds):0.00} | {RoundFigures.Median(figures.BrokerCpuSeconds):0.00} | {bytes / 1e6:0.0} | {needed:0.000} | {figures.AggregatorPeakBytes / 1e6:0} | {figures.TrainerPeakBytes / 1e6:0} | {figures.Counted} | {RoundFigures.Median(figures.LoopbackPackets):0} | {string.Join(" ", figures.Seconds.Select(second => second.ToString("0.00", CultureInfo.InvariantCulture)))} |"
+            $"| {figures.Case} | {RoundFigures.Median(figures.Seconds):0.000} | {RoundFigures.Median(figures.FloorSeconds):0.000} | "
+                + $"{figures.Ratio:0.00} | {RoundFigures.Median(figures.AggregatorCpuSeconds):0.00} | "
+                + $"{RoundFigures.Median(figures.WorkersCpuSeconds):0.00} | {RoundFigures.Median(figures.BrokerCpuSeconds):0.00} | "
+                + $"{bytes / 1e6:0.0} | {needed:0.000} | {figures.AggregatorPeakBytes / 1e6:0} | {figures.TrainerPeakBytes / 1e6:0} | "
+                + $"{figures.Counted} | {RoundFigures.Median(figures.LoopbackPackets):0} | "
+                + $"{string.Join(" ", figures.Seconds.Select(second => second.ToString("0.00", CultureInfo.InvariantCulture)))} |"
         );
     }
 }

@@ -47,7 +47,8 @@ internal static partial class UnevenFleet
                 writer.WriteLine(
                     string.Create(
                         CultureInfo.InvariantCulture,
-                        $"| {one.Name} | {seconds:0.0} | {rounds:0} | {Median([.. runs.Select(run => run.Seconds / run.Rounds)]):0.00} | {first / seconds:0.00} × |"
+                        $"| {one.Name} | {seconds:0.0} | {rounds:0} | "
+                            + $"{Median([.. runs.Select(run => run.Seconds / run.Rounds)]):0.00} | {first / seconds:0.00} × |"
                     )
                 );
             }

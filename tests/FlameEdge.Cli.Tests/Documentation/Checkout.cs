@@ -35,7 +35,9 @@ internal sealed partial class Checkout : IDisposable
         Offer("flame-edge", $"exec timeout {seconds} dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' \"$@\"");
         Offer(
             "flame-edge-agent",
-            $"exec timeout {seconds} {(NativeAgent.Published is { } agent ? $"'{agent}'" : $"dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll")}'")} \"$@\""
+            $"exec timeout {seconds} "
+                + $"{(NativeAgent.Published is { } agent ? $"'{agent}'" : $"dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll")}'")} "
+                + $"\"$@\""
         );
         Offer("mosquitto", $"exec timeout {seconds} '{Mosquitto.Find()}' \"$@\"");
         foreach (var client in new[] { "mosquitto_pub", "mosquitto_sub" })

@@ -41,7 +41,8 @@ internal static partial class PageRun
         return Failure().Match(output) is { Success: true } failure
                 ?
                 [
-                    $"{page.Name}:{failure.Groups["line"].Value}: the command ended with exit code {failure.Groups["code"].Value}:\n{Last(output[..failure.Index])}",
+                    $"{page.Name}:{failure.Groups["line"].Value}: the command ended with exit code {failure.Groups["code"].Value}:\n"
+                        + $"{Last(output[..failure.Index])}",
                 ]
             : code != 0 ? [$"{page.Name}: the shell ended with exit code {code}:\n{Last(output)}"]
             : [.. Missing(page, runs, output)];

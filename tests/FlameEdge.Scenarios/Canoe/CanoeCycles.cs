@@ -77,7 +77,8 @@ public class CanoeCycles
             _failures++;
             outcome = error.Message.ReplaceLineEndings(" ");
             Console.WriteLine(
-                $"{outcome}\n{fleet.History}\n{string.Join('\n', CanoeProcesses.Told(fleet, CanoeProcesses.Target).Where(happened => happened.Event != "score"))}"
+                $"{outcome}\n{fleet.History}\n"
+                    + $"{string.Join('\n', CanoeProcesses.Told(fleet, CanoeProcesses.Target).Where(happened => happened.Event != "score"))}"
             );
         }
 

@@ -51,7 +51,8 @@ public class CanoeIdleTests
             perBatch < 5,
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"{perBatch:0.00} bytes per batch and site: {string.Join(", ", moved.Where(pair => pair.Value > 0).Select(pair => $"{pair.Key.Name} {pair.Key.Channel} {pair.Value}"))}"
+                $"{perBatch:0.00} bytes per batch and site: "
+                    + $"{string.Join(", ", moved.Where(pair => pair.Value > 0).Select(pair => $"{pair.Key.Name} {pair.Key.Channel} {pair.Value}"))}"
             )
         );
     }

@@ -53,7 +53,8 @@ internal static class CanoeProcesses
             {
                 Assert.True(
                     served.IsSubsetOf(happened.Classes!),
-                    $"{Target} came back with [{string.Join(", ", happened.Classes!)}] after [{string.Join(", ", served)}] had been acknowledged\n{fleet.History}"
+                    $"{Target} came back with [{string.Join(", ", happened.Classes!)}] after [{string.Join(", ", served)}] had "
+                        + $"been acknowledged\n{fleet.History}"
                 );
             }
             else if (happened is { Event: "verdict", Accepted: true })

@@ -50,7 +50,9 @@ internal sealed record ReferenceCurve(int TestRows, IReadOnlyList<ReferenceRound
         }
 
         TestContext.Current.TestOutputHelper?.WriteLine(
-            $"{result.Job}: loss within {Rounds.Zip(result.Rounds).Max(pair => Math.Abs(pair.First.Loss - pair.Second.Loss!.Value)):0.0e+0} over {Rounds.Count} rounds"
+            $"{result.Job}: loss within "
+                + $"{Rounds.Zip(result.Rounds).Max(pair => Math.Abs(pair.First.Loss - pair.Second.Loss!.Value)):0.0e+0} over "
+                + $"{Rounds.Count} rounds"
         );
     }
 }

@@ -44,12 +44,14 @@ public sealed class AppliedRightsTests
         var end = await ApplyAsync("press-1", "chief", "--remove");
 
         Assert.Matches(
-            "^added: boss with \\d+ rights\nadded: press-1 with \\d+ rights\nadded: press-2 with \\d+ rights\nmosquitto disconnects .*\nrights of 3 users given, 0 commands refused\n$",
+            "^added: boss with \\d+ rights\nadded: press-1 with \\d+ rights\nadded: press-2 with \\d+ rights\nmosquitto "
+                + "disconnects .*\nrights of 3 users given, 0 commands refused\n$",
             first
         );
         Assert.Equal("rights of 3 users given, 0 commands refused\n", same);
         Assert.Matches(
-            "^added: chief .*\nnot on the list, but keep their rights: (boss, press-2|press-2, boss)\\. --remove deletes them\nmosquitto disconnects .*\nrights of 2 users given, 0 commands refused\n$",
+            "^added: chief .*\nnot on the list, but keep their rights: (boss, press-2|press-2, boss)\\. --remove deletes "
+                + "them\nmosquitto disconnects .*\nrights of 2 users given, 0 commands refused\n$",
             part
         );
         Assert.Matches(

@@ -42,7 +42,8 @@ public class FleetKillCycles
         var report =
             string.Create(
                 CultureInfo.InvariantCulture,
-                $"{_table}\n\nAn aggregator whose agent was gone ran elsewhere after {Seconds(_moves.DefaultIfEmpty().Min())} to {Seconds(slowest)} s (lease {Seconds(FleetKill.Lease)} s; at most the lease and 10 s are allowed). "
+                $"{_table}\n\nAn aggregator whose agent was gone ran elsewhere after {Seconds(_moves.DefaultIfEmpty().Min())} to "
+                    + $"{Seconds(slowest)} s (lease {Seconds(FleetKill.Lease)} s; at most the lease and 10 s are allowed). "
             )
             + string.Create(
                 CultureInfo.InvariantCulture,
@@ -90,7 +91,8 @@ public class FleetKillCycles
             failure is null
         );
         Console.WriteLine(
-            $"{what}, seed {seed}: {done} kills, {(failure is null ? "bit-identical, nothing ran twice at once" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} kills, {_table.Failures} failures"
+            $"{what}, seed {seed}: {done} kills, {(failure is null ? "bit-identical, nothing ran twice at once" : "FAILED")}, "
+                + $"{Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} kills, {_table.Failures} failures"
         );
         return Math.Max(done, failure is null ? 0 : 1);
     }

@@ -105,7 +105,8 @@ public class KillCycles
 
         _table.Add(name, kills, failure is null);
         Say(
-            $"{name}: {kills.Count} kills, {(failure is null ? "bit-identical" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} cycles, {_table.Failures} failures"
+            $"{name}: {kills.Count} kills, {(failure is null ? "bit-identical" : "FAILED")}, "
+                + $"{Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} cycles, {_table.Failures} failures"
         );
     }
 

@@ -65,7 +65,8 @@ internal static class Undisturbed
 
     // All of a round but its time, its bytes on the wire and where it was measured.
     private static string Bits(RoundResult round) =>
-        $"{round.Round} {round.Outcome} {round.Base[..12]} -> {round.Model[..12]} step 2^{round.StepExponent} of {round.WeightLimit}, {round.Samples} samples, accuracy {round.Accuracy}, loss {round.Loss}/{round.TrainingLoss}: "
+        $"{round.Round} {round.Outcome} {round.Base[..12]} -> {round.Model[..12]} step 2^{round.StepExponent} of "
+        + $"{round.WeightLimit}, {round.Samples} samples, accuracy {round.Accuracy}, loss {round.Loss}/{round.TrainingLoss}: "
         + string.Join(
             ", ",
             round.Verdicts.Select(verdict => $"{verdict.Worker}({verdict.Via}) {verdict.Verdict} {verdict.Samples} {verdict.Loss}")

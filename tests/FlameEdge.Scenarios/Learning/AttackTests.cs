@@ -61,7 +61,8 @@ public class AttackTests(ITestOutputHelper output)
     public async Task Every_rule_under_every_attack()
     {
         var table = new StringBuilder(
-            $"| rule | trainers, hostile | undisturbed | {string.Join(" | ", HostileTrainer.Attacks)} |\n|---|---|---:|{string.Concat(HostileTrainer.Attacks.Select(_ => "---:|"))}\n"
+            $"| rule | trainers, hostile | undisturbed | {string.Join(" | ", HostileTrainer.Attacks)} |\n|---|---|---:|"
+                + $"{string.Concat(HostileTrainer.Attacks.Select(_ => "---:|"))}\n"
         );
         foreach (var (name, rule) in s_rules)
         {

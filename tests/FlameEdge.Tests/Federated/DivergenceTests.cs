@@ -93,7 +93,8 @@ public sealed class DivergenceTests : TemporaryFiles
 
         Assert.Equal(
             isDiverged
-                ? "learning diverged, because feature 1 has values up to 101325: write standardize: pooled in the datasets, or lower training.learningRate (0.1)"
+                ? "learning diverged, because feature 1 has values up to 101325: write standardize: pooled in the datasets, or "
+                    + "lower training.learningRate (0.1)"
                 : null,
             FlameEdge.Federated.Divergence.Of(round, rows, null, 0.1)
         );

@@ -40,7 +40,8 @@ public class PublicSurfaceTests
 
         Assert.True(
             diff.Length == 0,
-            $"the public surface changed; where that is wanted, run with FLAMEEDGE_APPROVE=1 and commit {Path.GetRelativePath(SourceTree.Root, s_list)}:\n{string.Join('\n', diff)}"
+            $"the public surface changed; where that is wanted, run with FLAMEEDGE_APPROVE=1 and commit "
+                + $"{Path.GetRelativePath(SourceTree.Root, s_list)}:\n{string.Join('\n', diff)}"
         );
     }
 
@@ -80,7 +81,8 @@ public class PublicSurfaceTests
                 ? field.Name
                 : $"{field.Name} : {Name(field.FieldType)}",
             PropertyInfo property when IsSeen(property.GetMethod ?? property.SetMethod) =>
-                $"{property.Name}{Parameters(property.GetIndexParameters(), "[]")} {{ {string.Join(' ', Accessors(property))} }} : {Name(property.PropertyType)}",
+                $"{property.Name}{Parameters(property.GetIndexParameters(), "[]")} {{ {string.Join(' ', Accessors(property))} }} : "
+                    + $"{Name(property.PropertyType)}",
             // An event has a type.
             EventInfo happening when IsSeen(happening.AddMethod) => $"{happening.Name} : event {Name(happening.EventHandlerType!)}",
             ConstructorInfo { IsStatic: false } constructor when IsSeen(constructor) && !IsCopy(constructor) =>
@@ -88,8 +90,9 @@ public class PublicSurfaceTests
             MethodInfo method
                 when IsSeen(method)
                     && (!method.IsSpecialName || method.Name.StartsWith("op_", StringComparison.Ordinal))
-                    && !method.IsDefined(typeof(CompilerGeneratedAttribute)) =>
-                $"{method.Name}{(method.IsGenericMethod ? $"<{string.Join(", ", method.GetGenericArguments().Select(Name))}>" : string.Empty)}{Parameters(method.GetParameters(), "()")} : {Name(method.ReturnType)}",
+                    && !method.IsDefined(typeof(CompilerGeneratedAttribute)) => $"{method.Name}"
+                + $"{(method.IsGenericMethod ? $"<{string.Join(", ", method.GetGenericArguments().Select(Name))}>" : string.Empty)}"
+                + $"{Parameters(method.GetParameters(), "()")} : {Name(method.ReturnType)}",
             _ => null,
         };
 
@@ -125,7 +128,8 @@ public class PublicSurfaceTests
                 + string.Join(
                     ", ",
                     parameters.Select(parameter =>
-                        $"{Name(parameter.ParameterType)} {parameter.Name}{(parameter.IsOptional ? " = " + (parameter.DefaultValue ?? "default") : string.Empty)}"
+                        $"{Name(parameter.ParameterType)} {parameter.Name}"
+                        + $"{(parameter.IsOptional ? " = " + (parameter.DefaultValue ?? "default") : string.Empty)}"
                     )
                 )
                 + brackets[1];

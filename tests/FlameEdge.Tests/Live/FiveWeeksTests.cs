@@ -105,7 +105,8 @@ public sealed class FiveWeeksTests
         }
 
         Console.WriteLine(
-            $"{machines} machines, {Weeks} weeks: {falseAlarms} false alarms, {(double)falseAlarms / machines / Weeks:0.00} a week and machine; {played.Posts} messages"
+            $"{machines} machines, {Weeks} weeks: {falseAlarms} false alarms, {(double)falseAlarms / machines / Weeks:0.00} a "
+                + $"week and machine; {played.Posts} messages"
         );
         Assert.True(hasFound, "the worn machine raised no alarm");
         Assert.True(hasRejected, "the new sensor raised no alarm");

@@ -58,7 +58,8 @@ public class FeaturePairTests
             "coordinator",
             "coordinator",
             Roles: "{ \"name\": \"c\", \"program\": \"coordinator\" }",
-            Channels: "{ \"name\": \"ct\", \"pair\": [ \"t\", \"c\" ] }, { \"name\": \"cm\", \"pair\": [ \"m\", \"c\" ] }, { \"name\": \"ca\", \"pair\": [ \"a\", \"c\" ] }"
+            Channels: "{ \"name\": \"ct\", \"pair\": [ \"t\", \"c\" ] }, { \"name\": \"cm\", \"pair\": [ \"m\", \"c\" ] }, { \"name\": "
+                + "\"ca\", \"pair\": [ \"a\", \"c\" ] }"
         ),
         new("trees", "model", Job: "\"model\": { \"kind\": \"trees\" }"),
         new("predict: number", "predict", Job: "\"predict\": \"number\""),

@@ -66,5 +66,6 @@ public class FlameGoldenTests
         );
 
     private static string Line(string role, string? dataset, IEnumerable<(string Channel, string Group)> groups) =>
-        $"{role} {dataset ?? "-"} {string.Join(' ', groups.OrderBy(group => group.Channel, StringComparer.Ordinal).Select(group => $"{group.Channel}={group.Group}"))}";
+        $"{role} {dataset ?? "-"} "
+        + $"{string.Join(' ', groups.OrderBy(group => group.Channel, StringComparer.Ordinal).Select(group => $"{group.Channel}={group.Group}"))}";
 }

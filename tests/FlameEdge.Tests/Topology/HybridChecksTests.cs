@@ -59,7 +59,8 @@ public class HybridChecksTests
         "\"name\": \"a\", \"program\": \"asynchronous-aggregator\"",
         "",
         "",
-        "the ring on channel 'ring' needs rounds that begin and end together, which role 'a' with the program asynchronous-aggregator prevents; remove one of them"
+        "the ring on channel 'ring' needs rounds that begin and end together, which role 'a' with the program "
+            + "asynchronous-aggregator prevents; remove one of them"
     )]
     [InlineData(
         "\"job\": \"x\"",

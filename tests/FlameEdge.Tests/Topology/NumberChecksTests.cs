@@ -18,11 +18,13 @@ public class NumberChecksTests
     )]
     [InlineData(
         "\"privacy\": { \"kind\": \"server\", \"clip\": 1, \"noise\": 1 }",
-        "predict: number: dataset 'meter-0' and 3 more: privacy keeps the devices' sums secret: give 'mean' and 'deviation' of the label 'power', or name a dataset as 'evaluation'"
+        "predict: number: dataset 'meter-0' and 3 more: privacy keeps the devices' sums secret: give 'mean' and 'deviation' of "
+            + "the label 'power', or name a dataset as 'evaluation'"
     )]
     [InlineData(
         "\"secureAggregation\": {}",
-        "predict: number: dataset 'meter-0' and 3 more: secureAggregation keeps the devices' sums secret: give 'mean' and 'deviation' of the label 'power', or name a dataset as 'evaluation'"
+        "predict: number: dataset 'meter-0' and 3 more: secureAggregation keeps the devices' sums secret: give 'mean' and "
+            + "'deviation' of the label 'power', or name a dataset as 'evaluation'"
     )]
     public void It_is_refused_once_with_the_remedy(string settings, string problem) =>
         Assert.Equal([problem], Found(s_meters.Text(settings)));

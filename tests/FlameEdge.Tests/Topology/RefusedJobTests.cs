@@ -56,7 +56,10 @@ public class RefusedJobTests
                 "name the roles of the pair"
             },
             {
-                "{ \"name\": \"param\", \"pair\": [ \"t\", \"m\" ], \"groupBy\": [ \"eu\", \"na\" ],\n        \"funcTags\": { \"t\": [ \"fetch\", \"upload\" ], \"m\"",
+                (
+                    "{ \"name\": \"param\", \"pair\": [ \"t\", \"m\" ], \"groupBy\": [ \"eu\", \"na\" ],\n        \"funcTags\": { "
+                    + "\"t\": [ \"fetch\", \"upload\" ], \"m\""
+                ),
                 "{ \"name\": §\"param\", \"pair\": [ \"t\", \"m\" ], \"groupBy\": [ \"eu\", \"na\" ],\n        \"funcTags\": { \"t\": [], \"m\"",
                 "channel 'param': funcTags are missing for role 't'",
                 "such as [fetch, upload]"
@@ -347,7 +350,10 @@ public class RefusedJobTests
                 "name one of eu, na"
             },
             {
-                "\"name\": \"m\", \"replica\": 1, \"groupAssociation\": [ { \"param\": \"eu\", \"global\": \"default\" }, { \"param\": \"na\", \"global\": \"default\" } ]",
+                (
+                    "\"name\": \"m\", \"replica\": 1, \"groupAssociation\": [ { \"param\": \"eu\", \"global\": \"default\" }, { "
+                    + "\"param\": \"na\", \"global\": \"default\" } ]"
+                ),
                 "\"name\": §\"m\", \"groupAssociation\": []",
                 "role 'm' makes no worker",
                 "name its group on each of its channels (param, global)"
@@ -527,7 +533,8 @@ public class RefusedJobTests
 
         Assert.Null(job);
         Assert.Contains(
-            "role 'a': this program does not include the program 'agregator'; use aggregator, asynchronous-aggregator, coordinator, directory, hybrid-trainer, middle-aggregator, ring-trainer, site, trainer (did you mean 'aggregator'?)",
+            "role 'a': this program does not include the program 'agregator'; use aggregator, asynchronous-aggregator, "
+                + "coordinator, directory, hybrid-trainer, middle-aggregator, ring-trainer, site, trainer (did you mean 'aggregator'?)",
             found.All[0].ToString(),
             StringComparison.Ordinal
         );
@@ -548,7 +555,8 @@ public class RefusedJobTests
 
         var problem = Assert.Single(found.All);
         Assert.Equal(
-            "job.json:4:80: channel 'low': 'ulm' of label 'city' is ambiguous for role 'k': it leads to 'north' and 'south'; give its datasets one parent, or write groupAssociation",
+            "job.json:4:80: channel 'low': 'ulm' of label 'city' is ambiguous for role 'k': it leads to 'north' and 'south'; "
+                + "give its datasets one parent, or write groupAssociation",
             problem.ToString()
         );
     }

@@ -29,7 +29,8 @@ public class ReplicatedTopologyTests
     [InlineData(
         "{ \"name\": \"a\" }",
         "{ \"name\": \"a\", \"replica\": 2 }",
-        "role 'a': several workers of it share a group of channel 'global', and each would keep a model and a record of its own; keep one (after a crash it continues with --resume)"
+        "role 'a': several workers of it share a group of channel 'global', and each would keep a model and a record of its own; "
+            + "keep one (after a crash it continues with --resume)"
     )]
     [InlineData(
         "\"pair\": [ \"t\", \"m\" ]",
@@ -53,7 +54,8 @@ public class ReplicatedTopologyTests
     )]
     [InlineData(
         "\"replica\": 2 }, { \"name\": \"a\" } ]",
-        "\"groupAssociation\": [ { \"param\": \"default\", \"global\": \"x\" }, { \"param\": \"default\", \"global\": \"y\" } ] }, { \"name\": \"a\", \"groupAssociation\": [ { \"global\": \"x\" }, { \"global\": \"y\" } ] } ]",
+        "\"groupAssociation\": [ { \"param\": \"default\", \"global\": \"x\" }, { \"param\": \"default\", \"global\": \"y\" } ] }, { "
+            + "\"name\": \"a\", \"groupAssociation\": [ { \"global\": \"x\" }, { \"global\": \"y\" } ] } ]",
         "role 'm': workers that share group 'default' of channel 'param' replace each other, but are in different groups of channel 'global'"
     )]
     [InlineData(

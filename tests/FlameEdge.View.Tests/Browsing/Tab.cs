@@ -39,7 +39,8 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
         catch (WaitTaskTimeoutException error)
         {
             throw new TimeoutException(
-                $"Not so after {Seat.Bound.TotalSeconds:0} s: {condition}. Faults: {string.Join("; ", _faults)}. The page shows: {await ReadAsync("document.body.innerText")}",
+                $"Not so after {Seat.Bound.TotalSeconds:0} s: {condition}. Faults: {string.Join("; ", _faults)}. The page shows: "
+                    + $"{await ReadAsync("document.body.innerText")}",
                 error
             );
         }
@@ -61,7 +62,8 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
     {
         var wanted = JsonSerializer.Serialize(text);
         var find =
-            $"[...document.querySelectorAll('button, a, summary')].find(one => one.checkVisibility() && (one.querySelector('strong') ?? one).textContent.trim() === {wanted})";
+            $"[...document.querySelectorAll('button, a, summary')].find(one => one.checkVisibility() && "
+            + $"(one.querySelector('strong') ?? one).textContent.trim() === {wanted})";
         await UntilAsync($"{find} !== undefined");
         await page.EvaluateExpressionAsync($"{find}.click()");
     }

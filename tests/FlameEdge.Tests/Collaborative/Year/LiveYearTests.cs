@@ -53,12 +53,15 @@ public class LiveYearTests(ITestOutputHelper output)
         await using var year = new SimulatedYear(sites, days, seed);
         await year.RunAsync(output.WriteLine);
         output.WriteLine(
-            $"seed {seed}: a site sent {year.SentADay / 1000:0.0} kB and wrote {year.WrittenADay / 1e6:0.0} MB a day; {year.Events["wish"]} models were asked for, {year.Events["received"]} models and packets came"
+            $"seed {seed}: a site sent {year.SentADay / 1000:0.0} kB and wrote {year.WrittenADay / 1e6:0.0} MB a day; "
+                + $"{year.Events["wish"]} models were asked for, {year.Events["received"]} models and packets came"
         );
         var compared = await year.CompareAsync();
         double[] gains = [.. compared.Select(static site => site.Gain)];
         output.WriteLine(
-            $"  named rightly alone: {compared.Average(static site => site.Alone):0.000}; gain by neighbours: {gains.Average():+0.000;-0.000}, of single sites {gains.Min():+0.000;-0.000} to {gains.Max():+0.000;-0.000} ({Stopwatch.GetElapsedTime(start).TotalSeconds:0} s)"
+            $"  named rightly alone: {compared.Average(static site => site.Alone):0.000}; gain by neighbours: "
+                + $"{gains.Average():+0.000;-0.000}, of single sites {gains.Min():+0.000;-0.000} to {gains.Max():+0.000;-0.000} ("
+                + $"{Stopwatch.GetElapsedTime(start).TotalSeconds:0} s)"
         );
         var first = year.Months[0];
         return (

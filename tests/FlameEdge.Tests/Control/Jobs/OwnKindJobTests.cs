@@ -31,7 +31,8 @@ public class OwnKindJobTests
     [Theory]
     [InlineData(
         ""","robust":{"kind":"my-rul"}""",
-        "no agent has the robust rule 'my-rul'; known are norm-clipping, median, trimmed-mean, krum, multi-krum, bulyan, geometric-median, my-rule (did you mean 'my-rule'?)"
+        "no agent has the robust rule 'my-rul'; known are norm-clipping, median, trimmed-mean, krum, multi-krum, bulyan, "
+            + "geometric-median, my-rule (did you mean 'my-rule'?)"
     )]
     [InlineData(""","training":{"runtime":"mnie"}""", "no agent has the engine 'mnie'; known are onnx, torch, mine (did you mean 'mine'?)")]
     public void A_word_that_no_agent_knows_is_refused_at_once_with_the_nearest(string more, string refusal)

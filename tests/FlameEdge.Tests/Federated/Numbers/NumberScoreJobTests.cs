@@ -40,7 +40,8 @@ public sealed class NumberScoreJobTests : IDisposable
         Assert.All(apart.End.Rounds[^1].Numbers!, number => Assert.True(number.R2 > 0.9, $"{number}"));
 
         static string Figures(RoundResult round) =>
-            $"{round.Model} {round.EvaluationRows} {round.Accuracy} {round.Loss:G12} {string.Join(' ', round.Numbers!.Select(number => number with { Matrix = null }))}";
+            $"{round.Model} {round.EvaluationRows} {round.Accuracy} {round.Loss:G12} "
+            + $"{string.Join(' ', round.Numbers!.Select(number => number with { Matrix = null }))}";
     }
 
     /// <summary>Nothing is known of the others' data, and each device reports its error to its own people only.</summary>

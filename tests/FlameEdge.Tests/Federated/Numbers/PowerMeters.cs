@@ -129,7 +129,8 @@ internal sealed class PowerMeters(string folder, int devices = 4)
     }
 
     private string Source(string label) =>
-        $"\"devices\": [{string.Join(", ", _devices.Select((_, device) => $"\"meter-{device}\""))}], \"path\": \"{folder.Replace('\\', '/')}/{{device}}.csv\", \"label\": {label}, \"features\": [\"load\", \"outside\"]";
+        $"\"devices\": [{string.Join(", ", _devices.Select((_, device) => $"\"meter-{device}\""))}], \"path\": \""
+        + $"{folder.Replace('\\', '/')}/{{device}}.csv\", \"label\": {label}, \"features\": [\"load\", \"outside\"]";
 
     private double ErrorOf(Func<double[], double> model) =>
         _devices.SelectMany(rows => rows[Learned..]).Average(row => Math.Abs(model(row) - row[2]));

@@ -108,7 +108,8 @@ public sealed class DeviceAnnouncementTests
     )]
     [InlineData(
         60,
-        "power_expected: power expected in kW, power_forecast: power in 1h in kW, power_value: power in kW, temp-c-b787_expected: temp °C expected, temp-c-b787_forecast: temp °C in 1h, temp-c-b787_value: temp °C"
+        "power_expected: power expected in kW, power_forecast: power in 1h in kW, power_value: power in kW, "
+            + "temp-c-b787_expected: temp °C expected, temp-c-b787_forecast: temp °C in 1h, temp-c-b787_value: temp °C"
     )]
     public void Measured_values_are_sensors_with_their_unit(int? minutes, string sensors)
     {

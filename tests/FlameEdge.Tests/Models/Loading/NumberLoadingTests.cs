@@ -114,7 +114,8 @@ public class NumberLoadingTests : TemporaryFiles
     {
         var path = Write(
             "both.csv",
-            "at,device,x\n2025-01-01 00:00,a,0\n2025-01-01 00:00,b,100\n2025-01-01 01:00,a,1\n2025-01-01 01:00,b,101\n2025-01-01 02:00,a,2\n2025-01-01 02:00,b,102\n"
+            "at,device,x\n2025-01-01 00:00,a,0\n2025-01-01 00:00,b,100\n2025-01-01 01:00,a,1\n2025-01-01 01:00,b,101\n2025-01-01 "
+                + "02:00,a,2\n2025-01-01 02:00,b,102\n"
         );
         var source = new SourceSpec
         {

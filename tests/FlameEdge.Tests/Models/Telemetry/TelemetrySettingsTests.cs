@@ -35,7 +35,8 @@ public sealed class TelemetrySettingsTests
     {
         var reading = TelemetryReading.Read(
             Encoding.UTF8.GetBytes(
-                $"[ {Sound.Replace("512", "\"512\" /* a second */", StringComparison.Ordinal).Replace("[0, 50, 256]", "[0, 50, 256,]", StringComparison.Ordinal)}, ]"
+                $"[ "
+                    + $"{Sound.Replace("512", "\"512\" /* a second */", StringComparison.Ordinal).Replace("[0, 50, 256]", "[0, 50, 256,]", StringComparison.Ordinal)}, ]"
             )
         );
 
@@ -176,7 +177,10 @@ public sealed class TelemetrySettingsTests
     public void What_waits_for_a_later_value_must_fit_the_memory()
     {
         var wide =
-            $"[{{ \"name\": \"oven\", \"filter\": \"a\", \"fields\": [{string.Join(',', Enumerable.Range(0, 64).Select(static field => $"\"f{field}\""))}], \"rateHz\": 1000, \"window\": {{ \"samples\": 1000 }}, \"bands\": [{string.Join(',', Enumerable.Range(0, 20))}], \"label\": {{ \"field\": \"power\" }}, \"ahead\": \"1h\" }}]";
+            $"[{{ \"name\": \"oven\", \"filter\": \"a\", \"fields\": ["
+            + $"{string.Join(',', Enumerable.Range(0, 64).Select(static field => $"\"f{field}\""))}], \"rateHz\": 1000, \"window\": {{ "
+            + $"\"samples\": 1000 }}, \"bands\": [{string.Join(',', Enumerable.Range(0, 20))}], \"label\": {{ \"field\": \"power\" "
+            + $"}}, \"ahead\": \"1h\" }}]";
 
         Assert.Contains(
             "more than 16 MB",

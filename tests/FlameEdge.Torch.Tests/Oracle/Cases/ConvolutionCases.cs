@@ -211,7 +211,8 @@ internal static class ConvolutionCases
         public long[] OutputPadding { get; init; } = new long[Kernel.Length];
 
         public override string ToString() =>
-            $"{Inputs}->{Outputs} in {Groups}, [{Text(Spatial)}] by [{Text(Kernel)}], strides {Text(Strides)}, dilations {Text(Dilations)}, pads {Text(Begin)} {Text(End)}";
+            $"{Inputs}->{Outputs} in {Groups}, [{Text(Spatial)}] by [{Text(Kernel)}], strides {Text(Strides)}, dilations "
+            + $"{Text(Dilations)}, pads {Text(Begin)} {Text(End)}";
 
         private static string Text(long[] values) => string.Join(",", values);
     }

@@ -13,7 +13,8 @@ public class FoundColumnTests : TemporaryFiles
             Enumerable
                 .Range(0, 20)
                 .Select(row =>
-                    $"{row},{1_760_000_000 + (row * row)},2025-01-05 08:{row:00},{20250100 + 1 + row},{row * 0.02:0.00},{500 + row + (row > 9 ? 3 : 0)},{row},2025,{row * 7 % 13},{row % 2}\n"
+                    $"{row},{1_760_000_000 + (row * row)},2025-01-05 08:{row:00},{20250100 + 1 + row},{row * 0.02:0.00},"
+                    + $"{500 + row + (row > 9 ? 3 : 0)},{row},2025,{row * 7 % 13},{row % 2}\n"
                 )
         );
         var report = Survey(Csv($",ts,when,day_number,clock,entry_id,hour,year,x,label\n{rows}"));
