@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace FlameEdge.Cli.Canoe.Broker;
 
 /// <summary>The bytes counted at a broker, for each Canoe seed and for federated jobs with a network of the same size.</summary>
