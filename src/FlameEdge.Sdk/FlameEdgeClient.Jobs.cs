@@ -13,7 +13,7 @@ namespace FlameEdge;
 /// <content>Submits jobs as text, and reads the progress of a fleet's jobs.</content>
 public sealed partial class FlameEdgeClient
 {
-    // A client can join the controller on a job's channel only once at a time.
+    // A client can have only one open connection to the controller on a job's channel.
     private readonly AsyncLock _jobChannelLock = new();
 
     /// <summary>

@@ -303,7 +303,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         {
             while (await MoveAsync().ConfigureAwait(false))
             {
-                yield return items!.Current; // not null after a successful move
+                yield return items!.Current; // A successful move has created the enumerator, so it is not null.
             }
         }
         finally

@@ -54,12 +54,12 @@ public static class FlameEdgeJob
     }
 
     /// <summary>
-    /// Creates a job that learns to predict a column of CSV files. Each file represents one machine that keeps its rows. A fifth of the
-    /// rows is held out to test the model.
+    /// Creates a job that learns to predict a column of CSV files. Each file holds the rows of one trainer, which does not share them. A
+    /// fifth of the rows is held out to test the model.
     /// </summary>
     /// <param name="files">The files; at least one.</param>
     /// <param name="label">The column to predict. Its values are classes.</param>
-    /// <param name="rounds">How often the machines' models are combined.</param>
+    /// <param name="rounds">How often the trainers' models are combined.</param>
     /// <returns>The job, which can be changed: <c>job with { Rounds = … }</c>. The files are read when it runs.</returns>
     /// <exception cref="ArgumentException">There is no file, or one does not exist.</exception>
     public static JobSpec FromCsv(IEnumerable<string> files, string label, int rounds = 20)
@@ -71,7 +71,7 @@ public static class FlameEdgeJob
     }
 
     /// <summary>
-    /// Creates a job that learns to predict a column of CSV files with a model of your choice. Each file represents one device.
+    /// Creates a job that learns to predict a column of CSV files with a model of your choice. Each file holds the rows of one trainer.
     /// </summary>
     /// <remarks>A fifth of the rows is held out to test the model. Trees need no settings; a network learns for 20 rounds.</remarks>
     /// <param name="files">The files; at least one.</param>

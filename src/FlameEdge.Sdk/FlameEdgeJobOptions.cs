@@ -55,7 +55,7 @@ public sealed class FlameEdgeJobOptions : IKindOwner
     /// <summary>The roles and engines of the run.</summary>
     internal HostParts Parts => HostParts.With(Roles, [.. Engines]);
 
-    /// <summary>Reads a job for these workers.</summary>
+    /// <summary>Reads the job file at <paramref name="path"/> with these options.</summary>
     /// <exception cref="TopologyException">The job is invalid.</exception>
     internal JobPlan Read(string path)
     {

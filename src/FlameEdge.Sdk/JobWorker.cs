@@ -14,13 +14,13 @@ public sealed record JobWorker(string Name, string? Agent, string Condition)
     /// <summary>How often the controller has started the worker; null if its agent does not report it.</summary>
     public int? Attempt { get; init; }
 
-    /// <summary>The last round that it completed; null for workers that do not count rounds, such as trainers.</summary>
+    /// <summary>The last round that the worker completed; null for workers that do not count rounds, such as trainers.</summary>
     public int? Round { get; init; }
 
     /// <summary>A readable explanation of the condition.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>What a live site knows of each class; null for other workers, and before the site has reported it.</summary>
+    /// <summary>A live site's knowledge of each class. Null for other workers, and until the site has reported it.</summary>
     public IReadOnlyList<SiteClass>? Known { get; init; }
 
     /// <summary>When the worker stopped working; null while it works.</summary>

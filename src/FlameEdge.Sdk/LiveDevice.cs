@@ -12,7 +12,7 @@ public sealed record LiveDevice
     /// <summary>The name of the device's telemetry dataset.</summary>
     public required string Dataset { get; init; }
 
-    /// <summary>The device as topics name it; <c>all</c> for all devices of the dataset together.</summary>
+    /// <summary>The device's identifier in topics; <c>all</c> for all devices of the dataset together.</summary>
     public required string Id { get; init; }
 
     /// <summary>The device's own name, which may be any text.</summary>
@@ -27,10 +27,10 @@ public sealed record LiveDevice
     /// <summary>The open question about the device; null if there is none.</summary>
     public LiveQuestion? Question { get; init; }
 
-    /// <summary>The last answer or command that its agent has refused, until another one takes effect; null for none.</summary>
+    /// <summary>The last answer or command that the agent has refused. Null if there is none, or if a later one has taken effect.</summary>
     public LiveRefusal? Refusal { get; init; }
 
-    /// <summary>True while its agent is lost. The other values are then out of date.</summary>
+    /// <summary>True while the device's agent is lost. The other values are then out of date.</summary>
     public bool IsLost { get; init; }
 
     /// <summary>True while the device sends data without an alarm and its agent is still learning its usual values.</summary>

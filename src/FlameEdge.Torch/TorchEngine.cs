@@ -19,7 +19,7 @@ public sealed class TorchEngine : IEngine
     public string Name => "torch";
 
     /// <inheritdoc/>
-    public string Version => typeof(TorchSharp.torch).Assembly.GetName().Version!.ToString(3); // Every signed package has one.
+    public string Version => typeof(TorchSharp.torch).Assembly.GetName().Version!.ToString(3); // A signed assembly always has a version.
 
     /// <inheritdoc/>
     public string? Notice => TorchRuntime.Notice;

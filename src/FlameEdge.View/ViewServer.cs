@@ -38,7 +38,6 @@ internal sealed class ViewServer : IAsyncDisposable
     /// The section <c>FlameEdge</c> for the broker; <c>View</c> for the page's own address, see <see cref="PageEntrance.Read"/>.
     /// </param>
     /// <param name="log">Receives warnings for the user.</param>
-    /// <param name="time">Clock and timers.</param>
     /// <exception cref="TopologyException">
     /// The address or port is invalid, or other computers could reach the page without a password and TLS.
     /// </exception>

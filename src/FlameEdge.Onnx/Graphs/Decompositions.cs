@@ -7,7 +7,9 @@ namespace FlameEdge.Onnx.Graphs;
 /// </summary>
 internal static class Decompositions
 {
-    /// <summary>Rewrites such nodes of <paramref name="graph"/>, written for <paramref name="opset"/>.</summary>
+    /// <summary>
+    /// Replaces the GroupNormalization nodes of <paramref name="graph"/>, which uses operator set <paramref name="opset"/>.
+    /// </summary>
     public static void Apply(GraphProto graph, long opset) =>
         Rewriting.Of(graph, (node, writer) =>
             node.OpType == "GroupNormalization" && node.Input.Count == 3 ? GroupNormalization(node, writer, perGroup: opset < 21) : null

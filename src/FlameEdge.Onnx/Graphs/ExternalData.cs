@@ -120,7 +120,7 @@ internal static class ExternalData
             done += count > 0 ? count : throw new ModelMismatchException($"{where} ends within '{tensor.Name}'; copy both files again");
         }
 
-        tensor.RawData = UnsafeByteOperations.UnsafeWrap(bytes); // No other code has the array.
+        tensor.RawData = UnsafeByteOperations.UnsafeWrap(bytes); // No other code holds the array, so it needs no copy.
         tensor.ExternalData.Clear();
         tensor.DataLocation = TensorProto.Types.DataLocation.Default;
     }

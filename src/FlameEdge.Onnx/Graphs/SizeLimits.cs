@@ -10,7 +10,8 @@ namespace FlameEdge.Onnx.Graphs;
 internal static class SizeLimits
 {
     /// <summary>
-    /// The limit on values that one node produces per sample, and that all constant nodes produce together: 2^26, or 256 MiB of float32.
+    /// The most values that one node may produce per sample: 2^26, or 256 MiB of float32. The same limit applies to all constant nodes
+    /// together.
     /// </summary>
     public const long MaxValuesPerSample = 1L << 26;
 

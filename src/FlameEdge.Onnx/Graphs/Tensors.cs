@@ -115,7 +115,7 @@ internal static class Tensors
 
     private static TensorProto Raw(string name, IEnumerable<long> shape, DataType type, ReadOnlySpan<byte> bytes)
     {
-        // Raw data is little-endian by the format, and so is every platform ONNX Runtime is built for.
+        // ONNX stores raw data as little-endian. Every platform that ONNX Runtime supports is little-endian too.
         var tensor = new TensorProto
         {
             Name = name,

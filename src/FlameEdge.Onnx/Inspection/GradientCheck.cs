@@ -105,7 +105,7 @@ public sealed class GradientCheck : IDisposable
         }
     }
 
-    // No exporter produces such a name.
+    // This name cannot collide with the model's names, because no exporter produces such a name.
     private static string WeightOf(string output) => $"weight of {output} in the check";
 
     // Keeps only the nodes that these outputs need. Otherwise the runtime would run the other nodes too.

@@ -3,8 +3,8 @@ using FlameEdge.Onnx.Graphs;
 namespace FlameEdge.Onnx.Losses;
 
 /// <summary>
-/// alpha T² KL(q ‖ p) + (1 - alpha) cross-entropy, with p = softmax(logits / T) and q = softmax(teacher logits / T), means over rows; q is
-/// a constant.
+/// The distillation loss, averaged over rows: alpha T² KL(q ‖ p) + (1 - alpha) cross-entropy. Here p = softmax(logits / T), and q =
+/// softmax(teacher logits / T) is a constant.
 /// </summary>
 /// <param name="logits">Name of the logits, [N, classes].</param>
 /// <param name="labels">Name of the input with the class of each row, int64 [N].</param>

@@ -3,7 +3,8 @@ using FlameEdge.Onnx.Graphs;
 namespace FlameEdge.Onnx.Losses;
 
 /// <summary>
-/// Mean over all elements of r²/2 where |r| = |z - y| is at most <paramref name="delta"/>, of delta (|r| - delta/2) beyond.
+/// The mean Huber loss of all elements, with r = z - y. The loss is r²/2 if |r| is at most <paramref name="delta"/>, and delta (|r| -
+/// delta/2) otherwise.
 /// </summary>
 /// <seealso href="https://doi.org/10.1214/aoms/1177703732">Huber 1964</seealso>
 internal sealed class HuberLoss(string output, Target target, float delta) : ElementwiseLoss(output, target)

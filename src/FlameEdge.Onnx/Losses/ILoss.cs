@@ -17,5 +17,5 @@ internal interface ILoss
 
 /// <summary>A loss within a graph.</summary>
 /// <param name="Loss">The loss, a float32 scalar.</param>
-/// <param name="Seeds">Values of the forward graph with the loss's gradient of each.</param>
+/// <param name="Seeds">The values of the forward graph that the loss reads, each with its gradient.</param>
 internal sealed record LossNodes(Value Loss, IReadOnlyList<(string Value, Value Gradient)> Seeds);

@@ -18,10 +18,12 @@ internal sealed class Target
     /// <summary>True if the target is one-hot: 1 for the row's class and 0 for the others.</summary>
     public bool IsClass { get; }
 
-    /// <summary>int64 [rows] with the class of each row, for outputs [rows, classes].</summary>
+    /// <summary>
+    /// Creates a target of classes. The input is int64 [rows] with the class of each row, and the outputs are [rows, classes].
+    /// </summary>
     public static Target Classes(string input) => new(input, isClass: true);
 
-    /// <summary>float32 values of the outputs' shape.</summary>
+    /// <summary>Creates a target of float32 values that have the shape of the outputs.</summary>
     public static Target Values(string input) => new(input, isClass: false);
 
     /// <summary>Adds the input; the result has the shape of <paramref name="output"/>.</summary>

@@ -16,7 +16,7 @@ internal interface IOptimizer
     /// <summary>The names of the optimizer's state tensors for each parameter. Each has the parameter's shape and starts at zero.</summary>
     IReadOnlyList<string> Slots { get; }
 
-    /// <summary>Names of its scalar inputs, which change from step to step.</summary>
+    /// <summary>The names of the optimizer's scalar inputs, which change from step to step.</summary>
     IReadOnlyList<string> Scalars { get; }
 
     /// <summary>Writes the scalars of step <paramref name="step"/>, counted from 1.</summary>

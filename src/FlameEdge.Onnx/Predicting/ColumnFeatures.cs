@@ -39,7 +39,9 @@ internal sealed class ColumnFeatures
         }
     }
 
-    /// <summary>Double [rows, features], in the model's order; NaN where a value is missing.</summary>
+    /// <summary>
+    /// Appends the nodes and returns the features as double [rows, features], in the model's order. A missing value is NaN.
+    /// </summary>
     public Value Append()
     {
         var features = _description
@@ -130,7 +132,7 @@ internal sealed class ColumnFeatures
         return code;
     }
 
-    // The column of each feature, repeated the given number of times in a row.
+    // Selects the column of each feature, and repeats each column the given number of times.
     private Value Columns(DescribedFeature[] features, int times)
     {
         var index = _columns.Numbers.Index().ToDictionary(column => column.Item, column => column.Index, StringComparer.Ordinal);

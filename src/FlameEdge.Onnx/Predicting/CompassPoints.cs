@@ -3,7 +3,7 @@ namespace FlameEdge.Onnx.Predicting;
 /// <summary>The 16 directions of the wind.</summary>
 internal static class CompassPoints
 {
-    /// <summary>Clockwise from north, a sixteenth of a turn each.</summary>
+    /// <summary>The names of the directions, clockwise from north in steps of 22.5 degrees.</summary>
     public static readonly IReadOnlyList<string> Names =
     [
         "N",

@@ -8,7 +8,8 @@ namespace FlameEdge.Onnx.Predicting;
 /// </summary>
 public static class InputPrecision
 {
-    // Half a unit in the last place of a float32, and the error of a standardized value that a network should not notice.
+    // RelativeError is half a unit in the last place of a float32. Tolerable is the error in a standardized value that should not affect a
+    // network.
     private const double RelativeError = 6e-8;
     private const double Tolerable = 1e-3;
 

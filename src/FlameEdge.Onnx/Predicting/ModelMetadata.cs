@@ -22,7 +22,7 @@ internal static class ModelMetadata
     /// <summary>SHA-256 of the learned values.</summary>
     public const string Model = "flameedge.model";
 
-    /// <summary><see cref="Measured"/> or <see cref="Prepared"/>.</summary>
+    /// <summary>The kind of rows that the file takes: <see cref="Measured"/> or <see cref="Prepared"/>.</summary>
     public const string Rows = "flameedge.rows";
 
     /// <summary>A JSON list with the column names of the first input.</summary>

@@ -1,7 +1,7 @@
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>The job and the run that a model comes from.</summary>
-/// <param name="Job">Name of the job that learned it.</param>
-/// <param name="Round">The last round that counted for it.</param>
-/// <param name="Model">SHA-256 of its values, in lower-case hexadecimal; <c>result.json</c> has the same.</param>
+/// <param name="Job">The name of the job that learned the model.</param>
+/// <param name="Round">The last round that counted for the model.</param>
+/// <param name="Model">The SHA-256 of the model's values, in lower-case hexadecimal. <c>result.json</c> has the same hash.</param>
 public sealed record ModelOrigin(string Job, int Round, string Model);

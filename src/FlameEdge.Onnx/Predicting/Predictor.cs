@@ -42,7 +42,7 @@ public sealed class Predictor : IDisposable
     /// <summary>The measured values that the model gives, with their units; empty for a model of classes.</summary>
     public IReadOnlyList<NumberLabel> Labels => field ??= [.. (Description.Measured ?? []).Select(static label => label.Scaled)];
 
-    /// <summary>How far ahead of its row a predicted value lies; null if the value belongs to the row's own time.</summary>
+    /// <summary>How long after a row's time the predicted value applies. Null if the value applies at the row's own time.</summary>
     public TimeSpan? Ahead => Description.Ahead is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
 
     /// <summary>The job and the run that the model comes from.</summary>

@@ -20,7 +20,7 @@ internal sealed class Preparation
     /// <summary>The input for the deviation of each feature, if trainers standardize by their own rows.</summary>
     public const string Deviation = "deviation";
 
-    /// <summary>The open size of a batch.</summary>
+    /// <summary>The name of the batch dimension, whose size is not fixed.</summary>
     public const string Rows = "rows";
 
     private readonly GraphProto _graph;

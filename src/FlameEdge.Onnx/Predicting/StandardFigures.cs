@@ -4,14 +4,14 @@ using FlameEdge.Models.Description;
 namespace FlameEdge.Onnx.Predicting;
 
 /// <summary>Mean and deviation of every feature in the model's order.</summary>
-/// <param name="Mean">[features]</param>
-/// <param name="Deviation">[features]</param>
+/// <param name="Mean">The mean of each feature.</param>
+/// <param name="Deviation">The deviation of each feature.</param>
 internal sealed record StandardFigures(double[] Mean, double[] Deviation)
 {
     /// <summary>
-    /// The figures that the job's workers agreed on. A category gets mean 0 and deviation 1, so its values do not change.
+    /// The means and deviations that the job's workers agreed on. A category gets mean 0 and deviation 1, so its values do not change.
     /// </summary>
-    /// <exception cref="ModelMismatchException">The description lacks them.</exception>
+    /// <exception cref="ModelMismatchException">The description lacks a mean or a deviation.</exception>
     public static StandardFigures Of(DataDescription description)
     {
         if (description.Shape is not null)

@@ -19,7 +19,9 @@ internal sealed class TreeGraph
     private readonly List<TreeNode> _nodes = [];
     private readonly List<(int Node, int Output, float Value)> _weights = [];
 
-    /// <summary>The model of checked <paramref name="trees"/>, for samples of <paramref name="sampleShape"/>.</summary>
+    /// <summary>
+    /// Builds the model for samples of <paramref name="sampleShape"/>. The caller must have checked <paramref name="trees"/>.
+    /// </summary>
     public static ModelProto Of(TreeModel trees, IReadOnlyList<int> sampleShape)
     {
         var graph = new GraphProto { Name = "flame-edge" };

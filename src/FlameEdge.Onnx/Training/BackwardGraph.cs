@@ -54,7 +54,7 @@ internal sealed class BackwardGraph
         _gradients.Sweep(terms.Seeds.Select(seed => (seed.Value, scale * seed.Gradient)), forward.Name);
     }
 
-    /// <summary>The model; it has no outputs until some are asked for with <see cref="GraphWriter.Output"/>.</summary>
+    /// <summary>The model. It has no outputs until the caller adds them with <see cref="GraphWriter.Output"/>.</summary>
     public ModelProto Model { get; }
 
     /// <summary>The forward model as it is trained.</summary>
@@ -66,7 +66,7 @@ internal sealed class BackwardGraph
     /// <summary>The model's inputs for running statistics. The forward pass updates them, except in the evaluation form.</summary>
     public IReadOnlyList<StateBuffer> Buffers { get; }
 
-    /// <summary>Appends to the model.</summary>
+    /// <summary>The writer that appends nodes to the model.</summary>
     public GraphWriter Writer { get; }
 
     /// <summary>The tensors that are learned, with their first values.</summary>

@@ -8,10 +8,10 @@ internal abstract class BatchFeed(Dataset data) : IDisposable
 {
     public Dataset Data => data;
 
-    /// <summary>Rows of the batch that is bound.</summary>
+    /// <summary>The number of rows in the current batch.</summary>
     public abstract int Rows { get; }
 
-    /// <summary>Batches of one epoch.</summary>
+    /// <summary>The number of batches in one epoch.</summary>
     public abstract int BatchesPerEpoch { get; }
 
     /// <summary>Restarts the feed. The order of rows depends only on <paramref name="seed"/>.</summary>

@@ -141,7 +141,7 @@ internal sealed class GradientPass : IGradientPass
             OpenStep(rule);
         }
 
-        _step!.Value.Session.Step(); // opened above
+        _step!.Value.Session.Step(); // The step session was opened above, so it is not null.
     }
 
     /// <inheritdoc/>

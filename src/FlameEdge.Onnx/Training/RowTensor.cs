@@ -13,7 +13,7 @@ internal sealed class RowTensor(IReadOnlyList<int> shape) : IDisposable
     /// <summary>The tensor, [rows, …shape]; valid until the number of rows changes.</summary>
     public OrtValue Tensor => _tensor ?? throw new InvalidOperationException("there are no rows yet");
 
-    /// <summary>Its values, row-major.</summary>
+    /// <summary>The tensor's values in row-major order.</summary>
     public Span<float> Values => _values.AsSpan(0, _rows * _width);
 
     /// <summary>

@@ -4,7 +4,8 @@ using Microsoft.ML.OnnxRuntime;
 namespace FlameEdge.Onnx.Training;
 
 /// <summary>
-/// Opens ONNX Runtime sessions for a shared edge computer. They use few threads, never spin, and report errors only as exceptions.
+/// Opens ONNX Runtime sessions for a gateway that also runs other work. They use few threads, never spin, and report errors only as
+/// exceptions.
 /// </summary>
 internal static class Sessions
 {

@@ -77,7 +77,7 @@ internal sealed class ShuffledFeed : BatchFeed
             return;
         }
 
-        var (samples, labels) = rows == _order.Size ? _full : _rest!.Value; // only the last batch can be shorter
+        var (samples, labels) = rows == _order.Size ? _full : _rest!.Value; // A shorter batch is the last one, and _rest holds its tensors.
         _session.Bind(_inputs.Samples, samples);
         _session.Bind(_inputs.Labels, labels);
         _bound = rows;

@@ -25,7 +25,7 @@ internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDis
     /// <summary>The index of the set that holds the current state.</summary>
     public int Current { get; private set; }
 
-    /// <summary>Steps since the optimizer's state was zero.</summary>
+    /// <summary>The number of steps since the optimizer was last reset.</summary>
     public long StepCount { get; private set; }
 
     /// <summary>The current parameters and buffers, in the order of the layout. Valid until the next step.</summary>
@@ -37,7 +37,7 @@ internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDis
     /// <summary>The vector that is added to every gradient, multiplied by the optimizer's gradient scale. Null until it is set.</summary>
     public TensorSet? Correction { get; private set; }
 
-    /// <summary>One of the two sets.</summary>
+    /// <summary>Returns the set of parameters and optimizer state with index 0 or 1.</summary>
     public StepState Side(int index) => _sides[index];
 
     /// <summary>Resets the optimizer and makes the current <see cref="Parameters"/> the anchor.</summary>

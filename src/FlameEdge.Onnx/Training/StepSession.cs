@@ -66,12 +66,12 @@ internal sealed class StepSession : IDisposable
         {
             if (graph.Parameters[i].Anchor is { } anchor)
             {
-                _session.BindInput(anchor, _state.Anchor!.Tensors[i]); // a rule with a proximal term has an anchor
+                _session.BindInput(anchor, _state.Anchor!.Tensors[i]); // A rule with a proximal term always has an anchor.
             }
 
             if (graph.Parameters[i].Correction is { } correction)
             {
-                _session.BindInput(correction, _state.Correction!.Tensors[i]); // a corrected rule always has a correction
+                _session.BindInput(correction, _state.Correction!.Tensors[i]); // A corrected rule always has a correction.
             }
         }
     }

@@ -51,13 +51,13 @@ internal sealed class TrainingGraph
     /// <summary>The names of the data inputs, such as samples and labels. Excludes parameters, state, masks and scalars.</summary>
     public IReadOnlyList<string> Data { get; }
 
-    /// <summary>Inputs to be drawn anew for every step.</summary>
+    /// <summary>The Dropout masks, which must be drawn again for every step.</summary>
     public IReadOnlyList<DropoutMask> Masks => _backward.Masks;
 
     /// <summary>Names of the optimizer's scalar inputs, in its order.</summary>
     public IReadOnlyList<string> Scalars { get; }
 
-    /// <summary>Name of the loss, a float32 scalar at the parameters before the step.</summary>
+    /// <summary>The name of the loss output, a float32 scalar. The loss is computed with the parameters before the step.</summary>
     public string Loss { get; }
 
     /// <summary>The tensors that are learned.</summary>
@@ -66,7 +66,7 @@ internal sealed class TrainingGraph
     /// <summary>The tensors that the forward pass updates without a gradient. They have no optimizer state.</summary>
     public IReadOnlyList<TrainedTensor> Buffers { get; }
 
-    /// <summary>Everything that goes from step to step: <see cref="Parameters"/>, then <see cref="Buffers"/>.</summary>
+    /// <summary>The tensors that each step passes to the next: <see cref="Parameters"/>, then <see cref="Buffers"/>.</summary>
     public IReadOnlyList<TrainedTensor> State => [.. Parameters, .. Buffers];
 
     private GraphWriter Writer => _backward.Writer;

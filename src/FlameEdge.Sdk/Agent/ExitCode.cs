@@ -15,7 +15,7 @@ public static class ExitCode
     /// <summary>The embedded broker's port is taken.</summary>
     public const int PortInUse = 11;
 
-    /// <summary>Another controller is in charge.</summary>
+    /// <summary>Another controller has taken over the fleet.</summary>
     public const int Superseded = 12;
 
     /// <summary>The job's own stop rules ended it, because it had no quorum.</summary>

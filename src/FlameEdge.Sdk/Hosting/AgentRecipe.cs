@@ -8,8 +8,7 @@ namespace FlameEdge.Hosting;
 /// Builds the configuration of a hosted agent. The layers, lowest first, are the host defaults, <c>FlameEdge:Mqtt</c>, the named file,
 /// <c>FlameEdge:Agent</c> and the host's code.
 /// </summary>
-/// <param name="parts">What the services of the host share.</param>
-/// <param name="options">What the host's code sets.</param>
+/// <param name="options">The options that the host's code sets.</param>
 internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions options) : IStartChecked
 {
     private const string Code = "AddAgent";
@@ -65,7 +64,7 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
         var layer = ConfigLayer.OfHost(
             "code",
             [.. own.Where(static value => value.Value is not null).Select(static value => (value.Key, value.Value!, Code))]
-        ); // not null: filtered above
+        ); // The Where call above removes null values.
         return parts.Monitors.Count == 0
             ? layer
             : layer.With([

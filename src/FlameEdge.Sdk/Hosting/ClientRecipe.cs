@@ -5,8 +5,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Hosting;
 
 /// <summary>Builds the options of a hosted client from <c>FlameEdge:Mqtt</c>, then <c>FlameEdge:Client</c>, then the host's code.</summary>
-/// <param name="parts">What the services of the host share.</param>
-/// <param name="configure">What the host's code sets.</param>
+/// <param name="configure">Sets options from the host's code.</param>
 internal sealed class ClientRecipe(HostedParts parts, Action<FlameEdgeClientOptions>? configure) : IStartChecked, IHostedService
 {
     private Func<ValueTask> _disconnectAsync = static () => ValueTask.CompletedTask;

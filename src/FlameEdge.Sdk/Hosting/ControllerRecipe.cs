@@ -4,8 +4,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Hosting;
 
 /// <summary>Builds the options of a hosted controller from the section <c>FlameEdge:Controller</c>, then the host's code.</summary>
-/// <param name="parts">What the services of the host share.</param>
-/// <param name="configure">What the host's code sets.</param>
+/// <param name="configure">Sets options from the host's code.</param>
 internal sealed class ControllerRecipe(HostedParts parts, Action<ControllerOptions>? configure) : IStartChecked
 {
     public HostedParts Parts => parts;

@@ -28,9 +28,8 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     public RenewalAuthority? Authority { get; init; }
 
     /// <summary>Runs the controller until cancelled. Jobs continue after it stops.</summary>
-    /// <param name="started">Called once the controller is connected. What it returns is disposed with the connection.</param>
+    /// <param name="started">Called once the controller is connected. Its result is disposed with the connection.</param>
     /// <param name="wait">Receives a message whenever the broker is unreachable, before the next attempt.</param>
-    /// <param name="cancellationToken">Stops the controller.</param>
     public async Task RunAsync(
         Func<Controller, MqttSession, Task<IAsyncDisposable?>> started,
         Func<string, Task> wait,
@@ -46,7 +45,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             }
             catch (ChannelException error) when (error.Fault == ChannelFault.Fenced && options.IsStandby)
             {
-                // With a new connection, because the old one would post its tasks again after each reconnect.
+                // The standby uses a new connection, because the old connection would publish its tasks again after each reconnect.
                 await wait($"Another controller has taken over, so '{options.Name}' becomes a standby.");
             }
         }

@@ -7,7 +7,7 @@ namespace FlameEdge.Hosting;
 
 /// <summary>A broker within a host. It starts before all other services of the host and stops after them.</summary>
 /// <param name="parts">Receives the broker's address.</param>
-/// <param name="configure">What the host's code sets.</param>
+/// <param name="configure">Sets options from the host's code.</param>
 internal sealed class HostedBroker(HostedParts parts, Action<EmbeddedBrokerOptions>? configure) : IHostedLifecycleService, IStartChecked
 {
     private ILogger<EmbeddedBroker>? _logger;

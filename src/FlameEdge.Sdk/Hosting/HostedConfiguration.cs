@@ -83,10 +83,10 @@ internal sealed class HostedConfiguration(IConfiguration section)
         return ConfigLayer.OfHost(
             "Mqtt",
             [.. all.Where(static value => value.Value is not null).Select(value => (value.Key, value.Value!, $"{Mqtt.Path}:{value.Name}"))]
-        ); // not null: filtered above
+        ); // The Where call above removes null values.
     }
 
-    // The binder reads one address for each key.
+    // Splits a list of broker addresses into separate keys, because the binder reads one address for each key.
     private static IConfigurationSection WithBrokersApart(IConfigurationSection given, string first, string others)
     {
         if (given[first] is not { } text || !BrokerList.TryParse(text, out var brokers) || brokers.Addresses.Count == 1)

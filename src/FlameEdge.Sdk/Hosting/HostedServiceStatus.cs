@@ -2,7 +2,6 @@ namespace FlameEdge.Hosting;
 
 /// <summary>Tracks the health of a hosted service for the health checks.</summary>
 /// <param name="name">The service's display name.</param>
-/// <param name="time">The clock.</param>
 internal sealed class HostedServiceStatus(string name, TimeProvider time) : IServiceReporter
 {
     private static readonly TimeSpan s_heartbeatTimeout = TimeSpan.FromSeconds(30);
@@ -11,7 +10,10 @@ internal sealed class HostedServiceStatus(string name, TimeProvider time) : ISer
     private volatile bool _isEnding;
     private volatile string _status = "starting";
 
-    /// <summary>Shorter than <see cref="s_heartbeatTimeout"/>, because a heartbeat may follow up to a third of this time later.</summary>
+    /// <summary>
+    /// The watchdog timeout. It is shorter than <see cref="s_heartbeatTimeout"/>, because a heartbeat may be late by up to a third of the
+    /// watchdog timeout.
+    /// </summary>
     public TimeSpan? Watchdog => TimeSpan.FromSeconds(20);
 
     /// <summary>
@@ -23,7 +25,7 @@ internal sealed class HostedServiceStatus(string name, TimeProvider time) : ISer
     /// <summary>True while the service is connected.</summary>
     public bool IsReady => !_isEnding && _isConnected?.Invoke() == true;
 
-    /// <summary>Name and status.</summary>
+    /// <summary>The service's name and its status line.</summary>
     public string Text => $"{name}: {_status}";
 
     /// <inheritdoc/>

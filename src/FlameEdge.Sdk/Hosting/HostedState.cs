@@ -3,7 +3,9 @@ namespace FlameEdge.Hosting;
 /// <summary>The default state folders of a host's services.</summary>
 internal static class HostedState
 {
-    /// <summary>A folder for a service: below the folder that systemd gives the program, else in the user's application data.</summary>
+    /// <summary>
+    /// The state folder of a service. It is below systemd's state directory if that is set, otherwise in the user's application data.
+    /// </summary>
     public static string FolderOf(string name)
     {
         var given = Environment.GetEnvironmentVariable("STATE_DIRECTORY")?.Split(':')[0];

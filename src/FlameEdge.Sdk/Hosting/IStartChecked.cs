@@ -7,7 +7,8 @@ internal interface IStartChecked
     IEnumerable<string> Faults();
 
     /// <summary>
-    /// Names and folders that no other service of the host may use, each with what it is: <c>the name</c>, <c>the state folder</c>.
+    /// The names and folders that no other service of the host may use. Each has a description, such as <c>the name</c> or <c>the state
+    /// folder</c>.
     /// </summary>
     IEnumerable<(string What, string Value)> Claims();
 }

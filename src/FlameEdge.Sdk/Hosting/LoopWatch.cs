@@ -9,9 +9,7 @@ internal sealed class LoopWatch : IAsyncDisposable
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
     private readonly TaskGroup _tasks;
 
-    /// <param name="controller">The controller.</param>
     /// <param name="reporter">Receives a heartbeat after each successful check.</param>
-    /// <param name="time">The clock.</param>
     public LoopWatch(Controller controller, IServiceReporter reporter, TimeProvider time)
     {
         _tasks = new(error => reporter.Status($"the check of the controller has failed: {error.Message}"));

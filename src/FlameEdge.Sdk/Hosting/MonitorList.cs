@@ -9,8 +9,8 @@ namespace FlameEdge.Hosting;
 /// <summary>Adds the monitors from a host's code to the key <c>monitors</c>.</summary>
 internal static class MonitorList
 {
-    /// <param name="configured">The value so far; null for none.</param>
-    /// <param name="added">What the code adds.</param>
+    /// <param name="configured">The configured monitors; null for none.</param>
+    /// <param name="added">The monitors that the host's code adds.</param>
     public static ConfigValue With(ConfigValue? configured, IEnumerable<MonitorSettings> added)
     {
         var items = added.Select(static monitor =>
@@ -19,7 +19,7 @@ internal static class MonitorList
                 "AddMonitor",
                 new SpecProblems()
             )!
-        ); // not null: it was just written
+        ); // The JSON was just serialized, so Read does not return null.
         return new(new SpecSequence(default, [.. configured?.Node is SpecSequence list ? list.Items : [], .. items]), "code", "AddMonitor");
     }
 }

@@ -14,7 +14,9 @@ internal static class ActiveController
 {
     private static readonly AgentId s_usual = new(ControllerOptions.UsualName);
 
-    /// <summary>Returns the controller with the highest epoch, or the default name if the broker shows this client no other.</summary>
+    /// <summary>
+    /// Returns the controller with the highest epoch. Returns the default name if this client receives no controller's birth message.
+    /// </summary>
     public static async Task<AgentId> FindAsync(
         MqttSession session,
         SenderRules senders,

@@ -35,7 +35,7 @@ internal sealed class ControllerConfigs
     }
 
     /// <summary>Reads the retained configurations. The controller may be offline; it receives a change when it reconnects.</summary>
-    /// <exception cref="TopologyException">There has never been such a controller.</exception>
+    /// <exception cref="TopologyException">The controller has never connected to this broker.</exception>
     public static async Task<ControllerConfigs> ReadAsync(OperatorSession session, CancellationToken cancellationToken)
     {
         List<BulletinTopic> topics =
@@ -55,7 +55,7 @@ internal sealed class ControllerConfigs
             );
         }
 
-        // A standby has the active controller's state, so it gets that one's configuration.
+        // A standby has the state of the active controller, so it also gets the configuration of the active controller.
         var active = Of(session, notices, BulletinTopic.OfFleet(session.Controller, BulletinKind.Config));
         var known = topics.ToDictionary(topic => topic, topic => Of(session, notices, topic));
         foreach (var other in notices.Values.Where(notice => IsPartner(notice, notices[birth])))
@@ -69,7 +69,7 @@ internal sealed class ControllerConfigs
     /// <summary>
     /// A controller's current configuration. If the broker has lost the message, the drained agents come from the controller's listing.
     /// </summary>
-    /// <param name="session">The connection that the notices were read with.</param>
+    /// <param name="session">The connection that read the messages.</param>
     /// <param name="notices">The retained messages, including all birth messages of the fleet.</param>
     /// <param name="topic">The controller's <c>config</c>.</param>
     public static ControllerConfig Of(OperatorSession session, IReadOnlyDictionary<BulletinTopic, Bulletin> notices, BulletinTopic topic) =>
@@ -89,7 +89,7 @@ internal sealed class ControllerConfigs
         }
     }
 
-    /// <summary>Changes the configuration of every controller. Returns that of the session's controller.</summary>
+    /// <summary>Changes the configuration of every controller. Returns the new configuration of the session's controller.</summary>
     public async Task<ControllerConfig> ChangeAsync(Func<ControllerConfig, ControllerConfig> change, CancellationToken cancellationToken)
     {
         var changed = _known.ToDictionary(config => config.Key, config => change(config.Value));

@@ -65,7 +65,7 @@ internal static class FleetReading
     }
 
     /// <summary>The agents in these messages. Ignores messages that an agent sends under another agent's name.</summary>
-    /// <param name="notices">The notices by topic.</param>
+    /// <param name="notices">The retained messages by topic.</param>
     /// <param name="senders">The rules for which senders count as agents; null to accept all.</param>
     public static IReadOnlyList<AgentReading> Of(IReadOnlyDictionary<BulletinTopic, Bulletin> notices, SenderRules? senders = null)
     {
@@ -99,13 +99,13 @@ internal static class FleetReading
             notices.GetValueOrDefault(BulletinTopic.OfFleet(new AgentId(birth.Agent), kind));
     }
 
-    /// <summary>The names that these notices show as lost: those of agents, controllers and tools.</summary>
+    /// <summary>The names of the agents, controllers and tools whose alive messages show that they are not online.</summary>
     public static IEnumerable<string> Lost(IEnumerable<Bulletin> notices) =>
         from notice in notices
         where
             notice.Topic is { Kind: BulletinKind.Alive, Agent: not null }
             && PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online }
-        select notice.Topic.Agent!.Value.Value; // not null: filtered above
+        select notice.Topic.Agent!.Value.Value; // The where clause above ensures that the topic has an agent.
 
     /// <summary>The capacity that the connected agents offer, with their current work counted.</summary>
     public static IReadOnlyList<PlacementOffer> Offers(IEnumerable<AgentReading> fleet) =>
@@ -124,7 +124,9 @@ internal static class FleetReading
         }
     }
 
-    /// <summary>One agent of every class in a folder of firmware profiles, with all the job's data and programs on board.</summary>
+    /// <summary>
+    /// Creates one hypothetical agent for each firmware profile in a folder. Each agent has all the job's data and programs.
+    /// </summary>
     public static IReadOnlyList<PlacementOffer> OfProfiles(string folder, JobSpec job) =>
         [
             .. ProfilesIn(folder)
@@ -154,7 +156,7 @@ internal static class FleetReading
                 )),
         ];
 
-    /// <summary>The agents a job names itself, each able to do anything.</summary>
+    /// <summary>Creates a hypothetical agent for each agent name in the job. These agents can run any of its workers.</summary>
     public static IReadOnlyList<PlacementOffer> OfJob(JobPlan plan) =>
         [
             .. plan

@@ -17,7 +17,7 @@ internal static class FormerNotices
     // Retained messages arrive in one burst after a subscription. A pause of this length marks the end.
     private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
 
-    // An agent has only a few topics for each job. Any above this limit are cleared when it is retired again.
+    // An agent has only a few topics for each job. Topics above this limit are cleared when the agent is retired again.
     private const int MaxTopics = 10_000;
 
     // An agent has 32 monitors at most, and each may just have changed its prefix.
@@ -27,7 +27,6 @@ internal static class FormerNotices
     /// <param name="session">A connection of a controller.</param>
     /// <param name="prefix">The first level of every topic.</param>
     /// <param name="agent">The retired agent.</param>
-    /// <param name="cancellationToken">Cancels the clearing.</param>
     public static async Task TakeDownAsync(MqttSession session, string prefix, AgentId agent, CancellationToken cancellationToken)
     {
         string[] filters = [$"{prefix}/fleet/{agent}/+", $"{prefix}/here/+/+/+/{agent}/+", $"{prefix}/job/+/{agent}/+"];
@@ -44,14 +43,14 @@ internal static class FormerNotices
         }
         catch (ChannelException)
         {
-            // Access rules from before monitors existed do not cover these topics. In that case there is nothing to clear.
+            // Older access rules of a broker do not cover the topics of monitors. In that case there is nothing to clear.
             return;
         }
 
-        // Announcements first: Home Assistant's templates fail on an empty state.
+        // Clears the announcements first, because Home Assistant's templates fail on an empty state.
         var refusal = await ClearAnnouncementsAsync(session, agent, list, cancellationToken);
 
-        // After a refusal, the list stays, because the next attempt needs its prefixes.
+        // If the broker has refused, the device list stays, because the next attempt needs its discovery prefixes.
         await ClearAsync(session, live.Where(topic => refusal is null || topic != listTopic), cancellationToken);
         if (refusal is not null)
         {

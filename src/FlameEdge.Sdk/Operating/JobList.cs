@@ -13,10 +13,8 @@ internal static class JobList
     public static IReadOnlyList<BulletinTopic> Topics { get; } =
     [BulletinTopic.AnyJob(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
 
-    /// <summary>The jobs in these notices, by name.</summary>
-    /// <param name="session">The operator's connection.</param>
+    /// <summary>Lists the jobs in these messages, ordered by name.</summary>
     /// <param name="notices">The state messages of jobs, and alive messages.</param>
-    /// <param name="cancellationToken">Cancels the reading.</param>
     public static async Task<IReadOnlyList<FleetJob>> OfAsync(
         OperatorSession session,
         IEnumerable<Bulletin> notices,
@@ -56,10 +54,11 @@ internal static class JobList
     /// <summary>The fault text for a lost controller.</summary>
     public const string IsLost = "is lost";
 
-    /// <summary>A job as its notice describes it.</summary>
-    /// <param name="status">The description.</param>
-    /// <param name="notice">The notice.</param>
-    /// <param name="fault">What is wrong with its controller; null for nothing.</param>
+    /// <summary>
+    /// Creates a job from its status. If the controller has a fault and the job has not ended, the job is marked as in doubt.
+    /// </summary>
+    /// <param name="notice">The message that holds the status.</param>
+    /// <param name="fault">The fault of the job's controller; null if it has none.</param>
     public static FleetJob Of(JobStatus status, Bulletin notice, string? fault)
     {
         var job = new FleetJob(status);

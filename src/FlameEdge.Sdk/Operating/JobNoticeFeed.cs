@@ -5,10 +5,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Operating;
 
-/// <summary>Follows the state of a job from one controller to the next.</summary>
+/// <summary>Follows the state of a job, also after another controller has taken over.</summary>
 internal static class JobNoticeFeed
 {
-    /// <summary>The job's states and the notices of other topics, until cancelled.</summary>
+    /// <summary>Streams the job's state messages and the messages of the other topics, until cancelled.</summary>
     public static async IAsyncEnumerable<Bulletin> WatchJobAsync(
         this OperatorSession session,
         JobId job,

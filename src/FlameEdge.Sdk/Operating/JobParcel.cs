@@ -11,7 +11,7 @@ using FlameEdge.Writing;
 namespace FlameEdge.Operating;
 
 /// <summary>A job as it is submitted: its text as JSON, and the files that it needs by their hashes.</summary>
-/// <param name="Job">Its name.</param>
+/// <param name="Job">The job's name.</param>
 /// <param name="Text">The job, in which the packed files have the paths that they will have on the agents.</param>
 /// <param name="Files">Maps each path in the text to its SHA-256.</param>
 /// <param name="Content">Maps each SHA-256 to a function that reads the local file.</param>
@@ -67,8 +67,8 @@ internal sealed record JobParcel(
             SpecJson.Write(json, root);
         }
 
-        var text = JsonNode.Parse(written.ToString())!.AsObject(); // not null: a job is a mapping
-        // not null: a file has a folder
+        var text = JsonNode.Parse(written.ToString())!.AsObject(); // A job is a mapping, so Parse does not return null.
+        // The full path of a file always has a folder.
         var folder = Directory.Exists(path) ? Path.GetFullPath(path) : Path.GetDirectoryName(Path.GetFullPath(path))!;
         var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var content = new Dictionary<string, Func<byte[]>>(StringComparer.Ordinal);
@@ -79,7 +79,8 @@ internal sealed record JobParcel(
             Pack(dataset, "labelsPath", File.ReadAllBytes);
             for (var at = 0; dataset["paths"] is JsonArray paths && at < paths.Count; at++)
             {
-                paths[at] = JsonValue.Create(Packed(paths[at]!.ToString(), File.ReadAllBytes)); // not null: the job reader has accepted it
+                // The job reader has accepted the path, so it is not null.
+                paths[at] = JsonValue.Create(Packed(paths[at]!.ToString(), File.ReadAllBytes));
             }
         }
 
@@ -88,7 +89,7 @@ internal sealed record JobParcel(
             JsonSerializer.SerializeToElement(text, Control.Fleet.FleetJson.Default.JsonObject),
             files,
             content
-        ); // not null: it has a text
+        ); // A reading that has a text also has a plan.
 
         void Pack(JsonNode? owner, string key, Func<string, byte[]> read)
         {

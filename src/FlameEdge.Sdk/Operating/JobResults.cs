@@ -13,7 +13,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Operating;
 
-/// <summary>Fetches what the controller keeps of a job: its description and its last checkpoint.</summary>
+/// <summary>Fetches a job's description and its last checkpoint from the controller.</summary>
 internal static class JobResults
 {
     /// <summary>Writes the job's model files. Returns one line for each file that was written or could not be made.</summary>

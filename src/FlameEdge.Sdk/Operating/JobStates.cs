@@ -17,7 +17,7 @@ internal static class JobStates
     public static bool IsOver(JobStatus status) =>
         !GoesOn(status) && status.State is JobPhase.Completed or JobPhase.Stopped or JobPhase.Failed or JobPhase.Refused;
 
-    /// <summary>The job's state, then each change until it is over or deleted.</summary>
+    /// <summary>Streams the job's status, then each change until the job is over or deleted.</summary>
     /// <exception cref="TopologyException">The controller has no such job.</exception>
     public static async IAsyncEnumerable<JobStatus> WatchAsync(
         OperatorSession session,

@@ -4,7 +4,7 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.Operating;
 
-/// <summary>Gives a job to a controller, with the files that it asks for.</summary>
+/// <summary>Submits a job to a controller, and sends the files that the controller requests.</summary>
 internal static class JobSubmission
 {
     /// <summary>Submits the job and returns its status after the controller has accepted it.</summary>
@@ -21,7 +21,7 @@ internal static class JobSubmission
             Text = parcel.Text,
             Files = parcel.Files.Count == 0 ? null : parcel.Files,
         };
-        // not null: only a deleted job has none
+        // Only a deleted job has no status, so the result is not null.
         return (await session.AskAsync(parcel.Job, desired, cancellationToken).ConfigureAwait(false))!;
     }
 

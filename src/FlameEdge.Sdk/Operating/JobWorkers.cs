@@ -8,9 +8,8 @@ namespace FlameEdge.Operating;
 internal static class JobWorkers
 {
     /// <summary>Lists all workers: first those that agents report, ordered by name, then the missing ones.</summary>
-    /// <param name="status">The job.</param>
-    /// <param name="agents">What agents report.</param>
-    /// <param name="lost">Agents that are lost.</param>
+    /// <param name="agents">The states that agents report.</param>
+    /// <param name="lost">The names of the lost agents.</param>
     public static IReadOnlyList<JobWorker> Of(JobStatus status, IEnumerable<AgentState> agents, IReadOnlySet<string> lost)
     {
         List<JobWorker> reported =
@@ -53,9 +52,6 @@ internal static class JobWorkers
     }
 
     /// <summary>Lists the workers that one agent reports.</summary>
-    /// <param name="status">The job.</param>
-    /// <param name="agent">What the agent reports.</param>
-    /// <param name="isLost">True if the agent is lost.</param>
     public static IEnumerable<JobWorker> Of(JobStatus status, AgentState agent, bool isLost) =>
         from work in agent.Work
         where

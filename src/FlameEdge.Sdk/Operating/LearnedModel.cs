@@ -21,7 +21,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
     /// <param name="snapshot">The snapshot with the learned values.</param>
     /// <param name="fetch">Reads a file that the document names.</param>
     /// <exception cref="TopologyException">The job does not describe its model completely.</exception>
-    /// <exception cref="ModelMismatchException">The values are another model's.</exception>
+    /// <exception cref="ModelMismatchException">The values belong to another model.</exception>
     public static async Task<LearnedModel> OfAsync(
         JobDocument? document,
         ReadOnlyMemory<byte> snapshot,
@@ -51,7 +51,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         }
         finally
         {
-            Directory.Delete(Path.GetDirectoryName(file)!, recursive: true); // not null: it was made here
+            Directory.Delete(Path.GetDirectoryName(file)!, recursive: true); // The file is in the temporary folder that was created above.
         }
     }
 

@@ -11,7 +11,7 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
 {
     private const int MaxNames = 20;
 
-    /// <summary>The number of gateways that a live job takes at once.</summary>
+    /// <summary>The number of gateways that can join a live job now.</summary>
     public int SiteCount => Gateways.Count(HasClasses);
 
     /// <summary>A message about the gateways that cannot join a job; null if there are none.</summary>
@@ -38,7 +38,7 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
 
         if (SiteCount == 0)
         {
-            throw new TopologyException(LeftOut!); // not null: all gateways are left out
+            throw new TopologyException(LeftOut!); // No gateway can join, so LeftOut is not null.
         }
 
         // Another job may learn from the dataset already, and a dataset has one live site.

@@ -14,10 +14,7 @@ namespace FlameEdge.Operating;
 internal static class NewsReading
 {
     /// <summary>Streams rounds and events until cancelled.</summary>
-    /// <param name="session">The connection.</param>
     /// <param name="job">The job; null for all.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="cancellationToken">Ends the stream.</param>
     public static async IAsyncEnumerable<JobNews> WatchAsync(
         OperatorSession session,
         JobId? job,
@@ -38,7 +35,6 @@ internal static class NewsReading
     }
 
     /// <summary>Parses a message. Returns null if it is not a round or an event of a job.</summary>
-    /// <param name="notice">The notice.</param>
     /// <param name="senders">The rules for which senders count as agents and controllers.</param>
     /// <param name="now">The time to use if the message has none.</param>
     public static JobNews? NewsOf(Bulletin notice, SenderRules senders, DateTimeOffset now)
@@ -73,9 +69,10 @@ internal static class NewsReading
             null => news,
             "verdicts" => news with { Verdicts = Read(notice, NoticeJson.Default.VerdictsEvent) },
             "data" or "assignment" => news,
-            _ when fields!.ContainsKey("site") => news with { Site = CanoeEvent.Read(notice.Json.Span) }, // not null: it has an event
+            // The message has an "event" field, so fields is not null.
+            _ when fields!.ContainsKey("site") => news with { Site = CanoeEvent.Read(notice.Json.Span) },
             "log" or "dropped" => news with { Log = Read(notice, FleetJson.Default.AgentEvent) },
-            // not null: it has an event
+            // The message has an "event" field, so fields is not null.
             "refused" when fields!.ContainsKey("text") => news with { Log = Read(notice, FleetJson.Default.AgentEvent) },
             _ => news with { Change = Read(notice, FleetJson.Default.JobEvent) },
         };

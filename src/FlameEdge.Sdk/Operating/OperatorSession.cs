@@ -22,7 +22,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     // A controller answers at most five times a second, and may be busy with a large fleet.
     private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(5);
 
-    // An operator with the right to read only does not receive its own messages.
+    // The wait for the operator's own message needs a limit, because a read-only operator never receives it.
     private static readonly TimeSpan s_longestEcho = TimeSpan.FromSeconds(2);
 
     public AgentId Self => session.Agent;
@@ -41,13 +41,10 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     /// <summary>The names of settings, for error messages.</summary>
     public OptionNames Names { get; init; } = OptionNames.Tool;
 
-    /// <summary>Connects temporarily, so that nothing of the connection stays at the broker.</summary>
-    /// <param name="options">The broker and the login; some of them are set here.</param>
+    /// <summary>Opens a temporary connection, which leaves no session at the broker.</summary>
+    /// <param name="options">The broker and the login. This method changes some of the options.</param>
     /// <param name="name">The client's name; null for a random one.</param>
     /// <param name="timeout">The timeout of the first connection.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="loggers">The logger factory.</param>
-    /// <param name="cancellationToken">Cancels the attempt.</param>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public static Task<MqttSession> VisitAsync(
         MqttOptions options,
@@ -121,7 +118,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         return (found.ContainsKey(state) ? found : await ReadAsync([state, .. others], cancellationToken)).Values;
     }
 
-    /// <summary>Notices of several topics in one stream.</summary>
+    /// <summary>Merges the messages of several topics into one stream.</summary>
     public IAsyncEnumerable<Bulletin> WatchAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken) =>
         new RetainedWatch(session.Bulletin, Self, Controller).RunAsync(topics, static () => { }, cancellationToken);
 
@@ -172,7 +169,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         using var deadline = new Deadline(s_longestEcho, TimeProvider.System, cancellationToken);
         try
         {
-            // The first message is the watch's own. After it arrives, no answer can be missed.
+            // The watch publishes the first message itself. After that message arrives, no answer can be missed.
             await foreach (var notice in WatchAsync([own, BulletinTopic.OfFleet(Controller, BulletinKind.Event)], deadline.Token))
             {
                 if (FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is not null)
@@ -223,8 +220,8 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
 
     public ValueTask DisposeAsync() => session.DisposeAsync();
 
-    // A request is not retained, so it is repeated for a controller that is starting. The controller acts on it once.
-    // No repeat follows the answer: it could delete a job that was submitted again.
+    // A request is not retained, so it is repeated in case the controller is still starting. The controller acts on it once. The repeats
+    // stop at the answer, because a later repeat could delete a job that was submitted again.
     private async Task<bool> AskAsync(
         BulletinTopic question,
         byte[] json,

@@ -38,11 +38,9 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     public HashSet<string> Drained { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Streams messages until cancelled. A retained message is passed on only if it has changed.</summary>
-    /// <param name="topics">The topics to watch.</param>
     /// <param name="onActivity">
     /// Called when the broker has answered, then for the first message of each retained topic and for each answer of the controller.
     /// </param>
-    /// <param name="cancellationToken">Ends the stream.</param>
     public async IAsyncEnumerable<Bulletin> RunAsync(
         IReadOnlyList<BulletinTopic> topics,
         Action onActivity,

@@ -92,7 +92,7 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
             var worker in workers
                 .GroupBy(static worker => worker.Name, StringComparer.Ordinal)
                 .Select(static group => group.MaxBy(static worker => worker.Attempt ?? int.MaxValue)!)
-        ) // not null: no group is empty
+        ) // No group is empty, so MaxBy does not return null.
         {
             if (
                 _workers.GetValueOrDefault(worker.Name) is not { } known

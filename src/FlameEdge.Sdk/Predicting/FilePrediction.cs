@@ -12,10 +12,10 @@ namespace FlameEdge.Predicting;
 /// </summary>
 internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
 {
-    // Enough for the runtime to work without pauses; a row of ten columns takes some 100 bytes.
+    // A batch of this size keeps the runtime busy. A row of ten columns takes about 100 bytes.
     private const int BatchRows = 4096;
 
-    // The runtime holds a batch several times in double. Wide rows come in smaller batches, so that memory does not grow with the columns.
+    // The runtime holds several copies of a batch as doubles. Wide rows get smaller batches, so that memory does not grow with the columns.
     private const int BatchValues = 1 << 18;
 
     // With fewer rows, the mean is typically wrong by more than a fifth of the deviation.
@@ -98,7 +98,7 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
                 }
                 else if (_older.Lacking(rows, at) is { } lacking)
                 {
-                    // Such rows are not learned from either.
+                    // Training skips such rows too.
                     Array.Fill(own, float.NaN);
                     _gaps++;
                     _lacksOlder |= _firstGap is null;
@@ -112,7 +112,7 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
                 else if (HasValues(first + at))
                 {
                     _scored++;
-                    // not null: the file has measured values
+                    // The file has measured values, so _errors is not null.
                     _errors!.Add(Array.ConvertAll(own, static value => (double)value), first + at);
                 }
 

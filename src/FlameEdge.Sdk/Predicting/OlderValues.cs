@@ -4,14 +4,14 @@ using FlameEdge.Onnx.Predicting;
 namespace FlameEdge.Predicting;
 
 /// <summary>
-/// The model inputs that are earlier values of what the model predicts. A row without them gets no prediction, because training skips such
+/// Finds the inputs that hold earlier values of the predicted column. A row without them gets no prediction, because training skips such
 /// rows too.
 /// </summary>
 internal sealed class OlderValues(Predictor predictor)
 {
     private readonly IReadOnlyList<string> _numbers = predictor.Columns.Numbers;
 
-    // Their places in a row.
+    // The indices of these inputs in a row.
     private readonly int[] _places =
     [
         .. predictor

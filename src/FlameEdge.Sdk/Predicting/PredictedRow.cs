@@ -3,9 +3,9 @@ using Found = FlameEdge.Onnx.Predicting.Prediction;
 namespace FlameEdge.Predicting;
 
 /// <summary>A row of a file with its class, or its measured values.</summary>
-/// <param name="Row">Its number, from 0.</param>
-/// <param name="Cells">Its cells as the file has them.</param>
-/// <param name="Prediction">The class that the model gives it.</param>
+/// <param name="Row">The row's index, from 0.</param>
+/// <param name="Cells">The row's cells, as written in the file.</param>
+/// <param name="Prediction">The predicted class.</param>
 /// <param name="Probabilities">The probability of each class; empty for a model of measured values.</param>
 /// <param name="Values">The predicted measured values, with NaN if there is no prediction; empty for a model of classes.</param>
 internal readonly record struct PredictedRow(

@@ -7,7 +7,7 @@ using FlameEdge.Writing;
 namespace FlameEdge.Running;
 
 /// <summary>Builds a job for CSV files in the form of a job file, so that it gets the same defaults and checks.</summary>
-/// <param name="Paths">Full paths of the files, one for each device.</param>
+/// <param name="Paths">The full paths of the files, one for each trainer.</param>
 /// <param name="Label">The column to predict.</param>
 /// <param name="Model">The model to learn.</param>
 internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSpec Model)
@@ -15,7 +15,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>The name of the job's only entry under <c>datasets</c>.</summary>
     public const string Dataset = "files";
 
-    /// <summary>Rounds of a network, unless the caller gives others.</summary>
+    /// <summary>The default number of rounds for a network.</summary>
     public const int NetworkRounds = 20;
 
     /// <summary>The job's title.</summary>
@@ -24,7 +24,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>The name of this job in messages.</summary>
     public string Origin { get; init; } = "the job of FromCsv";
 
-    /// <summary>Rounds of a network. Trees have their own number.</summary>
+    /// <summary>The number of rounds for a network. Trees determine their own number of rounds.</summary>
     public int Rounds { get; init; } = NetworkRounds;
 
     /// <summary>True to learn the label's value, false to learn classes.</summary>
@@ -36,13 +36,13 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>True to leave out rows without a label.</summary>
     public bool RequiresLabel { get; init; }
 
-    /// <summary>True to make one dataset of all files, false for a device each.</summary>
+    /// <summary>True to merge all files into one dataset, false to give each file its own trainer.</summary>
     public bool IsMerged { get; init; }
 
     /// <summary>Columns that are not learned from.</summary>
     public IReadOnlyList<string> Ignore { get; init; } = [];
 
-    /// <summary>Rows of a window; null to learn from single rows.</summary>
+    /// <summary>The number of rows in a window; null to learn from single rows.</summary>
     public int? WindowSamples { get; init; }
 
     private SpecPosition Position => new(Origin);

@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Running;
 
-/// <summary>File paths as a job names them: a common folder, a part for each device, and a common extension.</summary>
+/// <summary>File paths as a job names them: a common folder, an entry under <c>devices</c> for each file, and a common extension.</summary>
 internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices, string Extension)
 {
     /// <summary>Splits full paths.</summary>
@@ -18,7 +18,7 @@ internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices,
         return new(folder, [.. paths.Select(path => Path.GetRelativePath(folder, path)[..^extension.Length])], extension);
     }
 
-    /// <summary>A different name for each device. Null if the job can make such names of <see cref="Devices"/> itself.</summary>
+    /// <summary>A unique name for each file. Null if the job can derive unique names from <see cref="Devices"/> itself.</summary>
     public IReadOnlyList<string>? OwnNames()
     {
         string?[] safe = [.. Devices.Select(SafeName.From)];
@@ -35,7 +35,7 @@ internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices,
 
     private static string CommonFolder(IReadOnlyList<string> paths)
     {
-        var folder = Path.GetDirectoryName(paths[0])!; // not null: it is a file's full path
+        var folder = Path.GetDirectoryName(paths[0])!; // The full path of a file always has a folder.
         while (Path.GetDirectoryName(folder) is { } above && (HasPlace(folder) || !paths.All(path => IsBelow(path, folder))))
         {
             folder = above;
@@ -44,7 +44,7 @@ internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices,
         return folder;
     }
 
-    // The job reader would replace the placeholder with a device's name.
+    // The job reader would replace this placeholder with an entry of the key 'devices'.
     private static bool HasPlace(string text) => text.Contains(SourceReader.DevicePlace, StringComparison.Ordinal);
 
     private static bool IsBelow(string path, string folder) =>

@@ -55,7 +55,7 @@ internal sealed record ToolParts
     /// <summary>Prints the rounds of a result.</summary>
     public required Action<TextWriter, JobResult> ShowRounds { get; init; }
 
-    /// <summary>Prints how good the model of a result is.</summary>
+    /// <summary>Prints the quality of a result's model.</summary>
     public required Action<TextWriter, JobSpec, JobResult> ShowWorth { get; init; }
 
     /// <summary>The plots of a result, each with a file name and an action that writes it to a path.</summary>

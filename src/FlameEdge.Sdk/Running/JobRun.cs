@@ -18,7 +18,7 @@ namespace FlameEdge.Running;
 /// <summary>One run of a job: broker, workers and results, from start to end.</summary>
 internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, ILoggerFactory loggers, TextWriter output)
 {
-    // With more workers, most of a run's time goes to its broker and its disk.
+    // With more workers than this, a run spends most of its time on the broker and the disk.
     private const int FewWorkers = 64;
 
     // All workers share a few cores, so an answer comes only after the others have run. Resending sooner would only lengthen the queue.
@@ -142,7 +142,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     private async Task<List<JobEvents>> EventsAsync(MqttFleet fleet, CancellationToken cancellationToken)
     {
         List<JobEvents> events = [];
-        // not null: they were checked
+        // The worker names were checked before, so Find does not return null.
         foreach (var worker in _workers.Select(id => plan.Find(id)!).Where(worker => NeedsBroker() && JobEvents.AreToldBy(plan, worker)))
         {
             events.Add(new JobEvents(await fleet.BulletinOfAsync(worker.RunsOn, cancellationToken), plan.Job.Name, worker, worker.RunsOn));
@@ -154,7 +154,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     // Evaluated only at the end, because reading a version loads the runtime.
     private string Runtime() => RuntimeText.Of(plan, _workers, parts.Engines);
 
-    // Reads the file before the folder is opened. A new run clears the old one, which may hold this file.
+    // Reads the file before the folder is opened, because a new run clears the folder, which may hold this file.
     private ReplayScript? ReadReplay()
     {
         if (request.Replay is not { } path)
@@ -184,14 +184,14 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             );
     }
 
-    // The aggregator sends the end of the job. If it has died before, the job's retained state shows the end.
+    // The aggregator normally sends an end message. If it dies first, the job's retained state shows that the job has ended.
     private async Task<StateNotice?> WaitForEndAsync(MqttFleet fleet, RunFolder folder, CancellationToken cancellationToken)
     {
         try
         {
             if (request.HasBroker && !plan.Workers.Where(plan.IsTop).All(top => _workers.Contains(top.Id)))
             {
-                // The workers need the same connection, and end the run with its error. A second report of it would only confuse.
+                // Retries silently. The workers need the same connection, and they end the run with its error if it fails.
                 var bulletin = await Retry
                     .While<ChannelException>(static error => error.Fault == ChannelFault.BrokerUnreachable, s_connectPause, request.Time)
                     .ExecuteAsync(async token => await fleet.BulletinOfAsync(plan.Find(_workers[0])!.RunsOn, token), cancellationToken);
@@ -209,15 +209,17 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         return null;
     }
 
-    // Each server reports its own experiment. Among equal peers any may have to report, and the first of them announces the job.
+    // Each server reports its own experiment. Equal peers have no server, so any of them may have to report. The first one announces the
+    // job.
     private async Task<List<JobNotices>> NoticesAsync(MqttFleet fleet, CancellationToken cancellationToken)
     {
         List<JobNotices> notices = [];
         var servers = plan.Servers.Select(server => server.Id).ToHashSet();
-        var tops = NeedsBroker() ? _workers.Select(id => plan.Find(id)!).Where(plan.IsTop).ToList() : []; // not null: they were checked
+        // The worker names were checked before, so Find does not return null.
+        var tops = NeedsBroker() ? _workers.Select(id => plan.Find(id)!).Where(plan.IsTop).ToList() : [];
         foreach (var top in servers.Count > 0 ? tops : tops.Take(1))
         {
-            var isFirst = top.Id == plan.Top!.Id; // not null: there is one here
+            var isFirst = top.Id == plan.Top!.Id; // This loop runs over top workers, so the plan has one.
             notices.Add(
                 new JobNotices(
                     await fleet.BulletinOfAsync(top.RunsOn, cancellationToken),
@@ -248,7 +250,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             folder.State,
             request.Time,
             output.WriteLine
-        ); // not null: they were checked
+        ); // The worker names were checked before, so Find does not return null.
         await collector.ApplyAsync(settings, cancellationToken);
         return collector;
     }

@@ -8,7 +8,6 @@ namespace FlameEdge.Running;
 
 /// <summary>Passes rounds to the program that runs the job, and text lines to its log.</summary>
 /// <param name="progress">The program's progress handler; null for none.</param>
-/// <param name="logger">Its log.</param>
 /// <param name="stopping">Stops the run if the handler throws.</param>
 internal sealed partial class ProgressObserver(IProgress<RoundResult>? progress, ILogger logger, CancellationTokenSource stopping)
     : IJobObserver

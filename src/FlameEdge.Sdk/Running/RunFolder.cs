@@ -86,7 +86,7 @@ internal sealed class RunFolder : IAsyncDisposable
     public Task CompleteAsync(JobPlan plan, CancellationToken cancellationToken) =>
         NoteAsync("completed", JobFingerprint.Of(plan), cancellationToken);
 
-    /// <summary>A result's path.</summary>
+    /// <summary>The full path of a file in this folder.</summary>
     public string File(string name) => System.IO.Path.Combine(Path, name);
 
     public ValueTask DisposeAsync() => State.DisposeAsync();

@@ -35,10 +35,10 @@ internal sealed record RunRequest
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
-    /// <summary>A former result whose verdicts are repeated.</summary>
+    /// <summary>The path of an earlier result whose verdicts this run repeats; null for none.</summary>
     public string? Replay { get; init; }
 
-    /// <summary>The file of the telemetry that datasets are collected from; null for none.</summary>
+    /// <summary>The path of the file that configures the telemetry datasets; null for none.</summary>
     public string? Telemetry { get; init; }
 
     /// <summary>True to write the result as JSON to standard output, and progress to standard error.</summary>

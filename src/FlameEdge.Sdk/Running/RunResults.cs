@@ -73,7 +73,7 @@ internal sealed class RunResults(
 
     public void JobEnded(WorkerId worker, JobEnd end)
     {
-        var experiment = plan.Servers.Count > 1 ? plan.Experiment(plan.Find(worker)!) : null; // not null: it ran
+        var experiment = plan.Servers.Count > 1 ? plan.Experiment(plan.Find(worker)!) : null; // The worker has run, so the plan has it.
         var result = new JobResult
         {
             Job = plan.Job.Name.Value,
@@ -150,7 +150,7 @@ internal sealed class RunResults(
         UpdateCodec.Plain.Encode(model.Layout, model.Values, encoded);
         Write($"{name}.parameters", encoded.WrittenMemory, files);
         var network = exporter is null ? null : Exported($"{name}{exporter.Extension}", exporter.Export);
-        if (network is not null && exporter!.Extension != ".onnx") // not null: it made the network
+        if (network is not null && exporter!.Extension != ".onnx") // The exporter made the network, so it is not null.
         {
             Write($"{name}{exporter.Extension}", network, files);
             network = null;

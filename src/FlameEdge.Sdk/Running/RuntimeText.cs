@@ -13,7 +13,7 @@ internal static class RuntimeText
     {
         var names = workers
             .Select(worker => plan.Find(worker)!.Role)
-            .Distinct() // not null: the runner has run them
+            .Distinct() // These workers have run, so Find does not return null.
             .Select(role => plan.Job.TrainingOf(role).Runtime ?? engines[0].Name)
             .Distinct()
             .Select(name => engines.FirstOrDefault(engine => engine.Name == name) is { } engine ? $"{engine.Name} {engine.Version}" : name);

@@ -27,7 +27,7 @@ internal sealed class AgentNames(MqttSession session, AgentId controller)
     private readonly ConcurrentDictionary<string, bool> _names = new(StringComparer.Ordinal);
     private readonly Wakeup _listed = new();
 
-    /// <summary>True if the controller has answered. Otherwise agents that are lost are missing.</summary>
+    /// <summary>True if the controller has answered. Without its answer, the names of lost agents are missing.</summary>
     public bool IsListed { get; private set; }
 
     /// <summary>Finds the names. Call it only once.</summary>

@@ -28,7 +28,7 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
     private readonly Wakeup _added = new();
     private readonly TaskCompletionSource _found = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>The only agent of interest; null for all.</summary>
+    /// <summary>Limits the search to this agent; null for all agents.</summary>
     public AgentId? Only { get; init; }
 
     /// <summary>True if the broker's profile requires subscriptions by name.</summary>
@@ -37,13 +37,15 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
     /// <summary>True after the finder has started.</summary>
     public bool IsNeeded { get; private set; }
 
-    /// <summary>True if the names of all agents of interest were known.</summary>
+    /// <summary>True if the finder has the names of all agents that it must search.</summary>
     public bool HasAllAgents { get; private set; }
 
     /// <summary>Completes when the devices of all known agents have been read.</summary>
     public Task Found => _found.Task;
 
-    /// <summary>Notes a device that has sent something. Its other messages, and the other devices of its agent, are read too.</summary>
+    /// <summary>
+    /// Records a device that has sent a message. The finder then reads its other messages, and the other devices of its agent.
+    /// </summary>
     public void Track(DeviceId device)
     {
         AddAgent(device.Agent);

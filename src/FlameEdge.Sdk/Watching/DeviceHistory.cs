@@ -25,12 +25,13 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     /// </summary>
     public bool IsBrief { get; init; }
 
-    /// <summary>The windows, the oldest first.</summary>
+    /// <summary>Streams the device's windows, oldest first.</summary>
     /// <exception cref="ChannelException">The agent refuses, or does not answer in time.</exception>
     public async IAsyncEnumerable<LiveWindow> ReadAsync(TimeSpan span, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         var parts = await GatherAsync(span, cancellationToken).ConfigureAwait(false);
-        string[] names = [.. parts[0].GetProperty("values").EnumerateArray().Select(static name => name.GetString()!)]; // Names are texts.
+        // The names are JSON strings, so none is null.
+        string[] names = [.. parts[0].GetProperty("values").EnumerateArray().Select(static name => name.GetString()!)];
         var usual = names
             .Zip(parts[0].GetProperty("usual").EnumerateArray())
             .Where(static range => range.Second.ValueKind == JsonValueKind.Array)
@@ -76,7 +77,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
-            // Reported below.
+            // The code below reports the timeout.
         }
 
         if (isWhole)
@@ -96,7 +97,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
             {
                 if (message.Topic.Kind == LiveKind.Refusal)
                 {
-                    // Other reasons may be temporary, so the command is sent again.
+                    // Other reasons for a refusal may be temporary, so the command is sent again.
                     refusal = RefusalOf(message) ?? refusal;
                     if (refusal == DeviceCommands.HistoryIsOff)
                     {
@@ -146,8 +147,8 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         return null;
     }
 
-    // Repeats the command, because it is not retained and a busy broker may process the subscription after it. The same mark gets the same
-    // answer.
+    // Repeats the command, because it is not retained and a busy broker may process it before the subscription. A command with the same id
+    // gets the same answer.
     private async Task AskAsync(TimeSpan span, CancellationToken cancellationToken)
     {
         var until = Until?.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);

@@ -3,7 +3,7 @@ using FlameEdge.Live;
 namespace FlameEdge.Watching;
 
 /// <summary>A watched device, as its retained messages and its agent's alive message show it.</summary>
-/// <param name="Id">Which device it is.</param>
+/// <param name="Id">The device's agent, dataset and topic level.</param>
 internal sealed record DeviceReading(DeviceId Id)
 {
     /// <summary>The device's state; null if there is no retained state.</summary>
@@ -15,7 +15,7 @@ internal sealed record DeviceReading(DeviceId Id)
     /// <summary>The open question about the device; null if there is none.</summary>
     public Posted<LiveQuestion>? Question { get; init; }
 
-    /// <summary>The last request that its agent has refused, until another one takes effect; null for none.</summary>
+    /// <summary>The last request that the agent has refused. Null if there is none, or if a later one has taken effect.</summary>
     public Posted<LiveRefusal>? Refusal { get; init; }
 
     /// <summary>True while the agent is lost, so the device's current state is unknown.</summary>

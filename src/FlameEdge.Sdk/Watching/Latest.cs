@@ -18,7 +18,6 @@ internal sealed class Latest<TKey, T>(Func<T, TKey> keyOf)
 
     /// <summary>Streams the items that a source reports, until it ends or is cancelled. Call it only once.</summary>
     /// <param name="source">Reports items, several at a time.</param>
-    /// <param name="cancellationToken">Ends the stream.</param>
     public async IAsyncEnumerable<T> WatchAsync(
         Func<CancellationToken, IAsyncEnumerable<IReadOnlyCollection<T>>> source,
         [EnumeratorCancellation] CancellationToken cancellationToken

@@ -13,7 +13,9 @@ internal static class LearningWords
 
     private const int MaxHours = 48;
 
-    /// <summary>Such as <c>learns what is usual, 23 h left</c>. A time that has passed is left out.</summary>
+    /// <summary>
+    /// Returns a text such as <c>learns what is usual, 23 h left</c>. Omits the remaining time if it is less than a minute.
+    /// </summary>
     public static string Text(DateTimeOffset until, DateTimeOffset now) =>
         (until - now) switch
         {

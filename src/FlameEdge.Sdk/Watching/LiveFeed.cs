@@ -13,7 +13,6 @@ namespace FlameEdge.Watching;
 /// <param name="bulletin">The source of the agents' alive messages.</param>
 /// <param name="self">This client. Its own alive message shows that the broker has answered.</param>
 /// <param name="isShown">Selects the agents whose devices are included.</param>
-/// <param name="time">The clock.</param>
 internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self, Predicate<AgentId> isShown, TimeProvider time)
 {
     private const int Capacity = 4096;
@@ -29,10 +28,10 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     private readonly LivePicture _picture = new();
     private readonly Channel<(LiveMessage? Message, Bulletin? Sign)> _news = Channel.CreateBounded<(LiveMessage?, Bulletin?)>(Capacity);
 
-    /// <summary>Finds the devices on a broker that sends no retained messages for wildcards; null to do without.</summary>
+    /// <summary>Finds the devices on a broker that sends no retained messages for wildcards; null to skip that search.</summary>
     public DeviceFinder? Finder { get; init; }
 
-    /// <summary>All devices at once, and from then on each change, until cancelled. Call it once.</summary>
+    /// <summary>Streams all devices in one batch, then each change, until cancelled. Call it only once.</summary>
     /// <exception cref="Diagnostics.ChannelException">The broker does not let this program read.</exception>
     public async IAsyncEnumerable<IReadOnlyCollection<DeviceReading>> WatchAsync(
         [EnumeratorCancellation] CancellationToken cancellationToken

@@ -13,7 +13,7 @@ internal sealed class LivePicture
     /// <summary>All devices that are watched.</summary>
     public IReadOnlyCollection<DeviceReading> Devices => _devices.Values;
 
-    /// <summary>Takes a state, an alarm, a question or a refusal. Returns the device as it is then, or null without a change.</summary>
+    /// <summary>Applies a state, an alarm, a question or a refusal. Returns the updated device, or null if nothing has changed.</summary>
     public DeviceReading? Take(LiveMessage message)
     {
         var id = DeviceId.Of(message.Topic);

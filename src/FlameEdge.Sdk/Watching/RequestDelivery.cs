@@ -28,8 +28,7 @@ internal sealed class RequestDelivery(ILiveBoard live, TimeProvider time)
     /// <param name="topic">The device's topic for answers or commands.</param>
     /// <param name="state">The device's last state, which shows whether its agent uses a cluster.</param>
     /// <param name="text">The request.</param>
-    /// <param name="cancellationToken">Cancels the request.</param>
-    /// <exception cref="ChannelException">The broker refuses it, or it did not arrive.</exception>
+    /// <exception cref="ChannelException">The broker refuses the request, or the request did not arrive.</exception>
     public async Task SendAsync(LiveTopic topic, LiveState? state, string text, CancellationToken cancellationToken)
     {
         Task PostAsync(CancellationToken token) => live.PostAsync(topic, Encoding.UTF8.GetBytes(text), token);
@@ -52,7 +51,7 @@ internal sealed class RequestDelivery(ILiveBoard live, TimeProvider time)
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
-            // Reported below.
+            // The code below reports the timeout.
         }
 
         cancellationToken.ThrowIfCancellationRequested();

@@ -29,7 +29,7 @@ internal sealed class JsonText : IDisposable
         }
     }
 
-    /// <summary>Ends the text.</summary>
+    /// <summary>Writes the remaining JSON and a final line break.</summary>
     public void Dispose()
     {
         Empty();

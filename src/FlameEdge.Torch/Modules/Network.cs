@@ -3,10 +3,10 @@ using static TorchSharp.torch;
 namespace FlameEdge.Torch.Modules;
 
 /// <summary>A module that turns samples into logits, with its tensors in flat buffers.</summary>
-/// <param name="module">Takes [N, …sampleShape], gives [N, classes]; owned.</param>
+/// <param name="module">Maps [N, …sampleShape] to [N, classes]. The network disposes it.</param>
 /// <param name="sampleShape">Dimensions of one sample.</param>
 /// <param name="classCount">Logits per sample.</param>
-/// <param name="tensors">The module's tensors; owned.</param>
+/// <param name="tensors">The module's tensors. The network disposes them.</param>
 /// <param name="start">Writes the first values, in the order of the layout.</param>
 internal sealed class Network(
     nn.Module<Tensor, Tensor> module,

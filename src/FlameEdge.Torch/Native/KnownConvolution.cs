@@ -15,8 +15,8 @@ internal sealed record KnownConvolution(int Inputs, int Outputs, int Size, int K
 {
     private const int Batch = 2;
 
-    // One case for each oneDNN failure seen on a processor that hides its cache sizes. These are the input gradient with few channels, the
-    // output with channels that do not fill a vector, and the input gradient with a stride.
+    // One case for each oneDNN failure seen on a processor that hides its cache sizes. The first has a wrong input gradient with few
+    // channels. The second has a wrong output with channels that do not fill a vector. The third has a wrong input gradient with a stride.
     private static readonly KnownConvolution[] s_all = [new(3, 4, 6, 3, 1), new(17, 20, 6, 3, 1), new(48, 16, 7, 3, 2)];
 
     private int OutputSize => ((Size - Kernel) / Stride) + 1;

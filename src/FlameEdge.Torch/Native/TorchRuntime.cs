@@ -49,7 +49,7 @@ internal static partial class TorchRuntime
         return NativeLibraries.FaultOf(NativeLibraries.Folders()) ?? CheckConvolutions();
     }
 
-    // Uses one thread, with which a faulty kernel fails each known convolution. The process-wide thread count is restored afterwards.
+    // Uses one thread, because a faulty kernel then fails every known convolution. The process-wide thread count is restored afterwards.
     private static string? CheckConvolutions()
     {
         var threads = TorchSharp.torch.get_num_threads();

@@ -41,7 +41,7 @@ internal sealed class GradientPass : IGradientPass
         Release();
         using var scope = NewDisposeScope();
         _network.Module.eval();
-        // Gives a gradient even to activations that only frozen layers precede.
+        // The input requires a gradient, so that an activation gets one even if all layers before it are frozen.
         var input = zeros(_network.BatchShape(rows), requires_grad: _activations.Length > 0);
         samples.Span.CopyTo(ValuesOf(input));
         _logits = scope.Detach(_network.Module.call(input).contiguous());

@@ -35,8 +35,8 @@ internal sealed class BatchFeed : IDisposable
     public void Start(ulong seed) => _order.Start(seed);
 
     /// <summary>
-    /// The next batch: samples [rows, …sample shape] and labels [rows], or the targets [rows, labels] of measured values; valid until the
-    /// next call.
+    /// Returns the next batch, which is valid until the next call. Samples are [rows, …sample shape]. Labels are [rows] for classes, or
+    /// [rows, labels] for measured values.
     /// </summary>
     public (Tensor Samples, Tensor Labels) Next()
     {
@@ -47,7 +47,7 @@ internal sealed class BatchFeed : IDisposable
 
         var rows = _order.Next();
         Gather(rows);
-        return rows.Length == _order.Size ? _full : _rest!.Value; // only the last batch can be shorter
+        return rows.Length == _order.Size ? _full : _rest!.Value; // A shorter batch is the last one, and _rest holds its tensors.
     }
 
     public void Dispose()

@@ -5,7 +5,7 @@ namespace FlameEdge.Torch.Training;
 /// <summary>Turns a gradient into a step, for all parameters at once.</summary>
 internal interface IOptimizer : IDisposable
 {
-    /// <summary>Sets its state to zero.</summary>
+    /// <summary>Sets the optimizer's state to zero.</summary>
     void Reset();
 
     /// <summary>Updates <paramref name="parameters"/> [count] in place. May overwrite <paramref name="gradients"/> [count].</summary>

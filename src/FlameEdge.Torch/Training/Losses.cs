@@ -9,8 +9,8 @@ namespace FlameEdge.Torch.Training;
 internal static class Losses
 {
     /// <summary>
-    /// The loss of <paramref name="logits"/> against <paramref name="labels"/>, a scalar: [N, classes] against int64 [N], or [N, labels]
-    /// against float32 of the same shape.
+    /// Returns the loss as a scalar. For classes, <paramref name="logits"/> is [N, classes] and <paramref name="labels"/> is int64 [N]. For
+    /// measured values, both are float32 [N, labels].
     /// </summary>
     public static Tensor Of(TrainingSpec training, Tensor logits, Tensor labels) =>
         training.Loss switch

@@ -48,7 +48,7 @@ internal sealed class StepRule : IDisposable
         if (_anchor is not null)
         {
             using var way = parameters - _anchor;
-            gradients.add_(way, _proximal!); // made together with the anchor
+            gradients.add_(way, _proximal!); // _proximal is set whenever _anchor is set.
         }
 
         if (_correction is not null)

@@ -4,7 +4,7 @@ using FlameEdge.Operating;
 namespace FlameEdge.View.Agents;
 
 /// <summary>What the page receives about an agent. Its texts come from the broker and can contain anything.</summary>
-/// <param name="Name">Its name.</param>
+/// <param name="Name">The agent's name.</param>
 /// <param name="Condition">Such as <c>ready</c> or <c>lost</c>; <c>gone</c> for a row that is to be removed.</param>
 internal sealed record AgentRow(string Name, string Condition)
 {
@@ -25,7 +25,7 @@ internal sealed record AgentRow(string Name, string Condition)
 
     public IReadOnlyList<WorkReport> Work { get; init; } = [];
 
-    /// <summary>Number of workers, also of those that did not fit the agent's message.</summary>
+    /// <summary>The number of all workers, including those that did not fit into the agent's message.</summary>
     public int Workers { get; init; }
 
     /// <summary>Problems that a person should fix.</summary>

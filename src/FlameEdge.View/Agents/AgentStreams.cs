@@ -4,9 +4,6 @@ using Microsoft.AspNetCore.Http;
 namespace FlameEdge.View.Agents;
 
 /// <summary>Streams agents to open pages: first all agents, then those that have changed.</summary>
-/// <param name="board">The agents.</param>
-/// <param name="beat">Sets the pace.</param>
-/// <param name="streams">The open pages.</param>
 internal sealed class AgentStreams(AgentBoard board, StatusBeat beat, EventStreams streams)
 {
     /// <summary>Serves one page until it is closed.</summary>

@@ -3,9 +3,9 @@ using FlameEdge.Control.Fleet;
 namespace FlameEdge.View.Agents;
 
 /// <summary>A dataset on an agent.</summary>
-/// <param name="Name">Its name.</param>
+/// <param name="Name">The dataset's name.</param>
 /// <param name="Rows">Number of its rows; null if the agent has not counted them.</param>
-/// <param name="Classes">Labelled rows by class, if it comes from sensors.</param>
+/// <param name="Classes">The number of labelled rows by class; null unless the dataset comes from sensors.</param>
 /// <param name="Waiting">The dataset's progress towards its first window.</param>
 internal sealed record DatasetRow(string Name, long? Rows, IReadOnlyDictionary<string, int>? Classes, string? Waiting)
 {

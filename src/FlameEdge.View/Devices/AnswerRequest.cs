@@ -10,13 +10,15 @@ internal abstract record AnswerRequest
     /// <summary>True to add the class to the dataset if it is missing.</summary>
     public bool Add { get; init; }
 
-    /// <summary>The class of the equally long period just before; null for none.</summary>
+    /// <summary>The class of the period of equal length just before the labelled one; null for none.</summary>
     public string? Before { get; init; }
 
     /// <summary>True if no option is set.</summary>
     public bool IsPlain => !Add && Before is null;
 
-    /// <summary>Formats the answer to a question or an alarm for the agent. Without an id, it refers to the present.</summary>
+    /// <summary>
+    /// Formats the answer to a question or an alarm for the agent. Without an id, the answer refers to the device's current state.
+    /// </summary>
     public string TextOf(string? id, string name) => Completed(id is null ? [] : new() { ["id"] = id }, name);
 
     /// <summary>Formats the label of a period for the agent.</summary>
@@ -25,7 +27,7 @@ internal abstract record AnswerRequest
 
     private static string TextOf(DateTimeOffset time) => time.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);
 
-    // Released agents refuse keys that they do not know, so these two appear only if they have an effect.
+    // Released agents refuse unknown keys, so "add" and "before" are written only if they are set.
     private string Completed(JsonObject answer, string name)
     {
         answer["class"] = name;

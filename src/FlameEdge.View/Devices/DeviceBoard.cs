@@ -5,9 +5,7 @@ using Microsoft.Extensions.Hosting;
 namespace FlameEdge.View.Devices;
 
 /// <summary>Holds the newest state of every device.</summary>
-/// <param name="client">The source of the states.</param>
 /// <param name="log">Receives warnings for the user.</param>
-/// <param name="time">Clock and timers.</param>
 internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimeProvider time) : BackgroundService
 {
     /// <summary>The maximum number of devices on the page.</summary>

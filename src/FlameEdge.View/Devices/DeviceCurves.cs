@@ -6,7 +6,7 @@ namespace FlameEdge.View.Devices;
 /// <summary>Sends the small curves that the device list shows.</summary>
 internal sealed class DeviceCurves(DeviceBoard board, FlameEdgeClient client, PageRequests requests, TimeProvider time)
 {
-    // With fewer windows in an hour, the sensor is slow and the curve covers a day.
+    // If an hour has fewer windows than this, the sensor is slow and the curve covers a day instead.
     private const int FewestWindows = 10;
     private static readonly TimeSpan[] s_spans = [TimeSpan.FromHours(1), TimeSpan.FromDays(1)];
     private readonly FreshCurves _fresh = new(time);

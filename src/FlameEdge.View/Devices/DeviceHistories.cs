@@ -12,7 +12,7 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
     private static readonly TimeSpan s_longest = TimeSpan.FromDays(7);
 
     /// <summary>Answers <c>/api/history?id=AGENT/DATASET/DEVICE&amp;hours=8</c>.</summary>
-    /// <remarks><c>seconds</c> can replace <c>hours</c>. With <c>until</c>, in seconds since 1970, the time ends in the past.</remarks>
+    /// <remarks><c>seconds</c> can replace <c>hours</c>. <c>until</c> sets the end of the period, in seconds since 1970.</remarks>
     public Task SendAsync(HttpContext context)
     {
         var query = context.Request.Query;

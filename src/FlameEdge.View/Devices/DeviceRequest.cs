@@ -5,5 +5,5 @@ namespace FlameEdge.View.Devices;
 /// <param name="Answer">The class that the person chose.</param>
 /// <param name="Question">The question that this answers; null for an answer about an alarm.</param>
 /// <param name="Command">The command for the device's monitor.</param>
-/// <param name="Alarm">The alarm that this answers; null for a question, and for an alarm of an agent that gives it no id.</param>
+/// <param name="Alarm">The id of the alarm that this answers. Null for a question, or if the agent gives its alarms no id.</param>
 internal sealed record DeviceRequest(string? Id, string? Answer, string? Question, string? Command, string? Alarm = null) : AnswerRequest;

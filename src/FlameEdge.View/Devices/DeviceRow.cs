@@ -92,7 +92,7 @@ internal sealed record DeviceRow
             _ => "ok",
         };
 
-    // An alarm's text begins with the device, which the row has already.
+    // Removes the device's name from the start of an alarm's text, because the row already shows the name.
     private static string TextOf(LiveDevice device)
     {
         var text = device.State.Text is { Length: > 0 } reported ? reported : device.Alarm?.Text ?? string.Empty;

@@ -4,10 +4,6 @@ using Microsoft.AspNetCore.Http;
 namespace FlameEdge.View.Devices;
 
 /// <summary>Streams devices to open pages: first all devices, then those that have changed.</summary>
-/// <param name="board">The devices.</param>
-/// <param name="classes">The classes of their datasets.</param>
-/// <param name="beat">Sets the pace.</param>
-/// <param name="streams">The open pages.</param>
 internal sealed class DeviceStreams(DeviceBoard board, ClassBoard classes, StatusBeat beat, EventStreams streams)
 {
     /// <summary>Serves one page until it is closed.</summary>

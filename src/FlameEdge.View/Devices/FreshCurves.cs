@@ -15,8 +15,8 @@ internal sealed class FreshCurves(TimeProvider time)
     private readonly List<Curve> _curves = [];
 
     /// <summary>Returns a device's curve, which is fetched on first use. Returns null if the cache is full and lacks this curve.</summary>
-    /// <param name="id">The device's row.</param>
-    /// <param name="state">Its state. A new alarm or question needs a new curve, which shows the cause.</param>
+    /// <param name="id">The id of the device's row.</param>
+    /// <param name="state">The device's state. A new alarm or question needs a new curve, which shows the cause.</param>
     /// <param name="readAsync">Fetches the curve from the agent.</param>
     public Lazy<Task<HistoryReply>>? Find(string id, LiveState state, Func<Task<HistoryReply>> readAsync)
     {

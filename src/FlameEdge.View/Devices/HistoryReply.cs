@@ -8,7 +8,7 @@ namespace FlameEdge.View.Devices;
 /// <param name="From">The start of the requested period.</param>
 /// <param name="To">The end of the requested period.</param>
 /// <param name="Times">When the windows were complete, the oldest first.</param>
-/// <param name="Signals">Their values.</param>
+/// <param name="Signals">The values of the windows, with one list for each name.</param>
 /// <param name="States">The device's states. Each lasts until the next one.</param>
 /// <param name="Classes">The classes that people can choose.</param>
 internal sealed record HistoryReply(
@@ -45,7 +45,7 @@ internal sealed record HistoryReply(
 /// <param name="Values">One value for each time; null if it is missing.</param>
 internal sealed record HistorySignal(string Name, IReadOnlyList<double>? Usual, IReadOnlyList<double> Values)
 {
-    /// <summary>One value of all windows.</summary>
+    /// <summary>Collects the value with this name from every window.</summary>
     public static HistorySignal Of(string name, IReadOnlyList<LiveWindow> windows) =>
         new(
             name,

@@ -45,7 +45,7 @@ internal sealed class EventBook
         }
 
         EndPlacing();
-        // not null: the caller has checked it
+        // The caller has checked that Change is not null.
         _placing = (new(version, news.Time, $"{worker} was given to {news.Change!.To}.", false), 1, version);
     }
 

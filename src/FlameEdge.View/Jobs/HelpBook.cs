@@ -44,7 +44,7 @@ internal sealed class HelpBook
         }
     }
 
-    // The helper's event may arrive before that of the request.
+    // The helper's event may arrive before the event of the request.
     private void Ask(CanoeEvent step, DateTimeOffset time, long version)
     {
         var index = _rows.FindLastIndex(item => item.Row.Site == step.Site && item.Row.Request == step.Request);

@@ -40,6 +40,6 @@ internal sealed record HelpRow
     /// <summary>The site's accuracy before it had the help.</summary>
     public double? Before { get; init; }
 
-    /// <summary>Its accuracy some batches later.</summary>
+    /// <summary>The site's accuracy some batches after it received the help.</summary>
     public double? After { get; init; }
 }

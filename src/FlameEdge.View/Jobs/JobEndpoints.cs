@@ -9,9 +9,6 @@ internal static class JobEndpoints
 {
     /// <summary>Adds the endpoints to the server.</summary>
     /// <param name="app">The server. Its services have a <see cref="JobBoard"/>.</param>
-    /// <param name="requests">Runs the page's requests.</param>
-    /// <param name="beat">Sets the pace of streams.</param>
-    /// <param name="time">Clock and timers.</param>
     public static void Map(WebApplication app, PageRequests requests, StatusBeat beat, TimeProvider time)
     {
         var board = app.Services.GetRequiredService<JobBoard>();

@@ -7,10 +7,6 @@ namespace FlameEdge.View.Jobs;
 /// <summary>
 /// Reads the data that is needed only while a job's page is open: its graph, its workers, and the rounds before this program started.
 /// </summary>
-/// <param name="job">Name of the job.</param>
-/// <param name="client">The source of the data.</param>
-/// <param name="board">Knows the job's state and history.</param>
-/// <param name="time">Clock and timers.</param>
 internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board, TimeProvider time)
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);

@@ -6,11 +6,6 @@ using Microsoft.AspNetCore.Http;
 namespace FlameEdge.View.Jobs;
 
 /// <summary>Sends one job to the pages that show it.</summary>
-/// <param name="board">The jobs.</param>
-/// <param name="client">Reads what an open page needs.</param>
-/// <param name="beat">Sets the pace.</param>
-/// <param name="streams">The open pages.</param>
-/// <param name="time">Clock and timers.</param>
 internal sealed class JobPageStreams(JobBoard board, FlameEdgeClient client, StatusBeat beat, EventStreams streams, TimeProvider time)
 {
     /// <summary>Serves one page until it is closed. The query names the job.</summary>

@@ -3,10 +3,7 @@ using FlameEdge.View.Serving;
 namespace FlameEdge.View.Jobs;
 
 /// <summary>Sends a job's changes to one open page.</summary>
-/// <param name="name">The job.</param>
-/// <param name="page">The page.</param>
-/// <param name="board">The jobs.</param>
-/// <param name="reading">What was read for this page.</param>
+/// <param name="reading">Provides the job's graph and workers for this page.</param>
 internal sealed class JobSending(string name, EventStream page, JobBoard board, JobPage reading)
 {
     private FleetJob? _job;
@@ -21,7 +18,7 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
         var job = board.Find(name);
         if (!ReferenceEquals(job, _job))
         {
-            var row = JobRow.Of(job ?? _job! with { IsGone = true }); // not null: they differ, so at most one is null
+            var row = JobRow.Of(job ?? _job! with { IsGone = true }); // job and _job differ, so at most one of them is null.
             row = row with { Classes = job?.Status.Matrix?.Classes, Importance = job?.Status.Importance };
             await page.SendAsync("job", row, JobJson.Default.JobRow, cancellationToken);
             _job = job;
@@ -30,7 +27,8 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
         if (!ReferenceEquals(reading.Plan, _plan))
         {
             _plan = reading.Plan;
-            await page.SendAsync("plan", _plan!, JobJson.Default.PlanRow, cancellationToken); // not null: a plan never returns to null
+            // A plan never becomes null again after it is read.
+            await page.SendAsync("plan", _plan!, JobJson.Default.PlanRow, cancellationToken);
         }
 
         if (reading.TakeWorkers() is { Count: > 0 } workers)

@@ -4,9 +4,6 @@ using Microsoft.AspNetCore.Http;
 namespace FlameEdge.View.Jobs;
 
 /// <summary>Streams jobs to open pages: first all jobs, then those that have changed.</summary>
-/// <param name="board">The jobs.</param>
-/// <param name="beat">Sets the pace.</param>
-/// <param name="streams">The open pages.</param>
 internal sealed class JobStreams(JobBoard board, StatusBeat beat, EventStreams streams)
 {
     /// <summary>Serves one page until it is closed.</summary>

@@ -82,8 +82,8 @@ internal sealed record RoleRow(string Name, int Level);
 
 /// <summary>A channel in the graph.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Lower">The role that sends updates; the same as the upper one for a channel among equals.</param>
-/// <param name="Upper">The role that gets them.</param>
+/// <param name="Lower">The role that sends updates. On a channel between equal peers, it is the same as the upper role.</param>
+/// <param name="Upper">The role that receives the updates.</param>
 internal sealed record ChannelRow(string Name, string Lower, string Upper);
 
 /// <summary>A worker in the graph.</summary>

@@ -35,7 +35,7 @@ internal sealed class RoundBook
     {
         if (notice.Round < 1 || time < _newest)
         {
-            return; // An aggregator that was replaced has left its last round at the broker.
+            return; // Ignores an old round, which a replaced aggregator may have left at the broker.
         }
 
         _newest = time;

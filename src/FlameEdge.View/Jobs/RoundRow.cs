@@ -64,7 +64,7 @@ internal sealed record RoundRow
             Workers = round.Verdicts.Count,
         }.With(round.Verdicts);
 
-    /// <summary>The round with more verdicts.</summary>
+    /// <summary>Returns a copy of the round with these verdicts added.</summary>
     public RoundRow With(IReadOnlyList<WorkerVerdict> verdicts)
     {
         var reported = verdicts.Select(static verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);

@@ -8,11 +8,10 @@ namespace FlameEdge.View.Serving;
 /// <param name="body">The body of the HTTP response.</param>
 internal sealed class EventStream(Stream body)
 {
-    /// <summary>Sends an event. It waits until the reader has room.</summary>
+    /// <summary>Sends an event. Waits if the browser reads too slowly.</summary>
     /// <param name="name">The event's name, a plain word.</param>
-    /// <param name="data">Its content; JSON has no line breaks of its own.</param>
+    /// <param name="data">The event's content. It is written as JSON on one line.</param>
     /// <param name="type">The JSON contract of the content.</param>
-    /// <param name="cancellationToken">Cancels the sending.</param>
     public async Task SendAsync<T>(string name, T data, JsonTypeInfo<T> type, CancellationToken cancellationToken)
     {
         await body.WriteAsync(Encoding.UTF8.GetBytes($"event: {name}\ndata: "), cancellationToken);

@@ -3,7 +3,7 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>The page's certificate. A new one takes effect when its files are in place.</summary>
+/// <summary>The page's TLS certificate. It is reloaded when its files change.</summary>
 internal sealed class PageCertificate
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
@@ -17,14 +17,14 @@ internal sealed class PageCertificate
 
     /// <param name="files">Certificate and key.</param>
     /// <param name="log">Gets a line if new files cannot be used.</param>
-    /// <param name="time">Clock and timers.</param>
     /// <exception cref="CredentialsException">The files cannot be used.</exception>
     public PageCertificate(Credentials files, TextWriter log, TimeProvider time)
     {
         _files = files;
         _log = log;
         _time = time;
-        (_stamp, _current, _checkedAt) = (files.Stamp(), files.Certificate()!, time.GetTimestamp()); // Not null: both files are named.
+        // Both files are named, so the certificate is not null.
+        (_stamp, _current, _checkedAt) = (files.Stamp(), files.Certificate()!, time.GetTimestamp());
     }
 
     /// <summary>The certificate for the next connection.</summary>
@@ -54,7 +54,7 @@ internal sealed class PageCertificate
             _stamp = stamp;
             try
             {
-                _current = _files.Certificate()!; // Not null: both files are named.
+                _current = _files.Certificate()!; // Both files are named, so the certificate is not null.
             }
             catch (CredentialsException error)
             {

@@ -27,7 +27,7 @@ internal sealed class PageCopy<T>
         foreach (var name in gone)
         {
             _sent.Remove(name, out var item);
-            changes.Add((item!, true)); // Not null: it was sent.
+            changes.Add((item!, true)); // The name came from _sent, so the item is not null.
         }
 
         return changes;

@@ -39,7 +39,8 @@ internal sealed class PageFiles
 
     private static byte[] Read(string name)
     {
-        using var file = typeof(PageFiles).Assembly.GetManifestResourceStream(name)!; // not null: the name comes from the resource list
+        // The name comes from the resource list, so the stream is not null.
+        using var file = typeof(PageFiles).Assembly.GetManifestResourceStream(name)!;
         var bytes = new byte[file.Length];
         file.ReadExactly(bytes);
         return bytes;

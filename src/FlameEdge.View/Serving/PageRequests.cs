@@ -8,7 +8,6 @@ namespace FlameEdge.View.Serving;
 
 /// <summary>Runs the page's requests and turns failures into readable error responses.</summary>
 /// <param name="client">The client, which must be connected for a request to run.</param>
-/// <param name="time">Clock and timers.</param>
 internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(15);
@@ -26,7 +25,7 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
         }
         catch (Exception error) when (error is JsonException or BadHttpRequestException)
         {
-            // No JSON, or too long.
+            // The body is not JSON, or it is too long.
         }
 
         if (request is null)

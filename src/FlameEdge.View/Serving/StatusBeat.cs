@@ -4,19 +4,15 @@ namespace FlameEdge.View.Serving;
 /// Drives every stream. It checks for changes four times a second, and sends the broker's status as a heartbeat at least every 5 s. A page
 /// can therefore treat silence as a lost connection.
 /// </summary>
-/// <param name="client">Knows whether the broker is connected.</param>
 /// <param name="broker">The broker's address, for display.</param>
 /// <param name="certificates">Watches certificates; null in a fleet without them.</param>
-/// <param name="time">Clock and timers.</param>
 internal sealed class StatusBeat(FlameEdgeClient client, string broker, CertificateWarning? certificates, TimeProvider time)
 {
     private static readonly TimeSpan s_beat = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(5);
 
-    /// <summary>Sends until it is cancelled.</summary>
-    /// <param name="page">The page.</param>
+    /// <summary>Sends the status and the changes to a page until cancelled.</summary>
     /// <param name="sendChangesAsync">Sends the changes, if there are any.</param>
-    /// <param name="cancellationToken">Ends the stream.</param>
     public async Task RunAsync(EventStream page, Func<CancellationToken, Task> sendChangesAsync, CancellationToken cancellationToken)
     {
         bool? wasConnected = null;

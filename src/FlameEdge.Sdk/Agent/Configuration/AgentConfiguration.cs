@@ -23,7 +23,8 @@ internal sealed class AgentConfiguration
         // Datasets' relative paths start from the data folder, so they come last.
         foreach (var (path, value) in Values.OrderBy(value => value.Key == "datasets"))
         {
-            if (ConfigKeys.Find(path)!.Apply(path, value.Node, Settings) is { } fault) // not null: layers hold known keys only
+            // Layers hold only known keys, so Find does not return null.
+            if (ConfigKeys.Find(path)!.Apply(path, value.Node, Settings) is { } fault)
             {
                 problems.Add(new(path, $"{value.Place}: {path} {fault}"));
             }
@@ -56,7 +57,7 @@ internal sealed class AgentConfiguration
     /// <summary>Every key that is set, with its effective value.</summary>
     public IReadOnlyDictionary<string, ConfigValue> Values { get; }
 
-    /// <summary>The datasets, sensors and monitors, each as <c>monitors.presses</c>.</summary>
+    /// <summary>The paths of all datasets, sensors and monitors, such as <c>monitors.presses</c>.</summary>
     public IEnumerable<string> Items => NamedItems.AllOf(list => Values.GetValueOrDefault(list)?.Node);
 
     /// <summary>The invalid keys and values.</summary>

@@ -109,7 +109,7 @@ internal sealed record AgentPolicy
         }
     }
 
-    /// <summary>Whether a name is allowed.</summary>
+    /// <summary>True if <paramref name="name"/> matches a pattern, or if <paramref name="patterns"/> is null.</summary>
     public static bool Allows(IReadOnlyList<string>? patterns, string name) =>
         patterns is null || patterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false));
 }

@@ -15,7 +15,7 @@ namespace FlameEdge.Agent.Configuration;
 /// </summary>
 internal sealed class AgentSettings
 {
-    /// <summary>The agent's name in the fleet; by default the machine's, made safe for topics.</summary>
+    /// <summary>The agent's name in the fleet. The default is the gateway's host name, made safe for topics.</summary>
     public string Name { get; set; } = SafeName.From(Environment.MachineName) ?? string.Empty;
 
     /// <summary>First level of every topic.</summary>
@@ -27,7 +27,7 @@ internal sealed class AgentSettings
     /// <summary>The settings for direct connections to peers.</summary>
     public DirectOptions Peer { get; } = new();
 
-    /// <summary>A firmware profile: a file, or the name of a class; null for none.</summary>
+    /// <summary>A firmware profile: a file, or the name of a class of gateways; null for none.</summary>
     public string? Profile { get; set; }
 
     /// <summary>The folder for the agent's own state, its jobs' state and their results.</summary>
@@ -36,10 +36,10 @@ internal sealed class AgentSettings
     /// <summary>The only folder jobs may read; <c>data</c> in the state folder by default.</summary>
     public string? Data { get; set; }
 
-    /// <summary>Labels jobs may ask for.</summary>
+    /// <summary>The agent's tags, which jobs can use to select agents.</summary>
     public Dictionary<string, string> Labels { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The kinds that the program adds.</summary>
+    /// <summary>The custom kinds that the hosting program adds.</summary>
     public KindCatalog Kinds { get; init; } = new();
 
     /// <summary>Datasets on board, by name.</summary>

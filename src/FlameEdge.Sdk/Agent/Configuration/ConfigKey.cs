@@ -18,7 +18,7 @@ internal sealed record ConfigKey(string Path, string Default, string Meaning, Fu
     /// <summary>True for a key whose value is a list or a mapping, taken from one layer as a whole.</summary>
     public bool IsTree { get; init; }
 
-    /// <summary>Whether this is the key of <paramref name="path"/>.</summary>
+    /// <summary>True if <paramref name="path"/> matches this key.</summary>
     public bool Is(string path) =>
         Path.EndsWith(".*", StringComparison.Ordinal)
             ? path.StartsWith(Path[..^1], StringComparison.Ordinal) && path.Length > Path.Length - 1

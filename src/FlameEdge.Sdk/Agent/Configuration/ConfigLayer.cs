@@ -16,8 +16,8 @@ internal sealed class ConfigLayer
     private ConfigLayer(string name) => Name = name;
 
     /// <summary>
-    /// <c>file</c>, <c>drop-in</c>, <c>environment</c>, <c>command line</c>, <c>topic</c>, or a part of the program that contains the
-    /// agent.
+    /// The layer's name: <c>file</c>, <c>drop-in</c>, <c>environment</c>, <c>command line</c>, <c>topic</c>, or a source in the hosting
+    /// program.
     /// </summary>
     public string Name { get; }
 
@@ -30,9 +30,8 @@ internal sealed class ConfigLayer
     public static ConfigLayer Empty(string name) => new(name);
 
     /// <summary>Reads a layer from JSON text.</summary>
-    /// <param name="name">The layer.</param>
+    /// <param name="name">The layer's name.</param>
     /// <param name="place">The file or topic, for messages.</param>
-    /// <param name="utf8">The text.</param>
     public static ConfigLayer OfJson(string name, string place, ReadOnlySpan<byte> utf8)
     {
         var layer = new ConfigLayer(name);

@@ -18,7 +18,7 @@ internal sealed record ConfigSources
     /// <summary>Keys set on the command line.</summary>
     public IReadOnlyList<(string Key, string Text, string Place)> CommandLine { get; init; } = [];
 
-    /// <summary>The kinds that the program adds.</summary>
+    /// <summary>The custom kinds that the hosting program adds.</summary>
     public KindCatalog Kinds { get; init; } = new();
 
     /// <summary>Reads all layers. Invalid content does not throw; it is listed in the configuration's problems.</summary>

@@ -10,7 +10,7 @@ internal sealed record HostOverrides
     /// <summary>The datasets that the program's code provides, written as in a job file.</summary>
     public required SpecSequence Datasets { get; init; }
 
-    /// <summary>Why a key cannot be set; null for one that can.</summary>
+    /// <summary>The reason why a key cannot be set; null if it can be set.</summary>
     public static string? RefusalOf(string path) =>
         s_kept.Contains(path) ? "the program that contains the agent sets this, under Logging:LogLevel:FlameEdge" : null;
 }

@@ -10,8 +10,7 @@ namespace FlameEdge.Agent.Configuration;
 /// </summary>
 internal static class HostedNode
 {
-    /// <param name="section">The section.</param>
-    /// <param name="path">Its place in an agent's configuration, such as <c>limits</c>; empty for the whole.</param>
+    /// <param name="path">The section's path in an agent's configuration, such as <c>limits</c>; empty for the root.</param>
     public static SpecNode Of(IConfigurationSection section, string path)
     {
         var position = new SpecPosition(section.Path);

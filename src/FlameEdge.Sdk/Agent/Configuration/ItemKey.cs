@@ -31,9 +31,9 @@ internal sealed record ItemKey(string List, string Name, IReadOnlyList<string> I
     public static string NameKeyOf(string list) => list == "monitors" ? "dataset" : "name";
 
     /// <summary>Reads the value of an option: as JSON if it is JSON, else as text.</summary>
-    /// <param name="text">What follows the equals sign.</param>
+    /// <param name="text">The text after the equals sign.</param>
     /// <param name="place">The option, for messages.</param>
-    /// <param name="problems">Takes the faults of a list or a mapping.</param>
+    /// <param name="problems">Receives the syntax errors of a list or a mapping.</param>
     public static SpecNode? ValueOf(string text, string place, SpecProblems problems)
     {
         var isTree = text is ['[' or '{', ..];

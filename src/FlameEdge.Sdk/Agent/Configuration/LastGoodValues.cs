@@ -12,7 +12,7 @@ internal static class LastGoodValues
     /// <summary>Adds the values that <paramref name="last"/> has for the rejected keys. Returns the same layer if there are none.</summary>
     /// <param name="layer">The accepted values of the new text.</param>
     /// <param name="refused">The rejected keys.</param>
-    /// <param name="last">The accepted values of the text before.</param>
+    /// <param name="last">The accepted values of the previous text.</param>
     public static ConfigLayer Fill(ConfigLayer layer, IEnumerable<RefusedKey> refused, ConfigLayer last)
     {
         var keys = refused.Select(key => key.Key).ToHashSet(StringComparer.Ordinal);

@@ -2,7 +2,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>Merges layers. A later value replaces an earlier one, and an <see cref="ItemKey"/> changes the list below it.</summary>
+/// <summary>
+/// Merges layers. A later value replaces an earlier one. An <see cref="ItemKey"/> changes one item of a list that is already set.
+/// </summary>
 internal static class LayeredValues
 {
     /// <summary>Returns the effective values by key. Changes to items are merged into their lists.</summary>
@@ -27,7 +29,7 @@ internal static class LayeredValues
                 }
             }
 
-            // In this order a whole item comes before its keys.
+            // Sorting by path puts a whole item before the keys inside it.
             var ordered = changes.OrderBy(static change => change.Path, StringComparer.Ordinal);
             foreach (var item in ordered.GroupBy(static change => change.Key.Item, StringComparer.Ordinal))
             {

@@ -3,7 +3,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>A list of a configuration whose items are changed by their names.</summary>
+/// <summary>A list in a configuration, such as <c>monitors</c>. Its items can be changed by name.</summary>
 internal sealed class NamedItems
 {
     private const int MaxNames = 10;
@@ -11,7 +11,7 @@ internal sealed class NamedItems
     private readonly List<SpecNode> _items;
 
     /// <param name="list">One of <see cref="ItemKey.Lists"/>.</param>
-    /// <param name="node">Its value. Anything but a list counts as an empty one.</param>
+    /// <param name="node">The list's value. Any other kind of value counts as an empty list.</param>
     public NamedItems(string list, SpecNode? node)
     {
         _list = list;
@@ -23,7 +23,7 @@ internal sealed class NamedItems
 
     public IEnumerable<string> Names => _items.Select(NameOf).OfType<string>();
 
-    /// <summary>The items of all such lists, each as <c>monitors.presses</c>.</summary>
+    /// <summary>The paths of the items in all named lists, such as <c>monitors.presses</c>.</summary>
     /// <param name="find">Gives the value of a list.</param>
     public static IEnumerable<string> AllOf(Func<string, SpecNode?> find) =>
         ItemKey.Lists.SelectMany(list => new NamedItems(list, find(list)).Names.Select(name => $"{list}.{name}"));
@@ -64,7 +64,7 @@ internal sealed class NamedItems
         return null;
     }
 
-    /// <summary>Why an agent would refuse an item. Returns null for a valid item, and for one that is not there.</summary>
+    /// <summary>The reason why an agent would reject an item. Null if the item is valid or does not exist.</summary>
     public string? FaultOf(string name, KindCatalog kinds)
     {
         if (_items.Find(item => NameOf(item) == name) is not { } item)
@@ -73,7 +73,8 @@ internal sealed class NamedItems
         }
 
         var settings = new AgentSettings { Kinds = kinds };
-        var fault = ConfigKeys.Find(_list)!.Apply(_list, new SpecSequence(default, [item]), settings); // not null: each list is a key
+        // Each list is a known key, so Find does not return null.
+        var fault = ConfigKeys.Find(_list)!.Apply(_list, new SpecSequence(default, [item]), settings);
         var refused = settings
             .Telemetry.Refused.Select(one => $"{one.Key}: {one.Why}")
             .Concat(settings.Monitors.Refused.Select(one => $"{one.Key}: {one.Why}"));

@@ -21,7 +21,6 @@ internal sealed partial class PolicyWatch
 
     /// <param name="path">The policy file; null for none.</param>
     /// <param name="policy">The policy as it was read at the start.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="logger">Gets a line when the rules change or the file cannot be read.</param>
     public PolicyWatch(string? path, AgentPolicy policy, TimeProvider time, ILogger logger)
     {

@@ -10,14 +10,16 @@ namespace FlameEdge.Agent.Configuration;
 /// <param name="Report">The outcome of applying the message.</param>
 internal sealed record TopicConfiguration(AgentConfiguration Configuration, ConfigReport Report)
 {
-    /// <summary>The key that a report uses for the whole text.</summary>
+    /// <summary>The key under which a report lists an error of the whole message.</summary>
     public const string Whole = "*";
 
     private const int HashDigits = 16;
     private const string Datasets = "datasets";
     private const string Layer = "topic";
 
-    /// <summary>A text that produces the same configuration, with the last good values in place of rejected ones; empty for none.</summary>
+    /// <summary>
+    /// The topic's text, with the last good values in place of rejected ones. It produces this configuration. Empty if there is no text.
+    /// </summary>
     public ReadOnlyMemory<byte> Text { get; private init; }
 
     // The values from the topic, without the rejected ones.

@@ -37,7 +37,7 @@ internal static partial class FileOwner
         }
         catch (EntryPointNotFoundException)
         {
-            return false; // A C library from before 2018.
+            return false; // C libraries from before 2018 have no statx.
         }
     }
 
@@ -59,7 +59,7 @@ internal static partial class FileOwner
         }
         catch (EntryPointNotFoundException)
         {
-            return null; // A C library from before 2018.
+            return null; // C libraries from before 2018 have no statx.
         }
     }
 

@@ -40,8 +40,8 @@ internal static partial class PrivateFiles
     /// </summary>
     /// <param name="state">The service's state folder.</param>
     /// <param name="data">
-    /// A folder, in any location, where other users may put data. Its files keep their permissions. So does the folder, if it is shared
-    /// with another user.
+    /// A folder, in any location, where other users may put data. Its files keep their permissions. The folder keeps its own permissions if
+    /// another user shares it.
     /// </param>
     public static void Keep(string state, string? data = null)
     {

@@ -34,7 +34,9 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
     /// </param>
     /// <param name="sets">Overrides, each <c>name=value</c>.</param>
     /// <param name="programs">The available programs, if the job is to run; null if it is only expanded.</param>
-    /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
+    /// <param name="rolesHere">
+    /// The roles whose workers run in this process. Only their programs must be available. Null for all roles.
+    /// </param>
     public JobReading Read(
         string path,
         IReadOnlyList<string> sets,
@@ -180,7 +182,7 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
         return overrides;
     }
 
-    /// <summary>A single value, or a list or mapping in brackets.</summary>
+    /// <summary>Parses the value of an override: a single value, or a list or mapping in brackets.</summary>
     private SpecNode? Value(string text, SpecPosition position, SpecProblems found)
     {
         if (!text.StartsWith('[') && !text.StartsWith('{'))

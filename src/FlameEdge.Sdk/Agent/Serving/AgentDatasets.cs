@@ -39,7 +39,6 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="session">Receives the sensors' messages and publishes the monitors' messages.</param>
     /// <param name="state">The store for rows.</param>
     /// <param name="dataFolder">The folder with the model files.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="log">Logs each distinct line about rejected or lost data once.</param>
     /// <param name="lastActive">When the agent's previous run last wrote its state; null for never.</param>
     /// <param name="sendsHistory">False if the owner's policy turns the command <c>history</c> off.</param>
@@ -87,7 +86,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         Datasets = new TelemetryDatasets(_collector, s_firstRowsTimeout, new FileDatasets(_loader));
     }
 
-    /// <summary>The datasets, behind the interface that describes and loads them by a common description.</summary>
+    /// <summary>Describes and loads the datasets by a data description that all workers of a job share.</summary>
     public IDescribedDatasets Datasets { get; }
 
     /// <summary>Models of jobs that monitors use.</summary>
@@ -105,13 +104,13 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <summary>The figures for the agent's metrics; null if none are due.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue() => _reporter.TakeDue();
 
-    /// <summary>Names a dataset that drops devices, and the remedy; null if there is none.</summary>
+    /// <summary>A message that names a dataset that drops devices, and the remedy. Null if no dataset drops devices.</summary>
     public string? Alert => _alert;
 
     /// <summary>The figures of the monitors; null if there are no monitors.</summary>
     public LiveFigures? Live => _monitors.Figures;
 
-    /// <summary>Collects and watches by these settings from now on.</summary>
+    /// <summary>Applies new settings to the telemetry collector and the monitors.</summary>
     /// <exception cref="Diagnostics.StateException">The state cannot be read or written.</exception>
     public async Task ApplyAsync(AgentSettings settings, AgentLimits limits, CancellationToken cancellationToken)
     {

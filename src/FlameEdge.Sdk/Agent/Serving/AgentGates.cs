@@ -8,7 +8,6 @@ namespace FlameEdge.Agent.Serving;
 /// <param name="policy">The owner's policy.</param>
 /// <param name="budget">The count of today's bytes, which is kept when the limits change.</param>
 /// <param name="sources">The sources of the values that the gates check.</param>
-/// <param name="time">The clock.</param>
 internal sealed class AgentGates(AgentPolicy policy, ByteBudget budget, GateSources sources, TimeProvider time)
 {
     private volatile IReadOnlyList<IWorkGate> _present = [new PolicyGate(policy)];

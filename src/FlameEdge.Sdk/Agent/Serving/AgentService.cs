@@ -23,10 +23,8 @@ namespace FlameEdge.Agent.Serving;
 /// </summary>
 /// <param name="host">The program's roles and engines.</param>
 /// <param name="local">The local configuration, without faults.</param>
-/// <param name="loggers">The logger factory.</param>
 /// <param name="setLogLevel">Receives the configured level, which may change at any time; null if the host sets the level.</param>
 /// <param name="notifier">Reports the service's health, for example to the service manager.</param>
-/// <param name="time">The clock.</param>
 internal sealed partial class AgentService(
     HostParts host,
     AgentConfiguration local,
@@ -36,7 +34,7 @@ internal sealed partial class AgentService(
     TimeProvider time
 ) : BackgroundService
 {
-    // Well below the service manager's watchdog timeout.
+    // The interval must be well below the service manager's watchdog timeout.
     private static readonly TimeSpan s_heartbeatInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(30);
     private readonly ILogger _logger = loggers.CreateLogger<AgentService>();
@@ -120,7 +118,7 @@ internal sealed partial class AgentService(
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
-            // Stopped while waiting for the broker.
+            // The agent was stopped while it waited for the broker.
         }
     }
 

@@ -15,8 +15,8 @@ internal static class ProfileFile
     ];
 
     /// <summary>Reads the profile. Returns null if no profile is named.</summary>
-    /// <param name="name">A file, or the name of a class.</param>
-    /// <exception cref="TopologyException">There is none of that name, or it is broken.</exception>
+    /// <param name="name">A file, or the name of a class of gateways.</param>
+    /// <exception cref="TopologyException">No profile has that name, or the profile is invalid.</exception>
     public static FirmwareProfile? Read(string? name)
     {
         if (name is null)

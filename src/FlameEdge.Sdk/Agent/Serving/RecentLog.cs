@@ -8,19 +8,19 @@ internal sealed class RecentLog(TimeProvider time)
 {
     private const int MaxLines = 10;
 
-    // Each renewal costs a birth message of up to 4 KiB.
+    // Each update of Lines causes a new birth message of up to 4 KiB.
     private static readonly TimeSpan s_betweenRenewals = TimeSpan.FromSeconds(30);
     private readonly Lock _gate = new();
     private AgentLogLine[]? _newest;
     private long? _renewed;
 
-    /// <summary>The lines at the last renewal, the oldest first; null before the first one.</summary>
+    /// <summary>The lines that <c>TryRenew</c> copied last, oldest first. Null until it has copied any.</summary>
     public IReadOnlyList<AgentLogLine>? Lines { get; private set; }
 
     /// <summary>Adds a line. It replaces an equal one, so a repeated fault does not push out the others.</summary>
     public void Add(string line)
     {
-        var text = NoticeSize.Short(line.ReplaceLineEndings(" "))!; // not null: the argument is not null
+        var text = NoticeSize.Short(line.ReplaceLineEndings(" "))!; // Short returns null only for a null argument.
         lock (_gate)
         {
             _newest = [.. (_newest ?? []).Where(known => known.Text != text).TakeLast(MaxLines - 1), new(time.GetUtcNow(), text)];

@@ -4,10 +4,9 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Reports refused answers and commands as events, at most 20 a second. The next event counts those left out.</summary>
+/// <summary>Reports refused answers and commands as events, at most 20 a second. The next event reports how many were dropped.</summary>
 /// <remarks>Not thread-safe. Each reason is still published on the device's topic <c>refusal</c>.</remarks>
 /// <param name="post">Posts an event of the agent.</param>
-/// <param name="time">The clock.</param>
 internal sealed class RefusalEvents(Func<byte[], CancellationToken, Task> post, TimeProvider time)
 {
     private const int MaxPerSecond = 20;

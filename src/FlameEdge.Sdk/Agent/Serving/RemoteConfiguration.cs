@@ -48,7 +48,7 @@ internal sealed class RemoteConfiguration
     /// <summary>The effective configuration.</summary>
     public TopicConfiguration Present { get; private set; }
 
-    /// <summary>The text of the topic that is in force; empty for none.</summary>
+    /// <summary>Reads the stored text of the <c>config</c> topic from disk. Returns an empty text if none is stored.</summary>
     public static ReadOnlyMemory<byte> Kept(AgentSettings settings)
     {
         var path = FileOf(settings);
@@ -89,7 +89,7 @@ internal sealed class RemoteConfiguration
         }
     }
 
-    /// <summary>Applies one message of the topic, or reports why not. Returns <see cref="Present"/>.</summary>
+    /// <summary>Applies one message of the topic, or records why it is rejected. Returns <see cref="Present"/>.</summary>
     public TopicConfiguration Take(Bulletin notice)
     {
         notice = KeptSignature()?.Recognize(notice) ?? notice;
@@ -128,7 +128,8 @@ internal sealed class RemoteConfiguration
         return notice.Json.IsEmpty ? "the policy requires signed configuration; to return to the local one, sign {}"
             : senders.SignatureFault(notice.Signature, signer) is { } fault ? fault
             : !senders.MayOperate(signer) ? $"it is signed by '{signer}', which is not an operator in the policy"
-            : notice.Signature!.Number < KeptNumber() ? "it is older than the last one" // not null: the signature is valid
+            // The signature was checked above, so it is not null.
+            : notice.Signature!.Number < KeptNumber() ? "it is older than the last one"
             : null;
     }
 

@@ -9,8 +9,7 @@ namespace FlameEdge.Agent.Serving;
 /// <summary>
 /// A state store for an unattended program. If the disk is full, read-only or not accessible, each read or write retries until it succeeds.
 /// </summary>
-/// <param name="inner">The state. The caller disposes it.</param>
-/// <param name="time">The clock.</param>
+/// <param name="inner">The underlying store. The caller disposes it.</param>
 /// <param name="logger">Gets a line when the waiting begins, and one when it ends.</param>
 /// <param name="isWaiting">Called before each retry, for a watchdog.</param>
 internal sealed partial class RetryingStateStore(IStateStore inner, TimeProvider time, ILogger logger, Action? isWaiting = null)

@@ -53,10 +53,11 @@ internal sealed class TelemetryReporter(TimeProvider time)
                 || _announced.Values.Any(static dataset => dataset.Blind is not null);
             _latest = figures;
 
-            // A monitor that goes blind is reported at once. Its recovery waits, so a device that comes and goes causes few messages.
+            // A monitor that becomes blind is reported at once. Its recovery is reported later, so that an unstable device causes few
+            // messages.
             var isUrgent = figures.Any(one => one.Value.Blind is not null && _announced.GetValueOrDefault(one.Key)?.Blind is null);
 
-            // A job may wait for a dataset's first labels.
+            // A dataset's first labels are reported at once, because a job may wait for them.
             isUrgent |= figures.Any(one => one.Value.Windows is null && _announced.GetValueOrDefault(one.Key)?.Windows is not null);
             var isEarly = _announcedAt is { } last && time.GetElapsedTime(last) < s_interval;
             var hasNews = figures.Any(dataset => IsWorthReporting(_announced.GetValueOrDefault(dataset.Key), dataset.Value));

@@ -5,11 +5,10 @@ using FlameEdge.Topology;
 namespace FlameEdge.Agent.Serving;
 
 /// <summary>Notes when an agent's state cannot be written, so that the agent can report it. Thread-safe.</summary>
-/// <param name="inner">The state. The caller disposes it.</param>
-/// <param name="time">The clock.</param>
+/// <param name="inner">The underlying store. The caller disposes it.</param>
 internal sealed class WatchedStateStore(IStateStore inner, TimeProvider time) : IStateStore
 {
-    // On a full disk small changes succeed between failures. Monitors write at least once a minute.
+    // How long a fault stays reported. On a full disk, small writes succeed between failures, and monitors write at least once a minute.
     private static readonly TimeSpan s_remembered = TimeSpan.FromMinutes(2);
     private const int LongestFault = 300;
     private readonly Lock _gate = new();

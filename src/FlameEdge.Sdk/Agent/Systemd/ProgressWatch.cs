@@ -6,11 +6,10 @@ namespace FlameEdge.Agent.Systemd;
 /// Sends heartbeats to the service manager only while the agent makes progress. The main loop must run and, if connected, the broker must
 /// answer.
 /// </summary>
-/// <param name="notifier">The manager.</param>
+/// <param name="notifier">Receives the heartbeats and the status line.</param>
 /// <param name="sinceTurn">The time since the last iteration of the main loop.</param>
 /// <param name="silence">The time since the last packet from the broker. Null while disconnected, which does not count as a fault.</param>
 /// <param name="status">Returns a readable status line.</param>
-/// <param name="time">The clock.</param>
 internal sealed class ProgressWatch(
     IServiceReporter notifier,
     Func<TimeSpan> sinceTurn,

@@ -16,7 +16,9 @@ public static class JobFile
     /// </param>
     /// <param name="sets">Overrides, each <c>name=value</c>.</param>
     /// <param name="programs">The available programs, if the job is to run; null if it is only expanded.</param>
-    /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
+    /// <param name="rolesHere">
+    /// The roles whose workers run in this process. Only their programs must be available. Null for all roles.
+    /// </param>
     public static JobReading Read(
         string path,
         IReadOnlyList<string> sets,

@@ -12,7 +12,7 @@ namespace FlameEdge.Cli.Reading;
 public static class YamlSpecReader
 {
     /// <summary>
-    /// The maximum length of a text, in characters. It fits a job with tens of thousands of devices and takes at most a second to parse.
+    /// The maximum length of a text, in characters. A job with tens of thousands of gateways fits, and parsing takes at most a second.
     /// </summary>
     public const int MaxLength = 32 << 20;
 
