@@ -12,7 +12,8 @@ internal static partial class VectorBuild
     private const string Suffix = "-avx2";
     private const string ProcessorFile = "/proc/cpuinfo";
 
-    // The plain build passes its version in this variable. A build for AVX2 of another version answers with Refused.
+    // The plain build passes its version in this variable. If the AVX2 build has another version, it sets the variable to Refused and
+    // starts the plain build again.
     private const string VersionVariable = "FLAME_EDGE_PLAIN_VERSION";
     private const string Refused = "refused";
 

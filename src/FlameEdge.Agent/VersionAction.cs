@@ -18,7 +18,7 @@ internal sealed class VersionAction(IReadOnlyList<IEngine> engines) : Synchronou
     {
         var program = Assembly.GetEntryAssembly()?.GetName();
         var how = RuntimeFeature.IsDynamicCodeCompiled ? "just-in-time" : "native";
-        var version = (program ?? typeof(JobPlan).Assembly.GetName()).Version!.ToString(3); // not null: our assemblies have one
+        var version = (program ?? typeof(JobPlan).Assembly.GetName()).Version!.ToString(3); // Our assemblies always have a version.
         parseResult.InvocationConfiguration.Output.WriteLine(
             $"{program?.Name ?? "flame-edge"} {version} ({RuntimeInformation.RuntimeIdentifier}, {how}; "
                 + $"{string.Join(", ", engines.Select(engine => $"{engine.Name} {engine.Version}"))})"

@@ -36,7 +36,7 @@ internal static class ParseFaults
         );
     }
 
-    /// <summary>How to get help on the verb that was written.</summary>
+    /// <summary>A hint with the command that shows the help of the given verb.</summary>
     public static string Help(ParseResult parsed)
     {
         var words = new List<string>();

@@ -26,7 +26,7 @@ internal static class Figures
     public static string Score(double? score, long? rows) =>
         score is not null && rows is not null ? Invariant($"{Score(score)} on {rows} rows") : Score(score);
 
-    /// <summary>How good a model is: its accuracy, or its error in each measured value.</summary>
+    /// <summary>Formats a model's score: its accuracy, or its error in each measured value.</summary>
     public static string Score(double? accuracy, IReadOnlyList<NumberScore>? numbers, long? rows) =>
         numbers is { Count: > 0 }
             ? $"{string.Join(", ", numbers)}{(rows is null ? string.Empty : Invariant($" on {rows} rows"))}"

@@ -6,11 +6,10 @@ namespace FlameEdge.Agent.Running;
 /// <summary>Lets <c>run</c> take data files instead of a job. Only the <c>flame-edge</c> tool implements it.</summary>
 internal interface IJobMaker
 {
-    /// <summary>Adds its arguments and options to the verb, after those of <paramref name="job"/>.</summary>
+    /// <summary>Adds the arguments and options for data files to the verb, after those of <paramref name="job"/>.</summary>
     void AddTo(Command verb, JobArguments job);
 
     /// <summary>The job for the files of the command line; null if the command line names a job.</summary>
-    /// <param name="parsed">The command line.</param>
     /// <param name="job">The arguments with the path and the overrides.</param>
     /// <param name="folder">The folder for the results; null for the default.</param>
     /// <param name="cancellationToken">Stops the reading of the files.</param>

@@ -19,7 +19,7 @@ internal interface IMadeJob
     void ShowWorth(TextWriter output, JobSpec job, JobResult result);
 
     /// <summary>Shows what to do after the run.</summary>
-    /// <param name="output">Where the results were shown.</param>
+    /// <param name="output">The writer that showed the results.</param>
     /// <param name="files">Names of the files that the run wrote.</param>
     void ShowNextSteps(TextWriter output, IReadOnlyList<string> files);
 }

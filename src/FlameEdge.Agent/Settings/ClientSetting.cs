@@ -1,11 +1,11 @@
 namespace FlameEdge.Agent.Settings;
 
 /// <summary>A broker option whose value can also come from an environment variable or a settings file.</summary>
-/// <param name="Option">The option.</param>
+/// <param name="Option">The option's name on the command line.</param>
 /// <param name="Key">Its key in a settings file.</param>
 internal sealed record ClientSetting(string Option, string Key)
 {
-    /// <summary>All such options. docs/reference/commands.md is generated from them.</summary>
+    /// <summary>All options that a variable or a settings file can set. docs/reference/commands.md is generated from them.</summary>
     public static IReadOnlyList<ClientSetting> All { get; } =
     [
         new("--broker", "broker"),

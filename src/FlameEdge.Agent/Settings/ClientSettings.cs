@@ -11,7 +11,7 @@ internal static class ClientSettings
 {
     private const string FileVariable = "FLAMEEDGE_CONFIG";
 
-    // This option plans for classes of devices, so no broker is used.
+    // This option plans for classes of gateways, so no broker is used.
     private const string WithoutBroker = "--profiles";
 
     /// <summary>The options that the command line lacks, with their values.</summary>

@@ -14,7 +14,7 @@ internal static class SettingsFile
     /// <summary>Reads the values, each with its position.</summary>
     /// <param name="named">The file that the user named; null for the default file in the current folder, if it exists.</param>
     /// <exception cref="TopologyException">
-    /// The named file is missing, or the file has an unknown key or a value that is no text.
+    /// The named file is missing, or the file has an unknown key or a value that is not a text.
     /// </exception>
     public static IReadOnlyDictionary<ClientSetting, SettingValue> Read(string? named)
     {
@@ -26,7 +26,7 @@ internal static class SettingsFile
 
         var mapping = ReadMapping(path);
 
-        // A job file may also have this name. It has none of these keys.
+        // A job file may also have the default name. Such a file has none of the setting keys, and is ignored.
         return named is null && !mapping.Entries.Any(entry => Find(entry.Key.Text) is not null)
             ? new Dictionary<ClientSetting, SettingValue>()
             : mapping.Entries.Where(entry => !SpecMapping.IsComment(entry.Key.Text)).Select(entry => Read(entry, path)).ToDictionary();
@@ -74,7 +74,7 @@ internal static class SettingsFile
         return new(
             setting,
             new(setting.IsFile ? Path.GetFullPath(text, Path.GetDirectoryName(Path.GetFullPath(path))!) : text, value.Position.ToString())
-        ); // not null: a file has a folder
+        ); // The full path of a file always has a folder, so the directory name is not null.
     }
 
     private static ClientSetting? Find(string key) => ClientSetting.All.FirstOrDefault(setting => setting.Key == key);

@@ -57,11 +57,11 @@ internal sealed class BrokerArguments
         HelpName = "FILE",
     };
 
-    /// <param name="verb">The verb that gets the options.</param>
+    /// <summary>Adds the broker options to a verb.</summary>
     /// <param name="isRequired">True if the verb always needs a broker.</param>
     /// <param name="isArgument">True if the verb takes the address in another way.</param>
     /// <param name="otherwise">Help text on what happens if no broker is named.</param>
-    /// <param name="hasSettings">Whether variables and a settings file complete the options.</param>
+    /// <param name="hasSettings">True if environment variables and a settings file can supply missing options.</param>
     public BrokerArguments(Command verb, bool isRequired = true, bool isArgument = false, string otherwise = "", bool hasSettings = true)
     {
         _broker = new("--broker")
@@ -96,7 +96,7 @@ internal sealed class BrokerArguments
     public bool IsGiven(ParseResult parsed) => parsed.GetValue(_broker) is not null;
 
     /// <summary>The first level of every topic.</summary>
-    public string Prefix(ParseResult parsed) => parsed.GetValue(_prefix)!; // not null: it has a default
+    public string Prefix(ParseResult parsed) => parsed.GetValue(_prefix)!; // The option has a default, so it is not null.
 
     /// <summary>Reads the options, for a verb that takes the broker's address in another way.</summary>
     public MqttOptions Read(ParseResult parsed, BrokerList address)
@@ -117,7 +117,7 @@ internal sealed class BrokerArguments
             CaFile = parsed.GetValue(_caFile),
             CertificateFile = parsed.GetValue(_certificateFile),
             KeyFile = parsed.GetValue(_keyFile),
-            Protocol = parsed.GetValue(_protocol)!, // not null: it has a default
+            Protocol = parsed.GetValue(_protocol)!, // The option has a default, so it is not null.
             BrokerProfile = parsed.GetValue(_profile),
             IsCluster = parsed.GetValue(_cluster),
         };

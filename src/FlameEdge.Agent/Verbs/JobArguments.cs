@@ -36,7 +36,7 @@ internal sealed class JobArguments
         }
     }
 
-    /// <summary>Makes the verb one that reads a job and shows it as a table or as JSON.</summary>
+    /// <summary>Sets the verb's action: read the job, and show it as a table or as JSON.</summary>
     public void Show(IReadOnlySet<string>? programs, Action<TextWriter, JobPlan> table, Action<TextWriter, JobPlan> json) =>
         _verb.SetAction(parsed =>
         {
@@ -53,7 +53,7 @@ internal sealed class JobArguments
 
     public IReadOnlyList<string> Sets(ParseResult parsed) => parsed.GetValue(_sets) ?? [];
 
-    /// <summary>Adds to the help text of the path, for a verb that takes more than jobs there.</summary>
+    /// <summary>Adds to the help text of the path, for a verb whose path may name something other than a job.</summary>
     public void DescribePath(string more) => _path.Description += more;
 
     public string Format(ParseResult parsed) => parsed.GetValue(_format)!;

@@ -49,7 +49,7 @@ internal sealed class ServeArguments
         });
     }
 
-    /// <summary>The local configuration: file, drop-ins, environment, command line.</summary>
+    /// <summary>Reads the local configuration from the file, the drop-ins, the environment and the command line.</summary>
     public AgentConfiguration Read(ParseResult parsed, KindCatalog kinds) =>
         new ConfigSources
         {
@@ -63,7 +63,8 @@ internal sealed class ServeArguments
             [
                 .. _named
                     .Where(pair => parsed.GetValue(pair.Option) is not null)
-                    .Select(pair => (pair.Key, parsed.GetValue(pair.Option)!, pair.Option.Name)), // not null: filtered above
+                    // Options without a value were filtered out above.
+                    .Select(pair => (pair.Key, parsed.GetValue(pair.Option)!, pair.Option.Name)),
                 .. parsed.GetValue(_cluster) ? [("broker.cluster", "true", _cluster.Name)] : Array.Empty<(string, string, string)>(),
                 .. (parsed.GetValue(_sets) ?? []).Select(set =>
                     (

@@ -11,7 +11,7 @@ internal sealed record BenchPlan
     /// <summary>A workload's name, or <c>all</c>.</summary>
     public required string Workload { get; init; }
 
-    /// <summary>Folder of the datasets; null for generated data alone.</summary>
+    /// <summary>The folder of the datasets; null if only generated data is used.</summary>
     public required string? Data { get; init; }
 
     /// <summary>Folder of stored streams; null for fresh ones.</summary>
@@ -28,7 +28,7 @@ internal sealed record BenchPlan
     /// <summary>The output folder.</summary>
     public required string Out { get; init; }
 
-    /// <summary>Datasets asked for; empty for all.</summary>
+    /// <summary>The requested datasets; empty for all.</summary>
     public required IReadOnlyList<string> Datasets { get; init; }
 
     /// <summary>The requested methods, or for W7 the shares of bad packets; empty for the defaults.</summary>
@@ -47,7 +47,7 @@ internal sealed record BenchPlan
     public int Jobs { get; init; } = 1;
 
     /// <summary>The datasets to run.</summary>
-    /// <exception cref="TopologyException">One is unknown, or needs files and no folder is given.</exception>
+    /// <exception cref="TopologyException">A dataset is unknown, or it needs files and no folder is given.</exception>
     public IReadOnlyList<string> ChosenDatasets(IReadOnlyList<string> known)
     {
         IReadOnlyList<string> there = Streams is null ? known : new StreamBench(Existing("--streams", Streams), "").Datasets;
@@ -88,8 +88,8 @@ internal sealed record BenchPlan
         };
 
     /// <summary>
-    /// True if a workload is also played over a broker. For <c>all</c>, these are the introduction (W1) and the calm (W6), which show what
-    /// a change costs.
+    /// True if a workload is also played over a broker. For <c>all</c>, these are W1, which introduces a class, and W6, in which nothing
+    /// changes. Their difference shows the cost of a change.
     /// </summary>
     public bool IsPlayed(string workload) => Workload == "all" ? workload is "W1" or "W6" : workload == Workload;
 
@@ -100,7 +100,7 @@ internal sealed record BenchPlan
         return datasets.Count * (TuningRuns + (Seeds * workloads.Sum(name => 1 + MethodsFor(name).Count)));
     }
 
-    /// <summary>What was run, in a sentence.</summary>
+    /// <summary>Describes the run for the head of the report.</summary>
     public string Head() =>
         Streams is null
             ? $"Fresh streams, seeds {FirstSeed} to {FirstSeed + Seeds - 1}; "

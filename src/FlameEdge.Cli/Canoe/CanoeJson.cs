@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Canoe;
 /// <summary>Writes the results of a benchmark as JSON.</summary>
 internal static class CanoeJson
 {
-    /// <summary>Writes one object.</summary>
+    /// <summary>Writes the figures, the claims and the broker's byte counts as one JSON object.</summary>
     public static void Write(
         TextWriter output,
         IReadOnlyDictionary<string, float> rates,

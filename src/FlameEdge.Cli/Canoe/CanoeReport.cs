@@ -15,10 +15,9 @@ internal sealed class CanoeReport(string folder)
     /// <summary>The report's file.</summary>
     public string Path => System.IO.Path.Combine(folder, "canoe.md");
 
-    /// <summary>Writes everything; files of an earlier report are replaced.</summary>
-    /// <param name="head">What was run, in a line.</param>
+    /// <summary>Writes the report and its pictures. Files of an earlier report are replaced.</summary>
+    /// <param name="head">A line that describes the run.</param>
     /// <param name="rates">The isolated learner's tuned rate by dataset.</param>
-    /// <param name="figures">All figures.</param>
     /// <param name="broker">The bytes counted at a broker; null if none was used.</param>
     public void Write(
         string head,

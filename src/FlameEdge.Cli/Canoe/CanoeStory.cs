@@ -22,7 +22,7 @@ internal sealed class CanoeStory
     /// <summary>Bytes of all packets that arrived.</summary>
     public long PacketBytes => _events.Where(line => line.Event == "received").Sum(line => (long)(line.Bytes ?? 0));
 
-    /// <summary>Requests made.</summary>
+    /// <summary>The number of requests for help.</summary>
     public int Requests => _events.Count(line => line.Event == "request");
 
     /// <summary>Reads the events of a job.</summary>
@@ -53,14 +53,15 @@ internal sealed class CanoeStory
         return new CanoeStory(events);
     }
 
-    /// <summary>Batches, from 1, and a site's accuracy after each.</summary>
+    /// <summary>A site's scored batches, counted from 1, and its accuracy after each.</summary>
     public (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) Curve(string site)
     {
         CanoeEvent[] scores =
         [
             .. _events.Where(line => line.Event == "score" && line.Site == site && line.Accuracy is not null).OrderBy(line => line.Batch),
         ];
-        return ([.. scores.Select(line => line.Batch + 1.0)], [.. scores.Select(line => line.Accuracy!.Value)]); // Filtered above.
+        // Events without an accuracy were filtered out above.
+        return ([.. scores.Select(line => line.Batch + 1.0)], [.. scores.Select(line => line.Accuracy!.Value)]);
     }
 
     /// <summary>One sentence for each event, with its batch.</summary>

@@ -64,9 +64,10 @@ internal sealed class StreamArguments
     public BenchPlan Read(ParseResult parsed) =>
         new()
         {
-            Workload = OneOf("workload", parsed.GetValue(_workload)!, [.. Workloads, "all"]), // not null: it is required
+            // The argument is required, so it is not null.
+            Workload = OneOf("workload", parsed.GetValue(_workload)!, [.. Workloads, "all"]),
             Data = parsed.GetValue(_data),
-            Datasets = parsed.GetValue(_dataset)!, // not null, here and below: they have defaults
+            Datasets = parsed.GetValue(_dataset)!, // This option and those below have defaults, so they are not null.
             Seeds = Within("--seeds", parsed.GetValue(_seeds), 1, MaxSeeds),
             FirstSeed = Within("--first-seed", parsed.GetValue(_first), 0, 1_000_000),
             Out = parsed.GetValue(_target)!,

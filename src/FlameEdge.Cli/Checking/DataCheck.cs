@@ -13,7 +13,7 @@ internal sealed class DataCheck
     private readonly List<DataReport> _reports = [];
     private readonly List<string> _elsewhere = [];
 
-    /// <summary>Datasets that cannot be read, with the line that a run would end with.</summary>
+    /// <summary>The datasets that cannot be read, each with the error message that a run would end with.</summary>
     public IReadOnlyList<(DatasetSpec Dataset, string Message)> Faults => _faults;
 
     /// <summary>Files and datasets that were not checked, because they are on the agents.</summary>
@@ -54,8 +54,8 @@ internal sealed class DataCheck
         return check;
     }
 
-    // A missing file next to existing ones is a fault. If its folder or the files of all devices are missing too, the data is on another
-    // machine.
+    // A missing file next to existing ones is a fault. The data is on another machine if the file's folder is missing too, or if the files
+    // of all agents are missing.
     private static string? IsElsewhere(DatasetSpec dataset, bool hasDeviceFiles)
     {
         if (dataset.Source is null)
@@ -85,7 +85,7 @@ internal sealed class DataCheck
         }
     }
 
-    // The reports are merged, because a single device may lack some classes.
+    // The reports are merged, because a single dataset may lack some classes.
     private void Merge(List<DatasetSpec> datasets)
     {
         if (_reports.Count == 0)

@@ -5,8 +5,8 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Cli.Checking;
 
 /// <summary>Finds a dataset's position in the job file, so that a fault in a data file is reported at the value that caused it.</summary>
-/// <param name="text">The job's tree; null for a folder of Flame's.</param>
-/// <param name="path">The job, for faults without a place.</param>
+/// <param name="text">The job's syntax tree; null for a Flame job folder.</param>
+/// <param name="path">The job's path, for faults without a position.</param>
 internal sealed partial class DatasetPlaces(SpecNode? text, string path)
 {
     private readonly IReadOnlyList<SpecMapping> _entries =
@@ -17,7 +17,10 @@ internal sealed partial class DatasetPlaces(SpecNode? text, string path)
     /// <summary>The position of the model's section, or else of the job.</summary>
     public SpecPosition Model => (text as SpecMapping)?["model"]?.Position ?? text?.Position ?? new SpecPosition(path);
 
-    /// <summary>The value of the dataset's entry that <paramref name="message"/> quotes, else its path, else the entry.</summary>
+    /// <summary>
+    /// The position of the value in the dataset's entry that <paramref name="message"/> quotes. Without such a value, it is the position of
+    /// the entry's path, or else of the entry.
+    /// </summary>
     public SpecPosition Of(DatasetSpec dataset, string message)
     {
         if (EntryOf(dataset) is not { } entry)

@@ -8,7 +8,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Cli.Checking;
 
 /// <summary>Checks a job's data and model file, and whether they fit each other.</summary>
-/// <param name="reading">The job; its text was accepted.</param>
+/// <param name="reading">The result of reading the job file, which was accepted.</param>
 /// <param name="path">The job's path, for faults without a position.</param>
 /// <param name="engines">The available engines, the preferred one first.</param>
 internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IEngine> engines)

@@ -14,10 +14,8 @@ internal static class ModelFit
     private static readonly string[] s_learners = ["trainer", "ring-trainer", "hybrid-trainer"];
 
     /// <summary>Throws unless all learning roles can open the model.</summary>
-    /// <param name="job">The job.</param>
     /// <param name="engines">The available engines, the preferred one first.</param>
     /// <param name="sampleShape">Dimensions of a row.</param>
-    /// <param name="classCount">Number of classes.</param>
     /// <exception cref="FlameEdgeException">The error that a run would end with.</exception>
     public static void Require(JobSpec job, IReadOnlyList<IEngine> engines, IReadOnlyList<int> sampleShape, int classCount)
     {
@@ -43,8 +41,8 @@ internal static class ModelFit
         }
     }
 
-    /// <summary>Checks, without data, that the model is not too large for every machine.</summary>
-    /// <exception cref="TopologyException">It is too large.</exception>
+    /// <summary>Checks, without data, that the model is small enough to run on some machine.</summary>
+    /// <exception cref="TopologyException">The model is too large for any machine.</exception>
     public static void RequirePossible(JobSpec job)
     {
         if (job.Model is not { } model)

@@ -27,7 +27,7 @@ internal static class ColumnList
     /// <summary>Writes a line for each column, and returns the error text that suggests a label.</summary>
     public static string Write(TextWriter output, FileSurvey survey)
     {
-        // Of equally likely columns the last one is the label in most files.
+        // If several columns are equally likely, the last is preferred, because most files end with the label.
         ColumnValues[] likely = [.. survey.Columns.Reverse().OrderByDescending(Rank)];
         ColumnValues[] shown = [.. survey.Columns.Intersect(likely.Take(MaxShown))];
         var width = shown.Max(column => FaultText.Short(column.Name).Length);

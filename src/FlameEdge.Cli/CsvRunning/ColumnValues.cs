@@ -9,7 +9,7 @@ internal sealed partial class ColumnValues(string name)
     /// <summary>A column with more distinct whole numbers than this holds measured values.</summary>
     public const int MaxCodes = 20;
 
-    /// <summary>Texts are collected until there are more than this.</summary>
+    /// <summary>Collecting stops once a column has more than this many distinct texts.</summary>
     public const int MaxTexts = 1000;
 
     // The reader's rule: a column of numbers may have text in one cell of ten.
@@ -24,7 +24,7 @@ internal sealed partial class ColumnValues(string name)
     private long _others;
     private bool _differsInEachRow = true;
 
-    /// <summary>The name that the first file gives it.</summary>
+    /// <summary>The column's name, as spelled in the first file.</summary>
     public string Name => name;
 
     /// <summary>Number of files that have the column.</summary>
@@ -59,7 +59,9 @@ internal sealed partial class ColumnValues(string name)
     /// <summary>False once the column is known to hold measured values.</summary>
     public bool MayHoldClasses => !IsNumeric || (!HasFractions && _codes.Count <= MaxCodes);
 
-    /// <summary>True for numbers with fractions, for many different ones, and for a few rows that mostly differ.</summary>
+    /// <summary>
+    /// True if the column holds measured values: it has fractions, or many distinct numbers, or a few rows that mostly differ.
+    /// </summary>
     public bool IsMeasured => IsNumeric && (!MayHoldClasses || _codes.Count > Math.Max(2, _numbers / 2));
 
     /// <summary>True for whole numbers that have a name such as <c>order_id</c>, or that never repeat in a file.</summary>

@@ -65,7 +65,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         return string.IsNullOrWhiteSpace(label) ? throw maker.ListColumns(cancellationToken) : maker.Make(kinds, folder, cancellationToken);
     }
 
-    // The parser takes every unknown word for a file, also a mistyped option. A single word is left to the reader of jobs.
+    // The parser takes every unknown word for a file, even a mistyped option. If there is only one word, the job reader reports it.
     private static void RefuseOptions(ArgumentResult result)
     {
         var arguments = result is { Tokens.Count: > 0, Parent: CommandResult verb } ? verb.Children.OfType<ArgumentResult>() : [];

@@ -8,29 +8,28 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Cli.CsvRunning;
 
 /// <summary>Finds the files of a command line, examines their values, and makes the job that learns from them.</summary>
-/// <param name="request">The command line.</param>
-/// <param name="settings">Its values of <c>--set</c>.</param>
+/// <param name="settings">The values of <c>--set</c>.</param>
 /// <param name="error">Gets a line for each file that is left out.</param>
 internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, TextWriter error)
 {
-    // Each device stores its update in each round. With hundreds of devices on one machine, trees would take half an hour.
-    // They grow from sums over all rows, so one dataset of all files gives an equally good model.
+    // Each trainer stores its update in each round. With hundreds of trainers on one machine, trees would take half an hour. Trees grow
+    // from sums over all rows, so one dataset of all files gives an equally good model.
     private const int MaxDevices = 20;
 
     /// <summary>Makes the job for a request with a label.</summary>
     /// <exception cref="FlameEdgeException">No job can be made from the files or the options.</exception>
     public MadeJob Make(KindCatalog kinds, string? folder, CancellationToken cancellationToken)
     {
-        var label = request.Label!.Trim(); // not null: without it the columns are listed
+        var label = request.Label!.Trim(); // The label is not null, because a request without one only lists the columns.
         var paths = FileSearch.Find(request.Paths, error);
         var (csv, predict, model) = settings.Basics(paths);
         predict ??= request.Predict;
         var survey = FileSurvey.Of(UsableFiles.Among(paths, label, csv, error), label, predict == "class", csv, error, cancellationToken);
-        var column = survey.Column(label)!; // not null: each usable file has it
+        var column = survey.Column(label)!; // Each usable file has the label column, so it is found.
         var choice = LabelChoice.Of(column, predict);
         var job = new CsvJob(survey.Paths, column.Name, model)
         {
-            Title = SafeName.From($"learn {label}")!, // not null: 'learn' remains
+            Title = SafeName.From($"learn {label}")!, // The safe name is not null, because the word 'learn' always remains.
             Origin = "the job for the CSV files",
             PredictsNumbers = choice.IsNumber,
             IsMerged = model.IsTrees && survey.Paths.Count > MaxDevices,

@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <summary>Finds the data files that the words of a command line name: files, folders, and patterns that no shell has expanded.</summary>
 internal static partial class FileSearch
 {
-    // A job's topology begins within this many characters.
+    // The search for a job's keys reads only this many characters at the start of a file.
     private const int JobStartChars = 1 << 16;
 
     private static readonly string[] s_data = [".csv", ".tsv", ".txt"];
@@ -34,7 +34,7 @@ internal static partial class FileSearch
     /// <summary>
     /// Returns the full paths. They are sorted, so that the model does not depend on the order in which a shell lists files.
     /// </summary>
-    /// <exception cref="FlameEdgeException">A word names nothing, or there is no data file.</exception>
+    /// <exception cref="FlameEdgeException">A word matches no file or folder, or there is no data file.</exception>
     public static IReadOnlyList<string> Find(IReadOnlyList<string> words, TextWriter notes)
     {
         string[] paths = [.. words.SelectMany(word => Expand(word, isFirst: word == words[0]))];
@@ -101,7 +101,7 @@ internal static partial class FileSearch
 
     private static IEnumerable<string> DataIn(string folder) => EntriesOf(folder).Where(path => IsData(path) && File.Exists(path));
 
-    // Without hidden files, and without the lock files of office programs.
+    // Hidden files and the lock files of office programs are left out.
     private static IEnumerable<string> EntriesOf(string folder) =>
         Directory
             .EnumerateFileSystemEntries(folder.Length == 0 ? "." : folder)

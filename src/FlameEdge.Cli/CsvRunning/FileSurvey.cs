@@ -22,10 +22,9 @@ internal sealed class FileSurvey
     /// <summary>Reads the files.</summary>
     /// <param name="paths">Files that have the label.</param>
     /// <param name="label">The column whose texts are collected; null for all columns.</param>
-    /// <param name="needsTexts">True to collect them even if they are measured values.</param>
+    /// <param name="needsTexts">True to collect the texts even if the column holds measured values.</param>
     /// <param name="csv">How the files are written.</param>
     /// <param name="notes">Gets a line for each file without rows.</param>
-    /// <param name="cancellationToken">Stops the reading.</param>
     /// <exception cref="DatasetException">A file is broken, or none has rows.</exception>
     public static FileSurvey Of(
         IReadOnlyList<string> paths,
@@ -85,7 +84,7 @@ internal sealed class FileSurvey
         foreach (var name in names)
         {
             _columns.TryAdd(ComposedText.Of(name), new(name));
-            Column(name)!.Add(table.Numbers(name)!); // not null: the table has kept every column
+            Column(name)!.Add(table.Numbers(name)!); // Neither is null: the column was just added, and the table has kept every column.
         }
 
         // Texts of measured values would need much memory, so texts are collected in a second pass.
@@ -93,7 +92,7 @@ internal sealed class FileSurvey
         var second = texts.Length == 0 ? table : Read(path, new([], texts, [], FindNumbers: false), csv);
         foreach (var name in texts)
         {
-            Column(name)!.Add(second.Texts(name)!); // not null: they were asked for
+            Column(name)!.Add(second.Texts(name)!); // The second read requested the texts of these columns, so they are not null.
         }
 
         _paths.Add(path);

@@ -9,8 +9,8 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <summary>The values of <c>--set</c>. They become part of the job that is saved, and some decide how it is made.</summary>
 internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets)
 {
-    /// <summary>The job's tree with these values.</summary>
-    /// <exception cref="TopologyException">One of them names no key of the job.</exception>
+    /// <summary>The job's tree, with the values of <c>--set</c> applied.</summary>
+    /// <exception cref="TopologyException">A <c>--set</c> names a key that the job does not have.</exception>
     public SpecMapping TreeOf(CsvJob job)
     {
         var tree = job.Tree();

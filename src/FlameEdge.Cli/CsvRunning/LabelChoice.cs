@@ -4,7 +4,7 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Cli.CsvRunning;
 
-/// <summary>Whether a label is learned as classes or as a number. Texts and a few whole numbers are classes.</summary>
+/// <summary>The decision to learn a label as classes or as a number. Texts, and a few distinct whole numbers, are classes.</summary>
 /// <param name="IsNumber">True for a number.</param>
 /// <param name="NamedClasses">The classes, if the job must name them; else empty.</param>
 /// <param name="UnlabelledRows">Rows without a class, which the job must leave out.</param>

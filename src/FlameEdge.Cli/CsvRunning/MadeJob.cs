@@ -7,16 +7,18 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning;
 
-/// <summary>The job for the CSV files of a command line: its check, its file, and what is shown before and after the run.</summary>
-/// <param name="tree">The job.</param>
+/// <summary>
+/// The job for the CSV files of a command line. This class checks and saves the job, and prints the texts before and after the run.
+/// </summary>
+/// <param name="tree">The job's syntax tree.</param>
 /// <param name="kinds">The program's own kinds.</param>
 /// <param name="folder">The folder for the results; null for the default.</param>
-/// <param name="decisions">What was found in the files, a line each.</param>
+/// <param name="decisions">One line for each decision that was made from the files' content.</param>
 internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folder, IReadOnlyList<string> decisions) : IMadeJob
 {
     private const string Predictor = "predictor.onnx";
 
-    // Only a long list of devices needs more.
+    // Longer jobs are shortened on the screen. Only a long list of files makes a job that long.
     private const int ShownLines = 40;
 
     // The text is made first, because the reader replaces the parameters in the tree.

@@ -77,7 +77,7 @@ internal static partial class SpecYaml
             _ => letter.ToString(),
         };
 
-    // Words, paths and numbers, which need no quotes.
+    // Matches words, paths and numbers, which need no quotes.
     [GeneratedRegex(
         @"^(?!(null|Null|NULL)\z)([\p{L}/][\p{L}\p{M}\p{N}_ ./-]*(?<! )|-?(0|[1-9][0-9]*)(\.[0-9]+)?(%|[a-z]+)?)\z",
         RegexOptions.ExplicitCapture,

@@ -9,7 +9,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.CsvRunning;
 
-/// <summary>Leaves out what a pattern or a folder catches by accident: files without the label, predictions, and copies.</summary>
+/// <summary>Leaves out files that a pattern or a folder includes by accident: files without the label, predictions, and copies.</summary>
 internal static partial class UsableFiles
 {
     private const string Predicted = "predicted ";
@@ -22,7 +22,7 @@ internal static partial class UsableFiles
         Header[] usable = [.. headers.Where(header => header.Fault is null)];
         if (usable.Length == 0)
         {
-            var widest = headers.MaxBy(header => header.Columns.Count)!; // not null: there are files
+            var widest = headers.MaxBy(header => header.Columns.Count)!; // There is at least one file, so this is not null.
             var listing = widest.Columns.Count > 1 ? " (without --label, the command lists the columns)" : string.Empty;
             throw new DatasetException(widest.Fault + listing);
         }
@@ -32,7 +32,7 @@ internal static partial class UsableFiles
             notes.WriteLine($"left out {header.Fault}");
         }
 
-        // If all files have such columns, they are the user's own.
+        // If all files look like predictions, their columns are the user's own data, and no file is left out.
         Header[] predictions = usable.All(IsPrediction) ? [] : [.. usable.Where(IsPrediction)];
         foreach (var header in predictions)
         {

@@ -8,11 +8,10 @@ using FlameEdge.State;
 namespace FlameEdge.Cli.Learning;
 
 /// <summary>The file of a dataset's job. A file that the user has changed is never overwritten.</summary>
-/// <param name="folder">Where it is kept.</param>
-/// <param name="dataset">The dataset.</param>
+/// <param name="folder">The folder that holds the file.</param>
 internal sealed class LearnFile(string folder, string dataset)
 {
-    /// <summary>Its path, as messages show it.</summary>
+    /// <summary>The file's path, as messages show it.</summary>
     public string Path { get; } = System.IO.Path.Combine(folder, $"{dataset}.yaml");
 
     /// <summary>True if the file exists, and its text is not one that <c>learn</c> writes.</summary>

@@ -39,7 +39,7 @@ internal static class SiteTable
         }
     }
 
-    /// <summary>What a site knows of a class, such as <c>4 rows; can help from 5</c>.</summary>
+    /// <summary>A table cell with a site's knowledge of a class, such as <c>4 rows; can help from 5</c>.</summary>
     public static string Cell(SiteClass? known)
     {
         if (known is null or { Rows: 0, From: null })

@@ -10,7 +10,9 @@ internal static class AnswerKeys
     private const int Digits = 9;
     private const int Between = 2;
 
-    /// <summary>The alarm that the digit keys answer for a device, or else its question; null if it has neither.</summary>
+    /// <summary>
+    /// The id and classes that the digit keys answer: those of the device's alarm, or else of its question. Null if it has neither.
+    /// </summary>
     public static (string Id, IReadOnlyList<string> Classes)? Asked(DeviceReading? device) =>
         device switch
         {

@@ -18,7 +18,7 @@ internal sealed class DeviceList
     /// <summary>The device that keys act on; null if there is none.</summary>
     public DeviceReading? Selected { get; private set; }
 
-    /// <summary>Whether the selected device is among those last shown.</summary>
+    /// <summary>True if the selected device was visible when the list was last shown.</summary>
     public bool IsSelectedShown => SelectedIndex is var index && index >= _first && index < _first + _shownCount;
 
     private int SelectedIndex => Selected is { } device ? _order.FindIndex(other => other.Id == device.Id) : -1;

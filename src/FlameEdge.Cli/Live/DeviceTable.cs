@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Live;
 /// <param name="text">Formats the cells.</param>
 internal sealed class DeviceTable(DeviceText text)
 {
-    // A border's column, and a space on each side of the text.
+    // The characters between two cells: a border, and a space on each side of it.
     private const int Between = 3;
     private const int ShortestText = 4;
 

@@ -5,7 +5,6 @@ using FlameEdge.Watching;
 namespace FlameEdge.Cli.Live;
 
 /// <summary>Formats a device's state for display. Times are local.</summary>
-/// <param name="time">The clock.</param>
 internal sealed class DeviceText(TimeProvider time)
 {
     /// <summary>A device in one line. The line has no figures, so it changes only when the device's state does.</summary>
@@ -35,14 +34,14 @@ internal sealed class DeviceText(TimeProvider time)
             _ => string.Empty,
         };
 
-    /// <summary>The class that a model names; empty without one.</summary>
+    /// <summary>The class that the model predicts, with its confidence; empty if there is none.</summary>
     public static string ClassOf(DeviceReading device) =>
         device is { Condition: not DeviceCondition.Unknown, State.Value.Class: { } name }
             ? $"{PlainText.Of(name)}"
                 + $"{(device.State.Value.Confidence is { } share ? string.Create(CultureInfo.InvariantCulture, $" {share:0.00}") : string.Empty)}"
             : string.Empty;
 
-    /// <summary>Measured values with their unit, and what a model predicts; empty without one.</summary>
+    /// <summary>The measured values with their units, and the model's predictions for them; empty if there are none.</summary>
     public static string Numbers(DeviceReading device) =>
         device is { Condition: not DeviceCondition.Unknown, State.Value.Numbers: { } numbers }
             ? string.Join(
@@ -60,7 +59,7 @@ internal sealed class DeviceText(TimeProvider time)
             .. new[] { (Word: "", number.Value), (Word: "expected ", Value: number.Expected), (Word: "forecast ", Value: number.Forecast) }
                 .Where(static one => one.Value is not null)
                 .Select(static one => $"{one.Word}{Digits(one.Value!.Value)}"),
-        ]; // not null: filtered above
+        ]; // Null values were filtered out above.
         return shown is [var first, ..]
             ? string.Join(", ", [$"{first}{(number.Unit is { } unit ? $" {PlainText.Of(unit)}" : string.Empty)}", .. shown[1..]])
             : "-";
@@ -88,12 +87,12 @@ internal sealed class DeviceText(TimeProvider time)
                     + $"{question.Confidence * 100:0} % sure."
             );
 
-    /// <summary>Confirms the last answer.</summary>
+    /// <summary>The text that confirms the last answer.</summary>
     public string Answer(LiveAnswer answer) =>
         $"Kept at {Clock(answer.Time)}: {answer.Rows} {(answer.Rows == 1 ? "row" : "rows")} of {PlainText.Of(answer.Class)}"
         + (answer is { Before: { } before, BeforeRows: { } rows } ? $", {rows} of {PlainText.Of(before)}." : ".");
 
-    /// <summary>Why a request had no effect.</summary>
+    /// <summary>The text that explains why a request was refused.</summary>
     public string Refusal(LiveRefusal refusal) =>
         PlainText.Of($"Refused at {Clock(refusal.Time)}, {(refusal.Command is { } command ? $"'{command}'" : "an answer")}: {refusal.Why}");
 

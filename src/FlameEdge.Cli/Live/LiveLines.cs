@@ -4,10 +4,8 @@ using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 
-/// <summary>Writes devices for files, pipes and programs: all of them first, then every change.</summary>
-/// <param name="streams">The output streams.</param>
-/// <param name="isJson">One JSON object a line, instead of text.</param>
-/// <param name="time">The clock.</param>
+/// <summary>Writes device states for files, pipes and programs. It writes all devices first, and then every change.</summary>
+/// <param name="isJson">True for one JSON object on each line, instead of text.</param>
 internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, TimeProvider time)
 {
     private readonly DeviceText _text = new(time);

@@ -12,7 +12,7 @@ internal sealed class LiveScreen(DeviceText text)
     // The lines that hold no device: empty lines, the table's rule and header, the lines below it, and the cursor's line.
     private const int OtherLines = 8;
 
-    // Most of the lines are for devices.
+    // The reasons get at most a third of the lines, so that most lines show devices.
     private const int PartForReasons = 3;
     private const int LinesOfRefusal = 3;
     private const string Keys = "up, down: select  u: usual  t: test  p: pause 8 h  r: resume  f: forget  q: end";

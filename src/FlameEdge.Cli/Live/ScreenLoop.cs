@@ -6,10 +6,9 @@ using FlameEdge.Watching;
 namespace FlameEdge.Cli.Live;
 
 /// <summary>Keeps a screen up to date, and handles key presses.</summary>
-/// <param name="feed">The devices.</param>
+/// <param name="feed">Supplies the device states.</param>
 /// <param name="sender">Sends the user's requests.</param>
 /// <param name="isConnected">Returns true while the broker is reachable.</param>
-/// <param name="time">The clock.</param>
 internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool> isConnected, TimeProvider time)
 {
     private const int Capacity = 256;

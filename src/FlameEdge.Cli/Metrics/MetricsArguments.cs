@@ -48,7 +48,7 @@ internal sealed class MetricsArguments
     }
 }
 
-/// <summary>What a controller serves to monitoring systems.</summary>
+/// <summary>The settings of the metrics that a controller serves to monitoring systems.</summary>
 /// <param name="Port">The port; null for none.</param>
 /// <param name="Agents">The maximum number of agents with their own series.</param>
 internal sealed record MetricsSettings(int? Port, int Agents)

@@ -18,8 +18,7 @@ internal sealed class MetricsServer : IAsyncDisposable
     private readonly MeterProvider _metrics;
     private readonly Task _serving;
 
-    /// <summary>Begins to serve, and to measure.</summary>
-    /// <param name="port">The port.</param>
+    /// <summary>Starts the HTTP listener and the collection of metrics.</summary>
     /// <exception cref="HttpListenerException">The port is taken.</exception>
     public MetricsServer(int port)
     {

@@ -37,7 +37,7 @@ internal sealed class OtlpExport : IDisposable
     /// <summary>Begins to send each signal that has an address.</summary>
     public static OtlpExport Start() => new();
 
-    /// <summary>Sends what is left, for a few seconds at most.</summary>
+    /// <summary>Sends the remaining metrics and traces, for a few seconds at most.</summary>
     public void Dispose()
     {
         _traces?.Dispose();

@@ -5,7 +5,9 @@ using OpenTelemetry.Exporter;
 namespace FlameEdge.Cli.Metrics;
 
 /// <summary>Applies the variables of one signal, such as <c>OTEL_EXPORTER_OTLP_TRACES_HEADERS</c>, in place of the general ones.</summary>
-/// <remarks>The exporter of a single signal reads only the general variables. The one for all signals cannot leave a signal out.</remarks>
+/// <remarks>
+/// OpenTelemetry's exporter for a single signal reads only the general variables. Its exporter for all signals cannot leave a signal out.
+/// </remarks>
 internal sealed class OtlpSignal
 {
     private const string General = "OTEL_EXPORTER_OTLP_";

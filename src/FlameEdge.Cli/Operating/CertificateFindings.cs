@@ -14,7 +14,7 @@ internal static class CertificateFindings
 
     /// <summary>Lines about the broker, the operator and the members; none in a fleet without certificates.</summary>
     /// <param name="session">The operator's connection.</param>
-    /// <param name="notices">The fleet's retained messages. A member without a birth was retired.</param>
+    /// <param name="notices">The fleet's retained messages. A member without a birth message was retired.</param>
     /// <param name="limit">The timeout for reading.</param>
     public static async Task<IReadOnlyList<Finding>> ReadAsync(
         MqttSession session,

@@ -16,8 +16,6 @@ internal static class ConfigAnswers
     /// <summary>Waits until every agent has read its text, or until the timeout. Returns the reports of the agents that answered.</summary>
     /// <param name="session">The operator's connection.</param>
     /// <param name="posted">The texts by agent.</param>
-    /// <param name="timeout">The timeout.</param>
-    /// <param name="cancellationToken">Ends the waiting.</param>
     public static async Task<IReadOnlyDictionary<string, ConfigReport>> ReadAsync(
         OperatorSession session,
         IReadOnlyDictionary<string, byte[]> posted,

@@ -11,9 +11,9 @@ internal sealed class ConfigChange
     private readonly List<(string Path, SpecNode? Value)> _steps = [];
 
     /// <summary>Reads and checks the options.</summary>
-    /// <param name="set">Each <c>key=value</c>; lists and mappings are JSON.</param>
+    /// <param name="set">The keys to set, each as <c>key=value</c>. Lists and mappings are written as JSON.</param>
     /// <param name="removed">Keys to remove.</param>
-    /// <exception cref="TopologyException">An agent would refuse one of them.</exception>
+    /// <exception cref="TopologyException">An agent would refuse one of the changes.</exception>
     public static ConfigChange Of(IEnumerable<string> set, IEnumerable<string> removed)
     {
         var change = new ConfigChange();
@@ -99,7 +99,7 @@ internal sealed class ConfigChange
             .Concat(node is not null && ConfigKeys.Find(path)?.Apply(path, node, settings) is { } why ? [$"--set {path} {why}"] : [])
             .Concat(settings.Telemetry.Refused.Select(item => $"--set {item.Key}: {item.Why}"))
             .Concat(settings.Monitors.Refused.Select(item => $"--set {item.Key}: {item.Why}"));
-        // not null: without it there is a problem
+        // The node is not null here, because a missing node always comes with a problem.
         return fault.FirstOrDefault() is { } first ? throw new TopologyException(first) : AsWritten(path, node!);
     }
 

@@ -40,8 +40,8 @@ internal static class ConfigTexts
         ];
     }
 
-    /// <summary>The texts of a file by agent.</summary>
-    /// <exception cref="TopologyException">It cannot be read, or is no object of objects.</exception>
+    /// <summary>Reads the configuration texts of a file, by agent.</summary>
+    /// <exception cref="TopologyException">The file cannot be read, or is not a JSON object with an object for each agent.</exception>
     public static IReadOnlyDictionary<string, byte[]> Read(string file)
     {
         try

@@ -12,7 +12,7 @@ internal static class JobViews
 {
     private const string Unknown = "unknown";
 
-    /// <summary>One job.</summary>
+    /// <summary>Writes one job's status as a line or as JSON.</summary>
     public static void WriteStatus(TextWriter output, JobStatus status, bool isJson)
     {
         if (isJson)
@@ -24,7 +24,7 @@ internal static class JobViews
         output.WriteLine(Line(status));
     }
 
-    /// <summary>Several jobs.</summary>
+    /// <summary>Writes the status of several jobs as a table or as JSON.</summary>
     public static void WriteAll(TextWriter output, IReadOnlyList<FleetJob> jobs, bool isJson)
     {
         if (isJson)
@@ -80,7 +80,9 @@ internal static class JobViews
         return $"{status.Job}: {string.Join(", ", parts.OfType<string>())}{(why.Length > 0 ? $" ({why})" : string.Empty)}";
     }
 
-    /// <summary>True for a job on live data. An earlier controller does not report it, but the sites do.</summary>
+    /// <summary>
+    /// True for a job on live data. A controller of an earlier version does not report this, so the sites' reports are checked too.
+    /// </summary>
     public static bool IsLive(JobStatus status, IEnumerable<JobWorker> workers) =>
         status.IsLive == true || workers.Any(static worker => worker.Known is not null);
 

@@ -10,7 +10,7 @@ internal static class MonitorFindings
     private const int MaxLines = 20;
     private const string Remedy = "check the sensors; `flame-edge live --list` shows all devices";
 
-    /// <summary>A line for each such monitor, and one that counts those beyond twenty.</summary>
+    /// <summary>A line for each of the first twenty such monitors, and one line that counts the rest.</summary>
     public static IEnumerable<Finding> Of(IEnumerable<AgentBirth> agents)
     {
         List<Finding> blind =
@@ -18,7 +18,8 @@ internal static class MonitorFindings
             .. from agent in agents.OrderBy(static agent => agent.Agent, StringComparer.Ordinal)
             from dataset in (agent.Telemetry?.ToList() ?? []).OrderBy(static dataset => dataset.Key, StringComparer.Ordinal)
             where dataset.Value.Blind is not null
-            select Bad($"monitor {dataset.Key} on {agent.Agent}", PlainText.Of(dataset.Value.Blind!)), // not null: see above
+            // The query takes only datasets whose Blind is not null.
+            select Bad($"monitor {dataset.Key} on {agent.Agent}", PlainText.Of(dataset.Value.Blind!)),
         ];
         return blind.Count <= MaxLines
             ? blind

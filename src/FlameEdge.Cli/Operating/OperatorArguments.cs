@@ -64,7 +64,7 @@ internal sealed class OperatorArguments
 
     public bool IsJson(ParseResult parsed) => parsed.GetValue(_format) == "json";
 
-    public AgentId Controller(ParseResult parsed) => new(parsed.GetValue(_controller)!); // not null: it has a default
+    public AgentId Controller(ParseResult parsed) => new(parsed.GetValue(_controller)!); // The option has a default, so it is not null.
 
     public TimeSpan Timeout(ParseResult parsed) => TimeSpan.FromSeconds(parsed.GetValue(_timeout));
 

@@ -11,7 +11,7 @@ namespace FlameEdge.Cli.Operating;
 internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, bool IsUp, string? Hash)
 {
     /// <summary>Returns the text, unless the agent uses a configuration that the broker no longer has.</summary>
-    /// <exception cref="TopologyException">The broker has lost it.</exception>
+    /// <exception cref="TopologyException">The broker has lost the agent's configuration.</exception>
     public ReadOnlyMemory<byte> RequireWhole() =>
         Json.IsEmpty && !string.IsNullOrEmpty(Hash)
             ? throw new TopologyException(

@@ -39,8 +39,8 @@ internal static class PostedItems
             )
         );
 
-    /// <summary>Checks the value for a whole item, and returns it with its name.</summary>
-    /// <exception cref="TopologyException">An agent would refuse it.</exception>
+    /// <summary>Checks the value for a whole item, and returns the item with its name included.</summary>
+    /// <exception cref="TopologyException">An agent would refuse the item.</exception>
     public static SpecNode WholeItem(ItemKey key, SpecNode value)
     {
         if (value is SpecScalar { IsNull: true })
@@ -54,7 +54,7 @@ internal static class PostedItems
     }
 
     /// <summary>Checks the changed items of the lists in the text.</summary>
-    /// <exception cref="TopologyException">The agent would refuse one.</exception>
+    /// <exception cref="TopologyException">The agent would refuse one of the items.</exception>
     public static void RequireValid(SpecMapping root, IEnumerable<ItemKey> changed, string agent)
     {
         foreach (var key in changed)

@@ -8,17 +8,18 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>Warns of the datasets, sensors and monitors that a new configuration removes.</summary>
 internal static class RemovedItems
 {
-    /// <param name="before">What was posted before.</param>
+    /// <summary>Writes the warnings for one agent.</summary>
+    /// <param name="before">The configuration that was posted before.</param>
     /// <param name="json">The new text.</param>
-    /// <param name="report">The agent's answer; null without one.</param>
-    /// <param name="error">Takes the warnings.</param>
+    /// <param name="report">The agent's report on the new text; null if it has not answered.</param>
+    /// <param name="error">Receives the warnings.</param>
     public static void Warn(PostedConfig before, byte[] json, ConfigReport? report, TextWriter error)
     {
         var old = RootOf(before.Json.Span);
         var next = RootOf(json);
 
-        // Only the agent knows its local lists. Other removals are found by comparing the texts, even if the agent is offline or does not
-        // report them.
+        // Only the agent knows its local lists. Removals from posted lists are found by comparing the two texts, even if the agent is
+        // offline or does not report them.
         var posted = NamedItems
             .AllOf(list => next?[list] is null ? null : old?[list])
             .Except(NamedItems.AllOf(list => next?[list]), StringComparer.Ordinal);

@@ -11,13 +11,16 @@ internal static class TelemetryFindings
 {
     private const int MaxLines = 20;
 
-    // Released agents do not report whether they still fill their first window, so fewer messages without a row are no fault.
+    // Released agents do not report that they are still filling their first window. So a dataset may have no row until this many messages
+    // have arrived.
     private const int ManyMessages = 100;
 
-    // The first windows of a counter or before the first label give no row, and that is no fault.
+    // The first windows of a counter, and those before the first label, give no row. That is not a fault.
     private const int FewMessages = 20;
 
-    /// <summary>A line for each dataset, and one that adds up those beyond twenty; none where nothing is collected.</summary>
+    /// <summary>
+    /// A line for each of the first twenty datasets, and one line that sums up the rest. No line if no telemetry is collected.
+    /// </summary>
     public static IEnumerable<Finding> Of(IEnumerable<AgentBirth> agents)
     {
         var datasets = agents

@@ -7,10 +7,10 @@ namespace FlameEdge.Cli.Operating;
 /// </summary>
 internal static class WatchCommand
 {
-    /// <summary>The command line.</summary>
+    /// <summary>Builds the command line.</summary>
     /// <param name="options">The controller's broker options.</param>
-    /// <param name="controller">Its name.</param>
-    /// <param name="isStandby">True if another controller may be active, which the tool finds by itself.</param>
+    /// <param name="controller">The controller's name.</param>
+    /// <param name="isStandby">True if another controller may be active. The tool then finds the active one by itself.</param>
     public static string Of(MqttOptions options, string controller, bool isStandby = false)
     {
         (string Option, string? Value)[] given =
@@ -27,7 +27,7 @@ internal static class WatchCommand
             ("--broker-profile", FullPath(options.BrokerProfile)),
             ("--controller", controller == "controller" || isStandby ? null : controller),
         ];
-        // not null: filtered
+        // Options without a value are filtered out before they are quoted.
         return $"flame-edge job list {string.Join(' ', given.Where(item => item.Value is not null).Select(item => $"{item.Option} {Quoted(item.Value!)}"))}";
     }
 

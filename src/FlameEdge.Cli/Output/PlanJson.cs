@@ -6,7 +6,7 @@ namespace FlameEdge.Cli.Output;
 /// <summary>Output about a plan that several verbs share.</summary>
 internal static class PlanJson
 {
-    /// <summary><c>"countsPerRole": { "trainer": 4 }</c>, roles by name.</summary>
+    /// <summary>Writes the number of workers of each role, sorted by role name: <c>"countsPerRole": { "trainer": 4 }</c>.</summary>
     public static void WriteCounts(Utf8JsonWriter json, JobPlan plan)
     {
         json.WriteStartObject("countsPerRole");
@@ -18,7 +18,7 @@ internal static class PlanJson
         json.WriteEndObject();
     }
 
-    /// <summary>"4 trainer, 1 aggregator", roles by name.</summary>
+    /// <summary>The number of workers of each role as text, sorted by role name: "1 aggregator, 4 trainer".</summary>
     public static string CountsText(JobPlan plan) =>
         string.Join(", ", ByName(plan).Select(role => $"{Expansion.CountOf(role)} {role.Name}"));
 

@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Output;
 
-/// <summary>The last rounds of a result as a table, and how good the model is per class or measured value.</summary>
+/// <summary>Writes a table of a result's last rounds, and the model's scores for each class or measured value.</summary>
 internal static class ResultTable
 {
     private const int Rows = 20;

@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Output;
 /// <summary>Writes tables to standard output.</summary>
 internal static class Terminal
 {
-    /// <summary>Wide enough for a worker's line where the output is a file or a pipe.</summary>
+    /// <summary>The width for output to a file or a pipe. It is enough for a worker's line.</summary>
     private const int PipeWidth = 160;
 
     // In a narrower column, wrapped text has only a word or two on each line.

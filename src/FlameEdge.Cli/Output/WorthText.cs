@@ -11,7 +11,7 @@ internal static class WorthText
 {
     private const int MaxFeatures = 5;
 
-    // A class is rare if it has less than this part of an equal share of the rows.
+    // A class is rare if its rows are fewer than this fraction of the mean rows per class.
     private const double RareShare = 0.5;
     private const string OnDevices = "Are these known when you predict? If not, remove them from the datasets.";
 
@@ -34,7 +34,7 @@ internal static class WorthText
         WriteImportance(output, importance, OnDevices);
     }
 
-    /// <summary>How a job can leave a feature out; null if its rows have no columns.</summary>
+    /// <summary>Advice on how to remove a feature from the job; null if the job's data has no columns.</summary>
     internal static string? Advice(JobSpec job, bool hasWindows)
     {
         var sources = job.Datasets.Values.Select(static dataset => dataset.Source).OfType<SourceSpec>().ToList();
@@ -70,7 +70,7 @@ internal static class WorthText
             return;
         }
 
-        var frequent = scored.MaxBy(static one => one.Rows)!; // not null: the rare class is among them
+        var frequent = scored.MaxBy(static one => one.Rows)!; // The list contains at least the rare class, so this is not null.
         var accuracy = Figures.Score((double)frequent.Rows / scored.Sum(static one => one.Rows));
         output.WriteLine(
             $"Accuracy alone misleads: always answering '{PlainText.Of(frequent.Name)}' gives {accuracy}. "

@@ -30,9 +30,9 @@ public static class ConfusionPlot
             }
         }
 
-        // The first class at the top, as in the table; cells are centred on whole numbers.
+        // The first class is at the top, as in the table. Cells are centred on whole numbers.
         var cells = plot.Add.Heatmap(shares);
-        cells.Colormap = new ScottPlot.Colormaps.Blues().Reversed(); // White for none.
+        cells.Colormap = new ScottPlot.Colormaps.Blues().Reversed(); // Empty cells are white.
         cells.ManualRange = new(0, 1);
         PlotAppearance.Label(plot, title, "taken for", "class");
         if (size <= MaxLabelled)

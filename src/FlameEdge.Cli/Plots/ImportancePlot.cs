@@ -15,7 +15,7 @@ internal static class ImportancePlot
     // Room for the figure after the longest bar.
     private const double AxisByLargest = 1.12;
 
-    // Few features would give very thick bars.
+    // The axis has room for at least this many bars, because a few bars would be very thick.
     private const int MinPlaces = 6;
     private const int FigureSize = 14;
 

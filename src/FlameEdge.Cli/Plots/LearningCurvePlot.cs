@@ -27,8 +27,10 @@ public static class LearningCurvePlot
     /// <summary>Writes the picture, and replaces an existing file.</summary>
     /// <param name="path">The PNG file; its folder must exist.</param>
     /// <param name="title">The title above the picture.</param>
-    /// <param name="yLabel">What the lines show, for example <c>test accuracy</c>.</param>
-    /// <param name="series">Name, rounds and values of each line, of equal length; values that are not finite leave a gap.</param>
+    /// <param name="yLabel">The label of the vertical axis, for example <c>test accuracy</c>.</param>
+    /// <param name="series">
+    /// The name, rounds and values of each line. Rounds and values must have the same length. A value that is not finite leaves a gap.
+    /// </param>
     /// <param name="xLabel">The label of the horizontal axis, which has ticks at whole numbers.</param>
     /// <param name="isShare">True for values that cannot exceed 1. The vertical axis then ends at 1.</param>
     /// <exception cref="ArgumentException">A series has different numbers of rounds and values.</exception>

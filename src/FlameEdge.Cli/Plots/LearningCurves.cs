@@ -42,7 +42,7 @@ internal static class LearningCurves
         yield return ($"{what}.png", path => LearningCurvePlot.Write(path, title, $"{what}{RowsOf(points)}", lines, "round", isShare));
     }
 
-    // The accuracy of a model that always answers with that class. Only the last round has the rows of each class.
+    // The accuracy of a model that always predicts the most frequent class. Only the last round has the row count of each class.
     private static double? MostFrequentShare(IReadOnlyList<RoundResult> rounds) =>
         rounds is [.., { Matrix: { Rows: > 0 } matrix }] ? (double)matrix.Classes.Max(static one => one.Rows) / matrix.Rows : null;
 

@@ -33,7 +33,7 @@ internal static class NumberPlots
         List<(double Round, NumberScore Score)> points =
         [
             .. rounds.Where(round => round.Numbers?.Count > index).Select(round => ((double)round.Round, round.Numbers![index])),
-        ]; // not null: filtered above
+        ]; // Rounds without scores were filtered out above.
         var newest = points[^1].Score;
         List<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> lines =
         [
@@ -67,7 +67,7 @@ internal static class NumberPlots
             cells[size - 1 - (cell / size), cell % size] = Math.Sqrt(matrix[cell / size, cell % size]);
         }
 
-        plot.Add.Heatmap(cells).Colormap = new ScottPlot.Colormaps.Blues().Reversed(); // White for none.
+        plot.Add.Heatmap(cells).Colormap = new ScottPlot.Colormaps.Blues().Reversed(); // Empty cells are white.
         plot.Add.Line(-0.5, -0.5, size - 0.5, size - 0.5).LinePattern = LinePattern.Dotted;
         var unit = number.Unit is null ? string.Empty : $" [{number.Unit}]";
         PlotAppearance.Label(plot, $"{title}: {number.Label} on {number.Rows} rows", $"predicted{unit}", $"measured{unit}");

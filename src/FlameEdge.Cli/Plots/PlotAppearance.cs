@@ -14,7 +14,7 @@ internal static class PlotAppearance
         return new Plot();
     }
 
-    /// <summary>Title, axes and grid.</summary>
+    /// <summary>Sets the title and the axis labels, and styles the axes and the grid.</summary>
     public static void Label(Plot plot, string title, string xLabel, string yLabel)
     {
         plot.Title(title);

@@ -25,7 +25,7 @@ internal static class CsvCell
         return isPlain && !hasParts ? safe : $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }
 
-    // A number, also with its unit, or a dash for a missing one.
+    // True for a number, with or without a unit, and for a lone sign that marks a missing number.
     private static bool IsValue(string text) =>
         text is "-" or "+"
         || (

@@ -5,7 +5,7 @@ namespace FlameEdge.Cli.Predicting;
 /// <summary>A model's window in one line.</summary>
 internal static class WindowText
 {
-    /// <summary>Such as <c>learned from windows of 256 samples, step 128: mean, rms of a1, a2</c>.</summary>
+    /// <summary>Describes a window, for example as <c>learned from windows of 256 samples, step 128: mean, rms of a1, a2</c>.</summary>
     public static string Of(DescribedWindow window)
     {
         var rate = window.RateHz is { } hertz ? $" at {hertz} Hz" : string.Empty;

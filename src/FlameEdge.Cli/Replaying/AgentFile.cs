@@ -14,8 +14,7 @@ internal sealed record AgentFile(ReplaySettings Settings, bool HasMonitor, strin
     private const int LargestBytes = 1 << 20;
 
     /// <summary>Reads a configuration with its drop-in files, or a list of telemetry datasets.</summary>
-    /// <param name="path">The file.</param>
-    /// <param name="dataset">The dataset; null for the only one.</param>
+    /// <param name="dataset">The dataset's name; null if the file has only one.</param>
     /// <exception cref="TopologyException">The file cannot be read, or lacks the dataset.</exception>
     public static AgentFile Read(string path, string? dataset)
     {

@@ -37,7 +37,9 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
     private readonly double _first = XOf(outcome.Setup.Rows.First);
     private readonly double _length = Math.Max(XOf(outcome.Setup.Rows.Last) - XOf(outcome.Setup.Rows.First), 1.0 / TimeSpan.MinutesPerDay);
 
-    /// <summary>Writes a PNG. Of many devices and signals it shows those with the most alarms, and its first line reports that.</summary>
+    /// <summary>
+    /// Writes a PNG file. If there are too many devices or signals, it shows those with the most alarms, and notes this in its first line.
+    /// </summary>
     public void Write(string path)
     {
         var names = outcome.Setup.Plan.Devices;

@@ -6,9 +6,8 @@ using FlameEdge.Live.Playing.Scoring;
 namespace FlameEdge.Cli.Replaying;
 
 /// <summary>Runs <c>watch --file</c>: reads and replays the recording, writes the files, and prints the result.</summary>
-/// <param name="request">The options.</param>
-/// <param name="output">Takes the result.</param>
-/// <param name="error">Takes progress and warnings.</param>
+/// <param name="output">Receives the result.</param>
+/// <param name="error">Receives progress and warnings.</param>
 /// <param name="time">The real clock.</param>
 internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, TextWriter error, TimeProvider time)
 {

@@ -11,7 +11,7 @@ internal sealed class ReplayFiles
     private readonly ReplayRequest _request;
     private readonly string _table;
 
-    /// <exception cref="TopologyException">A file that is read would be overwritten.</exception>
+    /// <exception cref="TopologyException">An output file would overwrite an input file.</exception>
     public ReplayFiles(ReplayRequest request)
     {
         _request = request;

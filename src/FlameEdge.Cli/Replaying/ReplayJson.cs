@@ -12,7 +12,7 @@ internal static class ReplayJson
 {
     private const int Decimals = 4;
 
-    /// <summary>Writes <c>+</c> and letters with accents as they are.</summary>
+    /// <summary>JSON options that do not escape <c>+</c> and letters with accents.</summary>
     public static JsonSerializerOptions Readable { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public static void Write(TextWriter output, ReplayOutcome outcome)

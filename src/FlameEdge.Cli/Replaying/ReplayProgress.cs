@@ -3,7 +3,7 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Cli.Replaying;
 
 /// <summary>Shows the progress of a long replay. Updates one line on a terminal; otherwise writes a line every 10 s.</summary>
-/// <param name="error">Takes the lines.</param>
+/// <param name="error">Receives the progress lines.</param>
 /// <param name="time">The real clock.</param>
 internal sealed class ReplayProgress(TextWriter error, TimeProvider time) : IDisposable
 {
@@ -15,7 +15,7 @@ internal sealed class ReplayProgress(TextWriter error, TimeProvider time) : IDis
     private long _shownAt = time.GetTimestamp();
     private bool _hasLine;
 
-    /// <summary>Reports a share from 0 to 1. Short work shows nothing.</summary>
+    /// <summary>Reports the finished share of the work, from 0 to 1. Work that ends quickly shows no progress.</summary>
     public void Report(string work, double share)
     {
         if (time.GetElapsedTime(_shownAt) < (_isTerminal ? s_onTerminal : s_elsewhere))

@@ -4,10 +4,10 @@ namespace FlameEdge.Cli.Replaying;
 
 /// <summary>The options of <c>watch --file</c>.</summary>
 /// <param name="Recording">The files and their columns.</param>
-/// <param name="Folder">Takes the picture and the table.</param>
+/// <param name="Folder">The output folder for the picture and the table.</param>
 internal sealed record ReplayRequest(RecordingOptions Recording, string Folder)
 {
-    /// <summary>An agent's configuration; null to assume settings.</summary>
+    /// <summary>The path of an agent's configuration; null to use assumed settings.</summary>
     public string? Telemetry { get; init; }
 
     /// <summary>
@@ -21,7 +21,7 @@ internal sealed record ReplayRequest(RecordingOptions Recording, string Folder)
     /// <summary>The file of known faults; null for none.</summary>
     public string? Faults { get; init; }
 
-    /// <summary>When alarms begin to count for the scores; null for a day after each device's first row.</summary>
+    /// <summary>The time from which alarms count for the scores; null for a day after each device's first row.</summary>
     public DateTimeOffset? ScoreFrom { get; init; }
 
     /// <summary>The time after a fault in which an alarm does not count as false.</summary>
@@ -33,7 +33,7 @@ internal sealed record ReplayRequest(RecordingOptions Recording, string Folder)
     /// <summary>The devices whose learned state is stored for an agent.</summary>
     public IReadOnlyList<string> Kept { get; init; } = [];
 
-    /// <summary>That agent's state folder; null for the one in its configuration.</summary>
+    /// <summary>The state folder of the agent that receives the learned state; null for the folder in its configuration.</summary>
     public string? State { get; init; }
 
     /// <summary>True for one JSON object in place of the text.</summary>

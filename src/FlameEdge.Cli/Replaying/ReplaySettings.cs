@@ -28,15 +28,15 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
     /// <exception cref="TopologyException">A change is not of that form.</exception>
     public ReplaySettings With(IEnumerable<string> changes) => changes.Aggregate(this, static (settings, change) => settings.With(change));
 
-    /// <summary>The dataset. Each call makes a new one.</summary>
-    /// <exception cref="TopologyException">An agent would refuse it.</exception>
+    /// <summary>Reads the dataset's settings. Each call returns a new object.</summary>
+    /// <exception cref="TopologyException">An agent would refuse the settings.</exception>
     public TelemetrySettings ReadDataset() =>
         TelemetryReading.Read(ListOf(Telemetry)) is var reading && reading.Sources is [var dataset]
             ? dataset
             : throw Refusal(TelemetryList, reading.Refused.Select(static key => (key.Key, key.Why)));
 
-    /// <summary>The monitor.</summary>
-    /// <exception cref="TopologyException">An agent would refuse it.</exception>
+    /// <summary>Reads the monitor's settings.</summary>
+    /// <exception cref="TopologyException">An agent would refuse the settings.</exception>
     public MonitorSettings ReadMonitor() =>
         MonitorReading.Read(ListOf(Monitor)) is var reading && reading.Monitors is [var monitor]
             ? monitor

@@ -15,16 +15,14 @@ namespace FlameEdge.Cli.Replaying;
 /// <param name="Rows">The recording.</param>
 /// <param name="Settings">The settings in the form of an agent's configuration.</param>
 /// <param name="Plan">The same settings in the form that the replay uses.</param>
-/// <param name="Notes">What was left out or assumed so far.</param>
+/// <param name="Notes">Notes for the user on what was left out or assumed so far.</param>
 internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, ReplayPlan Plan, List<string> Notes) : IDisposable
 {
     // The rows in a window, if rows are less than a second apart.
     private const int FastSamples = 20;
 
-    /// <summary>Reads the files.</summary>
-    /// <param name="request">The options.</param>
+    /// <summary>Checks the settings and opens the recording's files.</summary>
     /// <param name="agent">The content of <c>--telemetry</c>; null without it.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="TopologyException">A setting is wrong.</exception>
     /// <exception cref="DatasetException">A file is missing or broken.</exception>
     public static ReplaySetup Read(ReplayRequest request, AgentFile? agent, CancellationToken cancellationToken)
@@ -99,7 +97,7 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
                     + $"{TelemetryChecks.MaximumFields} fields; choose some with --set 'fields=[\"{rows.Fields[0]}\", \"{rows.Fields[1]}\"]'"
             );
 
-    // In a file all fields are in one row, and classes change nothing without a model.
+    // Topics are removed, because a file has all fields in one row. Class labels are removed, because they have no effect without a model.
     private static TelemetrySettings Playable(TelemetrySettings dataset)
     {
         dataset.Topics = [];

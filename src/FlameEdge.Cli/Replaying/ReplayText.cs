@@ -8,10 +8,10 @@ using static System.FormattableString;
 
 namespace FlameEdge.Cli.Replaying;
 
-/// <summary>The result of a replay for people.</summary>
+/// <summary>Writes the result of a replay as readable text.</summary>
 internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, ReplayRequest request)
 {
-    // The table on disk lists all silences.
+    // Only this many alarms for missing values are shown. The table on disk lists all of them.
     private const int MaxSilences = 5;
 
     private readonly RecordedRows _rows = outcome.Setup.Rows;

@@ -6,7 +6,6 @@ namespace FlameEdge.Cli.Replaying;
 /// <summary>
 /// The lowest and highest value of each signal for each column of the picture. Memory does not grow with the recording's length.
 /// </summary>
-/// <param name="rows">The recording.</param>
 internal sealed class SignalTraces(RecordedRows rows)
 {
     /// <summary>The field number of the scores.</summary>

@@ -51,7 +51,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
         $"{Name(worker)}round {round.Round}/{Rounds}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss "
         + $"{Figures.Score(round.Loss)}  up {Figures.Bytes(round.BytesUp)}";
 
-    // Equal workers share one pair of bars, whichever of them reports.
+    // In a job with one experiment, all workers that report share one pair of bars.
     private (ProgressTask All, ProgressTask Open) BarsOf(WorkerId worker)
     {
         lock (_gate)

@@ -12,7 +12,7 @@ namespace FlameEdge.Cli.Searching;
 /// <param name="prefix">The first level of FlameEdge's own topics.</param>
 /// <param name="filters">The topic filters that the user named.</param>
 /// <param name="agent">The name of the local agent.</param>
-/// <param name="time">The clock of arrivals.</param>
+/// <param name="time">Measures the arrival times of messages.</param>
 internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filters, string agent, TimeProvider time)
 {
     // The first messages of a late sender show neither its rate nor all its fields. Later proposals wait for more messages.
@@ -26,10 +26,10 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
 
     private double Seconds => time.GetElapsedTime(_start).TotalSeconds;
 
-    /// <summary>Takes a message that may be a sensor's.</summary>
+    /// <summary>Adds a message that may come from a sensor.</summary>
     public void Add(TopicMessage message) => _survey.Add(message, Seconds);
 
-    /// <summary>Takes a message of an agent.</summary>
+    /// <summary>Adds a message from an agent.</summary>
     public void Add(LiveTopic topic, ReadOnlyMemory<byte> payload) => _others.Add(topic, payload);
 
     /// <summary>

@@ -8,7 +8,7 @@ internal static class EmbeddedProfiles
 {
     private const string Start = "FlameEdge.Cli.Profiles.";
 
-    /// <summary>Reads them, in the order of their names.</summary>
+    /// <summary>Reads all embedded profiles, sorted by name.</summary>
     public static List<KnownSender> Read() =>
         [
             .. typeof(EmbeddedProfiles)

@@ -8,11 +8,8 @@ namespace FlameEdge.Cli.Searching;
 internal static class ListCommand
 {
     /// <summary>Runs the command.</summary>
-    /// <param name="arguments">The verb's options.</param>
-    /// <param name="parsed">Their values.</param>
-    /// <param name="agent">The local agent. Its devices are listed although it already watches them.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="cancellationToken">Ends it without a result.</param>
+    /// <param name="agent">The local agent's name. Its devices are listed although it already watches them.</param>
+    /// <param name="cancellationToken">Ends the command without a result.</param>
     public static async Task RunAsync(
         SearchArguments arguments,
         ParseResult parsed,

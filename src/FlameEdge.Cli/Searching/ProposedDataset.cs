@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 
 namespace FlameEdge.Cli.Searching;
 
-/// <summary>A dataset with its monitor, ready for an agent's configuration. The nodes have no parent.</summary>
-/// <param name="Name">Its name.</param>
+/// <summary>A dataset with its monitor, ready for an agent's configuration. The JSON nodes have no parent.</summary>
+/// <param name="Name">The dataset's name.</param>
 /// <param name="Telemetry">The item of <c>telemetry</c>.</param>
 /// <param name="Monitor">The item of <c>monitors</c>.</param>
 /// <param name="Devices">The devices that sent messages, with the names that these messages use.</param>

@@ -6,7 +6,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Searching;
 
-/// <summary>The options of <c>watch</c> that name where and how long it listens.</summary>
+/// <summary>The options of <c>watch</c> for the sensor search: the broker, the topics and the listening time.</summary>
 internal sealed class SearchArguments
 {
     private static readonly TimeSpan s_longest = TimeSpan.FromDays(1);

@@ -35,7 +35,6 @@ internal sealed class SensorSearch : IAsyncDisposable
     /// <param name="options">The broker's options, which are not changed.</param>
     /// <param name="filters">The topics to read; all if it is empty.</param>
     /// <param name="agent">The local agent, whose devices do not count as watched by another agent; empty for none.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Cancels the start.</param>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
     public static async Task<SensorSearch> StartAsync(
@@ -67,7 +66,10 @@ internal sealed class SensorSearch : IAsyncDisposable
     /// <summary>
     /// Proposes datasets for the topics that an agent with these settings does not read yet. The settings are not changed.
     /// </summary>
-    /// <remarks>After the first call, a topic that appears after the first 30 s counts only 10 s after its first message.</remarks>
+    /// <remarks>
+    /// From the second call on, a late topic is proposed only 10 s after its first message. A topic is late if it appears after the first
+    /// 30 s of the search.
+    /// </remarks>
     public Proposal Propose(JsonObject? settings)
     {
         var proposal = _collected.Propose(settings);

@@ -149,7 +149,8 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
     }
 
     /// <summary>
-    /// Checks that new members can reach the fleet's broker: the port must be its port, and its certificate must name the host.
+    /// Checks that new members can reach the fleet's broker. The broker must listen on the given port, and its certificate must name the
+    /// given host.
     /// </summary>
     private void RequireItsBroker(PrivateAuthority? authority)
     {
@@ -212,13 +213,13 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         Put(Path.Combine(folder, "ca.pem"), File.ReadAllText(Path.Combine(Of("identity"), "ca.pem")));
         var hasPair = File.Exists(Path.Combine(folder, $"{name}.pem")) && File.Exists(Path.Combine(folder, $"{name}.key"));
 
-        // A device that has renewed its certificate has another key than the one in its folder.
+        // An agent that has renewed its certificate no longer uses the key in its folder.
         if (File.Exists(identity.KeyFile) || !hasPair)
         {
             Put(Path.Combine(folder, $"{name}.pem"), File.ReadAllText(identity.CertificateFile));
         }
 
-        // A device that was taken back into the fleet has the only copy of its key.
+        // A gateway that was taken back into the fleet has the only copy of its key.
         if (File.Exists(identity.KeyFile))
         {
             Put(Path.Combine(folder, $"{name}.key"), File.ReadAllText(identity.KeyFile));

@@ -4,18 +4,18 @@ namespace FlameEdge.Cli.Securing;
 
 /// <summary>Updates the rights file of a fleet. Only the changes are written, because the owner may have edited the file.</summary>
 /// <param name="Wanted">The rights of all members.</param>
-/// <param name="Former">The same with the sensors, people and filters from before this command.</param>
-/// <param name="Bare">The same without any of them.</param>
+/// <param name="Former">The rights with the sensors, people and filters that the fleet had before this command.</param>
+/// <param name="Bare">The rights without any sensors, people and filters.</param>
 internal sealed record FleetRights(AccessList Wanted, AccessList Former, AccessList Bare)
 {
     private static readonly IAccessWriter s_writer = AccessWriters.All["mosquitto"];
 
     /// <summary>The file's new text, and a description of each kind of change.</summary>
     /// <param name="text">The present text; null if there is no file.</param>
-    /// <param name="isRetired">Whether a member was retired.</param>
+    /// <param name="isRetired">Returns true for the name of a retired member.</param>
     public (string Text, IReadOnlyList<string> Changes) Update(string? text, Predicate<string> isRetired)
     {
-        var whole = s_writer.Write(Wanted); // It also refuses filters that the file cannot hold.
+        var whole = s_writer.Write(Wanted); // The writer also rejects filters that the file cannot hold.
         text = text?.ReplaceLineEndings("\n");
         var present = RetiredUser.NamesOfMosquitto(text ?? string.Empty);
         var added = Wanted.Users.Where(user => !present.Contains(user.User)).ToList();
@@ -50,11 +50,13 @@ internal sealed record FleetRights(AccessList Wanted, AccessList Former, AccessL
     private static List<string> Rules(UserAccess? user) =>
         user is null ? [] : [.. MosquittoAccess.PartOf(user).Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1)];
 
-    // Controllers and operators may write every device's configuration. A user that is not in the policy has neither role.
+    // Controllers and operators may write every agent's configuration. A user that is not in the policy has neither role.
     private static bool IsCommanding(string text, string name) =>
         RetiredUser.PartOfMosquitto(text, name).Any(line => line.TrimEnd() == "topic write flameedge/fleet/+/config");
 
-    /// <summary>Changes the rules that come from the fleet's filters in the part of one user; false if they are up to date.</summary>
+    /// <summary>
+    /// Updates the rules that come from the fleet's filters, in one user's section of the file. Returns false if they were up to date.
+    /// </summary>
     private bool ChangeFilters(List<string> lines, UserAccess user)
     {
         var start = lines.FindIndex(line => RetiredUser.IsOfMosquitto(line, user.User)) + 1;

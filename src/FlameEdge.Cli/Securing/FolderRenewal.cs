@@ -8,7 +8,6 @@ namespace FlameEdge.Cli.Securing;
 /// </summary>
 /// <remarks>Each member keeps its key. So only one file changes, and a running program never reads a mismatched pair.</remarks>
 /// <param name="path">The authority's folder; the fleet's folder is the one above.</param>
-/// <param name="time">The clock.</param>
 internal sealed class FolderRenewal(string path, TimeProvider time)
 {
     private readonly string _fleet = Path.GetFullPath(Path.Combine(path, ".."));

@@ -1,7 +1,7 @@
 namespace FlameEdge.Cli.Securing;
 
 /// <summary>The folder of <c>fleet init</c> that a call of <c>topology acl</c> belongs to.</summary>
-/// <param name="Folder">The folder.</param>
+/// <param name="Folder">The path of the fleet's folder.</param>
 /// <param name="IsWritten">True if the call writes this fleet's own rights file.</param>
 internal sealed record KnownFleet(string Folder, bool IsWritten)
 {

@@ -39,7 +39,7 @@ internal sealed class MemberArguments
     public static Option<string[]> Names(string name, string description) =>
         new(name) { Description = $"{description}; separate them with commas", HelpName = "NAMES" };
 
-    /// <summary>The names that such an option was given.</summary>
+    /// <summary>Splits an option's comma-separated values into distinct names.</summary>
     public static List<string> Split(string[]? names) =>
         [
             .. (names ?? [])
@@ -48,7 +48,7 @@ internal sealed class MemberArguments
         ];
 
     /// <summary>The members that the command names.</summary>
-    /// <exception cref="TopologyException">It names topics without sensors.</exception>
+    /// <exception cref="TopologyException">The command names sensor topics, but no sensors.</exception>
     public FleetMembers Read(ParseResult parsed)
     {
         var sensors = Split(parsed.GetValue(_sensors));

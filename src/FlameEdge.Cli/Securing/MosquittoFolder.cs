@@ -14,7 +14,7 @@ internal sealed class MosquittoFolder(string path, Uri broker)
 
     private const string File = "mosquitto.conf";
 
-    // Started by root, mosquitto becomes this user before it reads its key.
+    // If root starts mosquitto, it switches to this user before it reads its key.
     private const string User = "mosquitto";
 
     private const int UsualPort = 8883;
@@ -37,7 +37,7 @@ internal sealed class MosquittoFolder(string path, Uri broker)
             : null;
 
     /// <summary>The new text of the rights file, and what changes in it.</summary>
-    /// <exception cref="Diagnostics.TopologyException">mosquitto would reject it.</exception>
+    /// <exception cref="Diagnostics.TopologyException">mosquitto would reject the new text.</exception>
     public (string Text, IReadOnlyList<string> Changes) Plan(FleetRights rights, Predicate<string> isRetired)
     {
         var update = rights.Update(System.IO.File.Exists(RightsPath) ? System.IO.File.ReadAllText(RightsPath) : null, isRetired);
@@ -47,8 +47,8 @@ internal sealed class MosquittoFolder(string path, Uri broker)
 
     /// <summary>Writes configuration and rights beside the broker's certificate, readable by the user that mosquitto runs as.</summary>
     /// <param name="rights">The text of the rights file.</param>
-    /// <param name="changes">What a running broker must read again.</param>
-    /// <param name="sensors">Where sensors log in; null for a fleet without sensors.</param>
+    /// <param name="changes">Descriptions of the changes, for which a running broker must reload its files.</param>
+    /// <param name="sensors">The listener at which sensors log in; null for a fleet without sensors.</param>
     /// <param name="output">Receives notes for the owner.</param>
     public void Write(string rights, IReadOnlyList<string> changes, SensorListener? sensors, TextWriter output)
     {

@@ -10,11 +10,11 @@ internal static class PolicyText
     private static readonly string[] s_ofFleet = ["controllers", "operators", "requireSigned"];
     private static readonly JsonSerializerOptions s_indented = new() { WriteIndented = true };
 
-    /// <summary>The fleet's policy with these names.</summary>
-    /// <param name="present">Its present text; null for a new fleet.</param>
+    /// <summary>Returns the text of the fleet's policy with these controllers and operators.</summary>
+    /// <param name="present">The policy's present text; null for a new fleet.</param>
     /// <param name="controllers">The names that may assign work.</param>
     /// <param name="operators">The names that may submit jobs and configure agents.</param>
-    /// <exception cref="TopologyException">The present text is no policy.</exception>
+    /// <exception cref="TopologyException">The present text is not a valid policy.</exception>
     public static string With(string? present, IEnumerable<string> controllers, IEnumerable<string> operators)
     {
         var policy = present is null ? [] : Read(present);
@@ -24,7 +24,7 @@ internal static class PolicyText
     }
 
     /// <summary>Copies the keys for the whole fleet into a member's policy.</summary>
-    /// <exception cref="TopologyException">One of the texts is no policy.</exception>
+    /// <exception cref="TopologyException">One of the texts is not a valid policy.</exception>
     public static string Updated(string member, string fleet)
     {
         var policy = Read(member);

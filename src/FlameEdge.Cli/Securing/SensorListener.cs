@@ -3,11 +3,11 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Cli.Securing;
 
 /// <summary>The port on which sensors log in with a password. A port of mosquitto takes either passwords or certificates.</summary>
-/// <param name="address">Where sensors reach the broker.</param>
+/// <param name="address">The address at which sensors reach the broker.</param>
 /// <param name="broker">The broker's folder.</param>
 internal sealed class SensorListener(Uri address, MosquittoFolder broker)
 {
-    /// <summary>The file with the hashes, in the broker's folder.</summary>
+    /// <summary>The file with the password hashes, in the broker's folder.</summary>
     public const string Passwords = "passwords";
 
     private const int PlainPort = 1883;
@@ -20,7 +20,7 @@ internal sealed class SensorListener(Uri address, MosquittoFolder broker)
         : IsTls ? TlsPort
         : PlainPort;
 
-    /// <summary>The address if none is named: with TLS, on the port after the broker's.</summary>
+    /// <summary>The default address for sensors. It uses TLS, on the port after the broker's.</summary>
     public static Uri Usual(Uri broker, int port) => new UriBuilder(broker) { Port = port < ushort.MaxValue ? port + 1 : port - 1 }.Uri;
 
     /// <summary>Refuses an address or a configuration with which sensors could not log in, or would have no limits.</summary>

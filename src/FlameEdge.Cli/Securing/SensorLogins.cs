@@ -16,11 +16,11 @@ internal sealed class SensorLogins(string fleet, string hashes)
     /// <summary>The file with a sensor's password.</summary>
     public string FileOf(string name) => Path.Combine(fleet, name, "password");
 
-    /// <summary>Whether the broker has a password for a sensor.</summary>
+    /// <summary>True if the broker has a password for this sensor.</summary>
     public bool Has(string name) => Lines().Any(line => IsOf(line, name));
 
     /// <summary>Gives the broker the password from a sensor's folder. A sensor that has none in either place gets a random one.</summary>
-    /// <returns>Whether the broker's file has changed.</returns>
+    /// <returns>True if the broker's file has changed.</returns>
     /// <exception cref="StateException">The password is empty, or a file cannot be written.</exception>
     public bool Give(string name)
     {

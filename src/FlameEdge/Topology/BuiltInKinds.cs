@@ -56,6 +56,6 @@ internal static class BuiltInKinds
     public static OwnKind? OwnOf(string family, SpecNode? node, string element, KindCatalog kinds, SpecProblems problems) =>
         (node is SpecMapping mapping ? mapping["kind"] : node) is SpecScalar { IsNull: false, Text: { Length: > 0 } word }
         && !Of(family).Contains(word.Trim(), StringComparer.OrdinalIgnoreCase)
-            ? kinds.Read(family, word, new(element, node!, problems)) // not null: it holds the word
+            ? kinds.Read(family, word, new(element, node!, problems)) // The node is not null, because it holds the word.
             : null;
 }

@@ -49,12 +49,12 @@ public sealed record CanoeSpec
     /// <summary>Controls access to the stream and to the files that it names.</summary>
     internal DataFolder Folder { get; init; } = DataFolder.Everywhere;
 
-    /// <summary>Keeps separate processes in step with the target's batches; null to run freely.</summary>
+    /// <summary>Keeps sites in separate processes in step with the batches of the target site; null to run freely.</summary>
     public LockstepSpec? Lockstep { get; init; }
 
     /// <summary>
-    /// The percentage of bad packets from the correct helper of a stored stream, as in the stream's table: <c>20</c>, <c>50</c> or
-    /// <c>100</c>. Null for honest helpers.
+    /// The percentage of packets that are bad, among those from the correct helper of a stored stream. It is <c>20</c>, <c>50</c> or
+    /// <c>100</c>, as in the stream's table. Null for honest helpers.
     /// </summary>
     public string? Offers { get; init; }
 

@@ -15,7 +15,7 @@ public sealed record DatasetSpec
     /// <summary>The agent that holds the dataset and therefore runs its worker; null if the job names none.</summary>
     public AgentId? Agent { get; init; }
 
-    /// <summary>Labels such as <c>region: north</c>, from which groups can be derived.</summary>
+    /// <summary>Tags such as <c>region: north</c>, from which groups can be derived.</summary>
     public IReadOnlyDictionary<string, string> Labels { get; init; } = s_noLabels;
 
     /// <summary>Where the rows come from; null for a dataset that is only named (Flame's metadata).</summary>
@@ -50,15 +50,15 @@ public sealed record DatasetSpec
     internal bool IsScored { get; init; }
 
     /// <summary>
-    /// True if the dataset's report may include the sums for pooled standardization. It includes them if the dataset is standardized that
-    /// way.
+    /// True if the dataset's report may include the sums for pooled standardization. The report includes them only if the dataset uses
+    /// pooled standardization.
     /// </summary>
     internal bool ReportsSums { get; init; }
 
-    /// <summary>True to report on its files by the rules of version 59fe7813.</summary>
+    /// <summary>True to report on the dataset's files by the rules of version 59fe7813.</summary>
     internal bool HasFormerRules { get; init; }
 
-    /// <summary>Number of features that the job's model takes; 0 if its file fixes the number, null if the data decide.</summary>
+    /// <summary>The number of features that the job's model takes; 0 if the model file fixes the number, null if the data decide.</summary>
     internal int? ModelInputs { get; init; }
 
     /// <summary>True if a site learns from the dataset's windows as they arrive.</summary>
@@ -131,7 +131,8 @@ public sealed record SourceSpec
 
     /// <summary>The columns with the time of a row; empty to detect the column.</summary>
     /// <remarks>
-    /// They are a time stamp, or a date and a time of day, or as many of year, month, day, hour, minute and second as the file has.
+    /// The columns hold a time stamp, or a date and a time of day. They may also hold year, month, day, hour, minute and second, as far as
+    /// the file has them.
     /// </remarks>
     public IReadOnlyList<string> Time { get; init; } = [];
 
@@ -170,7 +171,7 @@ public sealed record SourceSpec
     /// <summary>True if labels are measured values, not classes.</summary>
     internal bool PredictsNumbers { get; init; }
 
-    /// <summary>True to read its files by the rules of version 59fe7813.</summary>
+    /// <summary>True to read the source's files by the rules of version 59fe7813.</summary>
     internal bool HasFormerRules { get; init; }
 
     /// <summary>All measured values that are learned.</summary>
@@ -235,10 +236,10 @@ public sealed record RowsSpec
     /// <summary>The index of the first row to take.</summary>
     public int First { get; init; }
 
-    /// <summary>The number of rows to take from that index on; null for all.</summary>
+    /// <summary>The number of rows to take, starting at the index <c>First</c>; null for all.</summary>
     public int? Count { get; init; }
 
-    /// <summary>Takes every n-th of those rows, starting with the first; 1 for all.</summary>
+    /// <summary>Takes every n-th of the selected rows, starting with the first; 1 for all.</summary>
     public int Every { get; init; } = 1;
 }
 

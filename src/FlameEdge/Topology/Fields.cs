@@ -208,7 +208,8 @@ internal sealed class Fields
         double.TryParse(scalar.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out value) && double.IsFinite(value);
 
     /// <summary>
-    /// Gives the scalar the upper and lower case of the known word. The text is sent to agents, and all versions can read that spelling.
+    /// Changes the scalar to the known word's spelling in upper and lower case. The text is sent to agents, and all versions can read that
+    /// spelling.
     /// </summary>
     public static SpecScalar NormalizeCase(SpecScalar scalar, IEnumerable<string> known)
     {

@@ -47,6 +47,6 @@ public sealed record NeedsSpec
     /// <summary>Network traffic, in bytes per day.</summary>
     public long? DailyBytes { get; init; }
 
-    /// <summary>Labels the agent must carry.</summary>
+    /// <summary>The tags that the agent must have.</summary>
     public IReadOnlyDictionary<string, string> Labels { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 }

@@ -6,10 +6,10 @@ public sealed record WorkerPlan
     /// <summary>The worker's identity.</summary>
     public required WorkerId Id { get; init; }
 
-    /// <summary>The role it is an instance of.</summary>
+    /// <summary>The role that the worker is an instance of.</summary>
     public required RoleName Role { get; init; }
 
-    /// <summary>The dataset it learns from; null for a role that consumes none.</summary>
+    /// <summary>The dataset that the worker learns from; null if its role consumes no data.</summary>
     public DatasetId? Dataset { get; init; }
 
     /// <summary>The agent that the job names for the worker; null if it names none.</summary>
@@ -31,7 +31,7 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
     /// <summary>The job.</summary>
     public JobSpec Job { get; } = job;
 
-    /// <summary>Workers by role name, then by dataset group and dataset, or by replica and association.</summary>
+    /// <summary>All workers, sorted by role name, then by dataset group and dataset, or by replica and association.</summary>
     public IReadOnlyList<WorkerPlan> Workers { get; } = workers;
 
     /// <summary>The worker with this name, or null.</summary>

@@ -26,16 +26,16 @@ public sealed record JobSpec
     /// <summary>How a trainer learns within a round.</summary>
     public TrainingSpec Training { get; init; } = new();
 
-    /// <summary>How many rounds, and when one is over.</summary>
+    /// <summary>The number of rounds, and the rules for ending a round.</summary>
     public RoundSpec Rounds { get; init; } = new();
 
-    /// <summary>How the server makes the next model, and what its clients do for it.</summary>
+    /// <summary>The algorithm by which the server computes the next model. Some algorithms also change how clients train.</summary>
     public OptimizerSpec Optimizer { get; init; } = new();
 
     /// <summary>The rule that replaces the mean in every aggregator; null for the mean.</summary>
     public RobustSpec? Robust { get; init; }
 
-    /// <summary>Differential privacy of its clients; null for none.</summary>
+    /// <summary>Settings for the differential privacy of the job's clients; null for none.</summary>
     public PrivacySpec? Privacy { get; init; }
 
     /// <summary>Settings for masking the updates; null for unmasked updates.</summary>
@@ -44,7 +44,7 @@ public sealed record JobSpec
     /// <summary>Settings for a personal model on each client; null for none.</summary>
     public PersonalSpec? Personal { get; init; }
 
-    /// <summary>Which of its rows a client learns from; null for all of them.</summary>
+    /// <summary>The sampler that chooses the rows that a client learns from; null for all rows.</summary>
     public SamplerSpec? Sampler { get; init; }
 
     /// <summary>True if all clients have the same weight, regardless of their number of samples.</summary>
@@ -136,7 +136,9 @@ public sealed record ModelSpec
     /// </summary>
     public IReadOnlyList<string> Freeze { get; init; } = [];
 
-    /// <summary>The number of last layers with tensors that are trained; null for all layers.</summary>
+    /// <summary>
+    /// The number of layers that are trained, counted from the last. Only layers with tensors count. Null for all layers.
+    /// </summary>
     public int? TrainLast { get; init; }
 }
 
@@ -156,7 +158,7 @@ public enum LossKind
     Huber,
 }
 
-/// <summary>How a gradient becomes a step.</summary>
+/// <summary>The optimizer that turns a gradient into a training step.</summary>
 public enum OptimizerKind
 {
     /// <summary>Stochastic gradient descent with momentum, weight decay in the gradient.</summary>
@@ -176,7 +178,7 @@ public enum OptimizerKind
 /// </remarks>
 public sealed record TrainingSpec
 {
-    /// <summary>The training runtime, <c>onnx</c> or <c>torch</c>; null for the first one that the process has.</summary>
+    /// <summary>The training runtime, <c>onnx</c> or <c>torch</c>; null for the first runtime that is available in the process.</summary>
     public string? Runtime { get; init; }
 
     /// <summary>True if the model learns measured values, not classes.</summary>
@@ -194,13 +196,17 @@ public sealed record TrainingSpec
     /// <summary>Step size; above 0.</summary>
     public double LearningRate { get; init; } = 0.1;
 
-    /// <summary>v = momentum * v + g; p -= learningRate * v. In [0, 1); starts at zero each round.</summary>
+    /// <summary>
+    /// The momentum, in [0, 1): v = momentum * v + g; p -= learningRate * v. The velocity v starts at zero in each round.
+    /// </summary>
     public double Momentum { get; init; }
 
     /// <summary>True for Nesterov momentum in SGD: p -= learningRate * (g + momentum * v) (Sutskever et al. 2013).</summary>
     public bool Nesterov { get; init; }
 
-    /// <summary>g += weightDecay * p; for AdamW p is first multiplied by 1 - learningRate * weightDecay instead. At least 0.</summary>
+    /// <summary>
+    /// The weight decay, at least 0: g += weightDecay * p. AdamW instead first multiplies p by 1 - learningRate * weightDecay.
+    /// </summary>
     public double WeightDecay { get; init; }
 
     /// <summary>Decay of Adam's mean of gradients; in [0, 1).</summary>

@@ -45,10 +45,10 @@ public sealed class KindCatalog : IKindOwner
     /// <param name="family">
     /// The family: <c>selector</c>, <c>robust</c>, <c>optimizer</c>, <c>format</c>, <c>codec</c> or <c>runtime</c>.
     /// </param>
-    /// <param name="kind">Its name in job files: 1 to 36 of a-z, 0-9 and dashes.</param>
-    /// <param name="create">The factory that creates it.</param>
+    /// <param name="kind">The kind's name in job files: 1 to 36 characters of a-z, 0-9 and dashes.</param>
+    /// <param name="create">The factory that creates the kind.</param>
     /// <param name="tryOnce">
-    /// Creates it once while a job is read, so that faults in its settings are reported with their line. Null to skip this check.
+    /// Creates the kind once while a job is read, so that faults in its settings are reported with their line. Null to skip this check.
     /// </param>
     /// <exception cref="ArgumentException">The name is taken, or not valid in a job file.</exception>
     public KindCatalog Add<TFactory>(string family, string kind, TFactory create, Action<KindSettings>? tryOnce = null)
@@ -75,13 +75,14 @@ public sealed class KindCatalog : IKindOwner
         where TFactory : Delegate => _kinds.GetValueOrDefault((family, kind)).Create as TFactory;
 
     /// <summary>
-    /// The same catalog for a job whose workers also run in other programs. Unknown names are accepted as kinds of those programs.
+    /// Returns a view of this catalog for a job whose workers also run in other programs. It accepts unknown names as kinds of those
+    /// programs.
     /// </summary>
     internal KindCatalog AmongOthers() => new(_kinds) { IsOfOthers = static (_, _) => true };
 
     /// <summary>
-    /// The same catalog for a file written by hand. An unknown name is accepted, unless it is so close to a built-in one that it looks like
-    /// a typo.
+    /// Returns a view of this catalog for a file written by hand. It accepts an unknown name, unless the name looks like a typo of a
+    /// built-in one.
     /// </summary>
     internal KindCatalog AmongOthersExceptTypingErrors() =>
         new(_kinds) { IsOfOthers = static (family, kind) => NearestName.Of(kind, BuiltInKinds.Of(family)) is null };
@@ -117,11 +118,11 @@ internal sealed record OwnKind(string Family, string Name, KindSettings Settings
     /// <summary>The family and name for messages: <c>robust rule 'my-rule'</c>.</summary>
     public string Title => $"{Noun} '{Name}'";
 
-    /// <summary>Family and name, as agents list it.</summary>
+    /// <summary>The family and name, as agents list them.</summary>
     public string Id => $"{Family}/{Name}";
 
     /// <summary>Returns the kind's factory.</summary>
-    /// <exception cref="Diagnostics.TopologyException">This program does not have it.</exception>
+    /// <exception cref="Diagnostics.TopologyException">This program does not include the kind.</exception>
     public TFactory Factory<TFactory>()
         where TFactory : Delegate =>
         Create as TFactory

@@ -117,7 +117,8 @@ public sealed class KindSettings
             return value;
         }
 
-        _problems.Add(_node[key]!, $"{_element}: {key} is {_node[key]!.Kind}, but must be {wanted}"); // not null: checked above
+        // The condition above has checked that the node is not null.
+        _problems.Add(_node[key]!, $"{_element}: {key} is {_node[key]!.Kind}, but must be {wanted}");
         return usual ?? fallback;
     }
 

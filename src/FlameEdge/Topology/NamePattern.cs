@@ -3,7 +3,7 @@ namespace FlameEdge.Topology;
 /// <summary>Name patterns in which <c>*</c> matches any part of a name.</summary>
 public static class NamePattern
 {
-    /// <summary>True for a valid pattern: 1 to 36 of <c>a-z</c>, <c>0-9</c>, dashes and stars.</summary>
+    /// <summary>True for a valid pattern: 1 to 36 characters of <c>a-z</c>, <c>0-9</c>, dashes and stars.</summary>
     public static bool IsOne(string pattern) =>
         pattern.Length is > 0 and <= Reading.SafeName.MaxLength
         && pattern.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '-' or '*');

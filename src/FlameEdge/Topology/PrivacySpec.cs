@@ -22,7 +22,9 @@ public sealed record PrivacySpec
     /// <summary>The noise multiplier z; above 0. The noise has the deviation z S, and is added to the sum or to each update.</summary>
     public double Noise { get; init; }
 
-    /// <summary>The privacy budget ε. A round that would exceed it is not started. Null only counts the spent budget.</summary>
+    /// <summary>
+    /// The privacy budget ε. A round that would exceed it is not started. If null, the spent privacy is counted but not limited.
+    /// </summary>
     public double? Epsilon { get; init; }
 
     /// <summary>The δ of the budget and of the reported privacy; in (0, 1).</summary>

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace FlameEdge.Topology;
 
-/// <summary>Which workers of a channel take part in a round.</summary>
+/// <summary>Settings for choosing the workers of a channel that take part in a round.</summary>
 public sealed record SelectorSpec
 {
     /// <summary>The names of the built-in selectors.</summary>
@@ -26,7 +26,7 @@ public sealed record SelectorSpec
     public int Count { get; init; }
 
     /// <summary>
-    /// The number of chosen workers as a multiple of the count, rounded up; at least 1. The round ends when the count of updates has
+    /// The number of chosen workers as a multiple of <c>Count</c>, rounded up; at least 1. The round ends when <c>Count</c> updates have
     /// arrived.
     /// </summary>
     public double OverSelect { get; init; } = 1;
@@ -51,7 +51,7 @@ public sealed record SelectorSpec
     /// <summary>The factor by which ε is multiplied after each round, in (0, 1].</summary>
     public double ExplorationDecay { get; init; } = 0.98;
 
-    /// <summary>ε never falls below this, in [0, 1].</summary>
+    /// <summary>The lower limit of Oort's ε, in [0, 1].</summary>
     public double LeastExploration { get; init; } = 0.2;
 
     /// <summary>c of Oort, in (0, 1]. Oort draws from the clients that have at least this share of the cut-off utility.</summary>

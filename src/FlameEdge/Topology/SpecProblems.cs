@@ -74,7 +74,7 @@ public sealed class SpecProblems
     private static string Plain(string text) =>
         Passwords.Hide(text.Any(char.IsControl) ? string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter)) : text);
 
-    /// <summary>" (did you mean 'x'?)" with the nearest of <paramref name="candidates"/>, or nothing.</summary>
+    /// <summary>Returns " (did you mean 'x'?)" with the nearest of <paramref name="candidates"/>, or an empty text.</summary>
     internal string Hint(string name, IEnumerable<string> candidates) =>
         HasRoom && NearestName.Of(name, candidates) is { } nearest ? $" (did you mean '{nearest}'?)" : "";
 }

@@ -106,7 +106,7 @@ public static class TopicFilter
             : null;
     }
 
-    /// <summary>Whether some topic matches both filters.</summary>
+    /// <summary>True if some topic matches both filters.</summary>
     internal static bool Overlap(string one, string other)
     {
         var first = one.Split('/');

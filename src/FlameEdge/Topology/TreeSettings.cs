@@ -17,7 +17,9 @@ internal static class TreeSettings
     // The share of a codec is written in tenths of a percent.
     private const double ShareSteps = 1000;
 
-    /// <summary>Each round starts a tree, and the last tree needs a round for each of its levels.</summary>
+    /// <summary>
+    /// The number of rounds that the model needs. Each round starts a tree, and the last tree needs a round for each of its levels.
+    /// </summary>
     public static int RoundsOf(ModelSpec model) => (model.Trees ?? UsualTrees) + (model.Depth ?? UsualDepth);
 
     /// <summary>Applies the training defaults of trees to the given settings. Trees sum all rows, so they have no batches.</summary>

@@ -21,15 +21,16 @@ public sealed record WindowSpec
     /// <summary>All features.</summary>
     internal static readonly IReadOnlyList<string> Known = [.. Statistics, .. Spectra];
 
-    /// <summary>Rows of a window, 1 to 65536.</summary>
+    /// <summary>The number of rows in a window, 1 to 65536.</summary>
     public required int Samples { get; init; }
 
     /// <summary>Rows from the start of one window to the start of the next, 1 to <see cref="Samples"/>; null for no overlap.</summary>
     public int? Step { get; init; }
 
     /// <summary>
-    /// Features of each column: some of <c>mean</c>, <c>std</c>, <c>min</c>, <c>max</c>, <c>rms</c>, <c>peakToPeak</c>, <c>kurtosis</c>,
-    /// <c>spectrum</c> and <c>envelope</c>. The last two need 32 samples. Empty for all that the length allows.
+    /// The features of each column: some of <c>mean</c>, <c>std</c>, <c>min</c>, <c>max</c>, <c>rms</c>, <c>peakToPeak</c>,
+    /// <c>kurtosis</c>, <c>spectrum</c> and <c>envelope</c>. The last two need at least 32 samples. Empty for all features that the
+    /// window's length allows.
     /// </summary>
     public IReadOnlyList<string> Features { get; init; } = [];
 
@@ -42,7 +43,7 @@ public sealed record WindowSpec
     /// <summary>A text that is equal for equal windows.</summary>
     internal string Key => FormattableString.Invariant($"{Samples} {Step ?? Samples} {string.Join(' ', UsedFeatures)}");
 
-    /// <summary>The first key that is wrong, and what it must be; null if all are right.</summary>
+    /// <summary>The first invalid key, and a description of its valid values; null if all keys are valid.</summary>
     internal (string Key, string Wanted)? Problem =>
         Samples is < 1 or > MaxSamples ? ("samples", $"a whole number from 1 to {MaxSamples}")
         : Step < 1 || Step > Samples ? ("step", $"a whole number from 1 to {Samples}, the samples of a window")

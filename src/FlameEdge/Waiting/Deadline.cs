@@ -8,9 +8,7 @@ internal sealed class Deadline : IDisposable
     private readonly CancellationToken _caller;
 
     /// <summary>Starts the timeout.</summary>
-    /// <param name="limit">How long it lasts; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="cancellationToken">The caller's token.</param>
+    /// <param name="limit">The length of the timeout; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</param>
     public Deadline(TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
         _caller = cancellationToken;
@@ -24,12 +22,11 @@ internal sealed class Deadline : IDisposable
     /// <summary>True if the time is over and the caller has not cancelled.</summary>
     public bool IsOver => _timer.IsCancellationRequested && !_caller.IsCancellationRequested;
 
-    /// <summary>Runs work until it ends or the time is over.</summary>
-    /// <param name="limit">How long it may take; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="work">Its token is cancelled when the time is over.</param>
+    /// <summary>Runs work until it ends or the timeout expires.</summary>
+    /// <param name="limit">The length of the timeout; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</param>
+    /// <param name="work">The work to run. Its token is cancelled when the timeout expires.</param>
     /// <param name="cancellationToken">Cancels the work; the cancellation is thrown.</param>
-    /// <returns>False if the time is over.</returns>
+    /// <returns>False if the timeout expired.</returns>
     public static async Task<bool> TryAsync(
         TimeSpan limit,
         TimeProvider time,

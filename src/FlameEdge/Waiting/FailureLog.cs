@@ -6,8 +6,7 @@ namespace FlameEdge.Waiting;
 internal static partial class FailureLog
 {
     /// <summary>A handler for a <see cref="TaskGroup"/> that logs each failure as an error.</summary>
-    /// <param name="logger">Where to log.</param>
-    /// <param name="work">What the group does, as the start of a sentence.</param>
+    /// <param name="work">A name for the group's work, which starts the logged sentence.</param>
     public static Action<Exception> Of(ILogger logger, string work) => error => LogFailure(logger, work, error.Message, error);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Work} had an unexpected error: {Cause}")]

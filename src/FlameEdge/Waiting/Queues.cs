@@ -20,12 +20,12 @@ internal static class Queues
 
     /// <summary>A queue that drops its oldest item, and counts it in <c>flameedge.message.dropped</c>.</summary>
     /// <param name="capacity">The maximum number of items.</param>
-    /// <param name="name">Its name in the metric's reason.</param>
+    /// <param name="name">The queue's name in the metric's reason.</param>
     public static Channel<T> DropOldest<T>(int capacity, string name) => DropOldest(capacity, Count<T>(name));
 
     /// <summary>A queue that drops the new item, and counts it in <c>flameedge.message.dropped</c>.</summary>
     /// <param name="capacity">The maximum number of items.</param>
-    /// <param name="name">Its name in the metric's reason.</param>
+    /// <param name="name">The queue's name in the metric's reason.</param>
     public static Channel<T> DropNewest<T>(int capacity, string name) =>
         Channel.CreateBounded(new BoundedChannelOptions(capacity) { FullMode = BoundedChannelFullMode.DropWrite }, Count<T>(name));
 

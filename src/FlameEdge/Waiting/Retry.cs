@@ -9,7 +9,6 @@ internal static class Retry
     /// <summary>A pipeline that repeats until the work succeeds, fails for another reason, or is cancelled.</summary>
     /// <param name="isTransient">True for a failure after which the work is repeated.</param>
     /// <param name="pause">The time between two attempts.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="onRetry">Receives each transient failure before the pause.</param>
     public static ResiliencePipeline While<TException>(
         Func<TException, bool> isTransient,

@@ -3,7 +3,7 @@ namespace FlameEdge.Waiting;
 /// <summary>Owns work in the background. Disposing it cancels the work and waits for it. Thread-safe.</summary>
 internal sealed class TaskGroup : IAsyncDisposable
 {
-    // It has no timer and no link, so it needs no disposal, and the group can be disposed twice.
+    // This source has no timer and no link, so it needs no disposal. The group can therefore be disposed twice.
     private readonly CancellationTokenSource _stopping = new();
     private readonly CancellationTokenRegistration _link;
     private readonly Action<Exception> _onFailure;
@@ -19,7 +19,7 @@ internal sealed class TaskGroup : IAsyncDisposable
         _link = cancellationToken.UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), _stopping);
     }
 
-    /// <summary>Is cancelled when the group stops.</summary>
+    /// <summary>A token that is cancelled when the group stops.</summary>
     public CancellationToken Stopping => _stopping.Token;
 
     /// <summary>Runs loops side by side. When the first one ends, the others are cancelled and awaited.</summary>

@@ -7,8 +7,8 @@ using FlameEdge.Mqtt.Metering;
 
 namespace FlameEdge.Cli.Canoe.Broker;
 
-/// <summary>Plays streams as jobs of separate processes over a broker, and counts every byte at its port.</summary>
-/// <param name="broker">mqtt://host:port, or null for one within this process.</param>
+/// <summary>Plays streams as jobs of separate processes over a broker, and counts every byte at the broker's port.</summary>
+/// <param name="broker">The broker's address, mqtt://host:port; null for an embedded broker.</param>
 /// <param name="folder">The folder for job files, streams and the workers' output.</param>
 /// <param name="data">Folder of the datasets' files.</param>
 internal sealed class BrokerBench(Uri? broker, string folder, string? data)
@@ -20,19 +20,20 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
     // Slow enough to distinguish consecutive batches while a job runs.
     private const int CountedPerSecond = 20;
 
-    /// <summary>Batches after the change over which bytes are compared: as many as ten rounds of federated averaging with E = 10.</summary>
+    /// <summary>
+    /// The number of batches after the change over which bytes are compared. It equals ten rounds of federated averaging with E = 10.
+    /// </summary>
     public const int ComparedBatches = 10 * FederatedRounds;
 
-    // The batches that are scored for each hop of a travelling class, before the class moves on.
+    // If a class moves from site to site, this many batches are scored at each site before the class moves on.
     private const int HopBatches = 30;
 
     /// <summary>
     /// Plays a stored stream. Returns the bytes, and whether the accuracies equal <paramref name="expected"/>, the same seed's run in
     /// memory.
     /// </summary>
-    /// <param name="badPackets">Share of bad packets, as the stream's table has it; null for honest ones.</param>
-    /// <param name="expected">The run in memory.</param>
-    /// <param name="stream">The stored stream.</param>
+    /// <param name="badPackets">The share of bad packets, as in the stream's table; null for honest helpers.</param>
+    /// <param name="stream">The path of the stored stream.</param>
     /// <param name="batches">The stream's length in batches.</param>
     /// <param name="aloneRate">The learning rate of a site that gets no help.</param>
     /// <param name="sites">The number of sites.</param>
@@ -239,9 +240,9 @@ internal sealed record BrokerFigures(
 );
 
 /// <summary>Bytes at a broker's port.</summary>
-/// <param name="All">From the first connect to the last disconnect.</param>
+/// <param name="All">The bytes from the first connect to the last disconnect.</param>
 /// <param name="Compared">
-/// Over <see cref="BrokerBench.ComparedBatches"/> batches from the change, or over the rounds that are compared with them; null if not
+/// The bytes of <see cref="BrokerBench.ComparedBatches"/> batches from the change, or of the matching federated rounds; null if not
 /// measured.
 /// </param>
 internal sealed record BrokerCount(BrokerBytes All, BrokerBytes? Compared);

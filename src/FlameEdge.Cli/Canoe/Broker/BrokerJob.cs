@@ -5,13 +5,13 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Canoe.Broker;
 
-/// <summary>Runs a job as one process per worker over a broker, as it would run on devices.</summary>
+/// <summary>Runs a job as one process per worker over a broker, as it would run on gateways.</summary>
 internal static class BrokerJob
 {
     private static readonly TimeSpan s_longest = TimeSpan.FromMinutes(10);
 
     /// <summary>Runs every worker to its end; each leaves its results in FOLDER/WORKER.</summary>
-    /// <exception cref="JobFailedException">A worker ended with an error, or they took longer than ten minutes.</exception>
+    /// <exception cref="JobFailedException">A worker ended with an error, or the workers took longer than ten minutes.</exception>
     public static async Task RunAsync(
         string job,
         Uri broker,
@@ -76,10 +76,10 @@ internal static class BrokerJob
         var built = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
         var start = File.Exists(built)
             ? new ProcessStartInfo("dotnet", [built, .. arguments])
-            : new ProcessStartInfo(Environment.ProcessPath!, arguments); // not null: a running program has a path
+            : new ProcessStartInfo(Environment.ProcessPath!, arguments); // A running program always has a path.
         start.UseShellExecute = false;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
-        return Process.Start(start)!; // not null: the shell is not used
+        return Process.Start(start)!; // Without the shell, Start never returns null.
     }
 }

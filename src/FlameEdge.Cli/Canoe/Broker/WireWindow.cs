@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Canoe.Broker;
 /// </summary>
 internal static class WireWindow
 {
-    // A fifth of a batch at the pace of a counted run, so that neither end is off by one.
+    // A fifth of a batch's duration in a measured run, so that neither end of the measurement is off by one batch.
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(10);
 
     /// <summary>Measures from the end of a site's warm-up until it has learned the given batches; null if the job ended earlier.</summary>

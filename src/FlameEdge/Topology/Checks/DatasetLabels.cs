@@ -2,11 +2,11 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Groups that come from labels of the datasets, such as <c>region: north</c>.</summary>
+/// <summary>Derives groups from the tags of datasets (the key <c>labels</c>), such as <c>region: north</c>.</summary>
 internal sealed class DatasetLabels(GraphIndex graph)
 {
     /// <summary>
-    /// The placeholder group for data on board in a plan. The labels of such data are known only after their agents have joined.
+    /// The group that a plan shows as a placeholder for data on board. The tags of such data are known only after their agents have joined.
     /// </summary>
     public const string AnyGroup = "any";
 
@@ -34,13 +34,13 @@ internal sealed class DatasetLabels(GraphIndex graph)
         return datasets;
     }
 
-    /// <summary>The groups a label makes, in the order of the datasets.</summary>
+    /// <summary>The groups that the values of a tag form, in the order of the datasets.</summary>
     public IEnumerable<string> ValuesOf(LocatedName label) =>
         Datasets.Select(dataset => ValueOf(dataset, label)).OfType<string>().Distinct(StringComparer.Ordinal);
 
     /// <summary>
-    /// The group for a dataset's label. Null if the dataset is unknown. Also null, and reported once, if the label is missing or its value
-    /// is not a usable name.
+    /// The group for a dataset's tag. Null if the dataset is unknown. Also null, and reported once, if the tag is missing or its value is
+    /// not a usable name.
     /// </summary>
     public string? ValueOf(LocatedName dataset, LocatedName label)
     {

@@ -7,7 +7,7 @@ namespace FlameEdge.Topology.Checks;
 /// </summary>
 internal static class JobAssembly
 {
-    /// <param name="draft">The job as bound.</param>
+    /// <param name="draft">The job as it was read from the file, not yet checked.</param>
     /// <param name="programs">The available programs, for a job that will run; null for a job that is only expanded.</param>
     /// <param name="problems">Receives problems and notes.</param>
     /// <param name="rolesHere">The roles whose workers run in this process, so their programs must be available; null for all.</param>
@@ -88,7 +88,7 @@ internal static class JobAssembly
         };
     }
 
-    // A dataset that finds its own features must not find more than the model takes.
+    // A dataset that detects its features must not detect more of them than the model has inputs.
     private static Dictionary<DatasetId, DatasetSpec> DatasetsOf(JobDraft draft)
     {
         var inputs =

@@ -10,7 +10,7 @@ internal static class JobFeatures
 {
     private const Traits Judging = Traits.OwnUpdates | Traits.ReadableUpdates;
 
-    /// <param name="graph">The job.</param>
+    /// <summary>Lists the features of the job.</summary>
     /// <param name="isToRun">False for a job that is only expanded. Replicas then cause no conflicts.</param>
     public static IReadOnlyList<FeatureTraits> Of(GraphIndex graph, bool isToRun) =>
         [

@@ -5,7 +5,7 @@ namespace FlameEdge.Topology.Checks;
 /// <summary>Checks that this program has the custom kinds that its roles need.</summary>
 internal static class KindChecks
 {
-    /// <param name="job">The job.</param>
+    /// <summary>Reports each custom kind that a role needs and this program lacks.</summary>
     /// <param name="rolesHere">The roles whose workers run here; null for all.</param>
     /// <param name="problems">Receives a problem for each missing kind.</param>
     public static void Check(JobSpec job, IReadOnlySet<RoleName>? rolesHere, SpecProblems problems)

@@ -5,7 +5,7 @@ namespace FlameEdge.Topology.Checks;
 /// <summary>Checks a Canoe job on live data. It rejects settings that need stored rows, and gives all sites the same scale.</summary>
 internal static class LiveChecks
 {
-    // Keys that replay stored rows, or need their end.
+    // These keys replay stored rows, or need data that have an end.
     private static readonly string[] s_stored =
     [
         "stream",
@@ -28,10 +28,11 @@ internal static class LiveChecks
         }
 
         var root = (SpecMapping)job.Root; // A job with a canoe section is a mapping.
-        var canoe = (SpecMapping)root["canoe"]!; // not null: it holds the key 'live'
+        var canoe = (SpecMapping)root["canoe"]!; // The section is not null, because it holds the key 'live'.
         foreach (var key in s_stored.Where(key => canoe[key] is not null))
         {
-            graph.Problems.Add(canoe[key]!, $"canoe: {key} is for stored rows; remove it, or remove live: true"); // not null: checked above
+            // The loop takes only keys whose node is not null.
+            graph.Problems.Add(canoe[key]!, $"canoe: {key} is for stored rows; remove it, or remove live: true");
         }
 
         if (job.Evaluation is { } evaluation)

@@ -31,7 +31,7 @@ internal static class RolesWithoutData
                             Groups = [.. association.Groups.Where(entry => !names.Contains(entry.Channel.Value))],
                         }
                     ),
-                ]; // not null: checked above
+                ]; // The loop takes only roles whose associations are not null.
             }
 
             problems.Note($"{role} learns from data but has no datasets; it is left out, and with it {string.Join(", ", channels)}");

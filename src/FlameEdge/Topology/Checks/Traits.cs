@@ -18,7 +18,7 @@ internal enum Traits
     /// <summary>Rounds begin and end together.</summary>
     CommonRounds = 1 << 2,
 
-    /// <summary>Workers hold the model of the round before.</summary>
+    /// <summary>Workers hold the model of the previous round.</summary>
     LastModel = 1 << 3,
 
     /// <summary>Members of a round stay the same.</summary>
@@ -30,7 +30,7 @@ internal enum Traits
     /// <summary>A client sends only its weighted change.</summary>
     SilentClients = 1 << 6,
 
-    /// <summary>The next model is made of the plain mean.</summary>
+    /// <summary>The next model is computed from the plain mean of the updates.</summary>
     PlainMean = 1 << 7,
 
     /// <summary>All tensors are shared.</summary>

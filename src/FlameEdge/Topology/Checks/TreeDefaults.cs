@@ -14,7 +14,7 @@ internal static class TreeDefaults
         }
     }
 
-    // A bin must mean the same on all devices and in the evaluation data, whichever entry they come from.
+    // A bin must cover the same values on all trainers and in the evaluation data, even if their datasets come from different entries.
     private static void ShareScale(GraphIndex graph)
     {
         var datasets = graph.Job.Datasets;
@@ -41,7 +41,7 @@ internal static class TreeDefaults
         return new() { Kind = "pooled", Pool = [.. learned.Select(dataset => dataset.Source).OfType<SourceSpec>().Distinct()] };
     }
 
-    // From the top down, since a middle aggregator can only pass on the changes that it receives.
+    // Assigns the codec from the top down, because a middle aggregator can only pass on the changes that it receives.
     private static void SendChanges(GraphIndex graph, CodecSpec changes)
     {
         var breaking = JobFeatures.Of(graph, isToRun: true).Where(feature => feature.Breaks.HasFlag(Traits.LastModel)).ToList();

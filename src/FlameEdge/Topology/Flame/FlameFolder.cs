@@ -19,7 +19,7 @@ public static class FlameFolder
     public static bool IsOne(string folder) => File.Exists(Path.Combine(folder, SchemaFile));
 
     /// <summary>Reads the job; null if it has problems.</summary>
-    /// <param name="folder">The folder.</param>
+    /// <param name="folder">The path of the Flame job folder.</param>
     /// <param name="overrides">
     /// Values that override those in the files: <c>job.backend</c>, <c>schema.roles.trainer.…</c>, <c>modelSpec.hyperparameters.rounds</c>.
     /// </param>

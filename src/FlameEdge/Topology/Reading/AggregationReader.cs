@@ -10,7 +10,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
 {
     private const string Kind = "kind";
 
-    /// <summary>Which settings belong to an optimizer's kind.</summary>
+    /// <summary>The setting keys of each kind of optimizer.</summary>
     public static readonly IReadOnlyDictionary<string, string[]> Optimizers = new Dictionary<string, string[]>(StringComparer.Ordinal)
     {
         ["fedavg"] = ["rate"],
@@ -25,7 +25,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
         [OptimizerSpec.FedGft] = ["rate", .. FairnessReader.Keys],
     };
 
-    /// <summary>Which settings belong to a robust rule.</summary>
+    /// <summary>The setting keys of each robust rule.</summary>
     public static readonly IReadOnlyDictionary<string, string[]> Rules = new Dictionary<string, string[]>(StringComparer.Ordinal)
     {
         ["norm-clipping"] = ["norm"],
@@ -44,7 +44,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
     {
         if (OwnOf(BuiltInKinds.Optimizer, node) is { } own)
         {
-            return (new(own.Name, node!), new() { Kind = own.Name, Own = own }); // not null: it holds the name
+            return (new(own.Name, node!), new() { Kind = own.Name, Own = own }); // The node is not null, because it holds the name.
         }
 
         if (node is not SpecMapping mapping)
@@ -151,7 +151,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
         return spec;
     }
 
-    /// <summary>The word under <c>kind</c>; settings of other kinds are reported.</summary>
+    /// <summary>Reads the value of <c>kind</c>, and reports settings that belong to other kinds.</summary>
     internal SpecScalar? KindOf(Fields fields, IReadOnlyDictionary<string, string[]> kinds)
     {
         if (fields.Required(Kind, $"use {string.Join(", ", kinds.Keys)}") is not { } kind)

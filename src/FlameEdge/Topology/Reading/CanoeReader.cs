@@ -163,7 +163,7 @@ internal static class CanoeReader
         string[] names = [.. fields.Scalars(key).Select(name => name.Text)];
         if (names.Length != names.Distinct(StringComparer.Ordinal).Count())
         {
-            fields.Wrong(fields[key]!, key, "names of which each occurs once"); // not null: it has names
+            fields.Wrong(fields[key]!, key, "names of which each occurs once"); // The node is not null, because it holds names.
         }
 
         return names;
@@ -191,5 +191,6 @@ internal static class CanoeReader
     }
 
     private static string? PathOf(Fields fields, string key, string folder) =>
-        fields.Text(key) is { } path ? Paths.Resolve(fields.Scalar(key)!, path, folder, fields.Problems) : null; // not null: it has a text
+        // The scalar is not null, because it has a text.
+        fields.Text(key) is { } path ? Paths.Resolve(fields.Scalar(key)!, path, folder, fields.Problems) : null;
 }

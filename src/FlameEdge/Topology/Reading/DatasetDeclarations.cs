@@ -4,14 +4,14 @@ namespace FlameEdge.Topology.Reading;
 public static class DatasetDeclarations
 {
     /// <summary>Reads the datasets by name, and reports faults to <paramref name="problems"/>.</summary>
-    /// <param name="list">The list.</param>
+    /// <param name="list">The dataset entries, written like <c>datasets</c> in a job file.</param>
     /// <param name="folder">The folder that relative paths start from.</param>
     /// <param name="problems">Receives problems and notes.</param>
     public static IReadOnlyDictionary<DatasetId, DatasetSpec> Read(SpecSequence list, string folder, SpecProblems problems) =>
         Read(list, folder, problems, new());
 
     /// <summary>Reads the datasets by name, for a program with custom formats.</summary>
-    /// <param name="list">The list.</param>
+    /// <param name="list">The dataset entries, written like <c>datasets</c> in a job file.</param>
     /// <param name="folder">The folder that relative paths start from.</param>
     /// <param name="problems">Receives problems and notes.</param>
     /// <param name="kinds">The program's custom kinds.</param>

@@ -198,7 +198,7 @@ internal sealed class DatasetReader(
             : [source with { Paths = [.. perDevice.SelectMany(one => one.Paths)], FilesPerDevice = source.Paths.Count }];
     }
 
-    // Each device's name, and its text in the path. A list gives one text for both.
+    // Returns each device's name, and the text that replaces the placeholder in the path. If the devices are a list, both are the same.
     private static IReadOnlyList<(SpecScalar Key, SpecScalar Value)> Devices(Fields fields) =>
         fields["devices"] is SpecMapping named
             ? [.. TopologyReader.Texts(fields, "devices", named)]

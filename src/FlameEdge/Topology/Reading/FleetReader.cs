@@ -1,12 +1,12 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads what a controller needs to know of a job: the section <c>fleet</c>, and a role's <c>needs</c>.</summary>
+/// <summary>Reads a job's settings for the controller: the section <c>fleet</c>, and a role's <c>needs</c>.</summary>
 internal static class FleetReader
 {
     private static readonly string[] s_architectures = ["x64", "arm64"];
     private static readonly string[] s_powers = ["mains", "battery", "solar"];
 
-    // A model is tried on live data for a day, and devices need time to collect new rows.
+    // A model is tried on live data for a day, and agents need time to collect new rows.
     private static readonly TimeSpan s_shortestRepeat = TimeSpan.FromHours(1);
     private static readonly TimeSpan s_longestRepeat = TimeSpan.FromDays(90);
     private const int MaxCanaries = 100;
@@ -39,7 +39,8 @@ internal static class FleetReader
             return pause;
         }
 
-        fields.Wrong(fields.Scalar("repeat")!, "repeat", "a time from 1h to 90d"); // not null: it was read
+        // The scalar is not null, because the pause was read from it.
+        fields.Wrong(fields.Scalar("repeat")!, "repeat", "a time from 1h to 90d");
         return null;
     }
 

@@ -1,6 +1,6 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>A name and where the author wrote it.</summary>
+/// <summary>A name, with the node of the job file in which it was written.</summary>
 internal sealed record LocatedName(string Value, SpecNode Node)
 {
     public static LocatedName Of(SpecScalar scalar) => new(scalar.Text, scalar);
@@ -122,10 +122,10 @@ internal sealed class ChannelDraft(LocatedName name)
 
     public required SpecNode PairNode { get; init; }
 
-    /// <summary>The allowed groups. If <see cref="GroupLabel"/> is set, they are filled from the datasets' labels.</summary>
+    /// <summary>The allowed groups. If <see cref="GroupLabel"/> is set, they are filled from the datasets' tags.</summary>
     public IReadOnlyList<LocatedName> Groups { get; set; } = [];
 
-    /// <summary>The dataset label whose values are the groups.</summary>
+    /// <summary>The dataset tag whose values are the groups.</summary>
     public LocatedName? GroupLabel { get; init; }
 
     /// <summary>The function tags by role; null if they follow from the pair's order.</summary>

@@ -42,7 +42,7 @@ internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasMan
         return true;
     }
 
-    /// <summary>Reads on, so that anything after the value is refused as malformed.</summary>
+    /// <summary>Reads to the end of the text, so that anything after the value is rejected as malformed.</summary>
     public void ExpectEnd()
     {
         while (_reader.Read()) { }

@@ -94,7 +94,7 @@ public static class JsonFile
                 writer.WriteEndArray();
                 break;
             case JsonTokenType.PropertyName:
-                writer.WritePropertyName(reader.GetString()!); // not null: a name
+                writer.WritePropertyName(reader.GetString()!); // A property name is never null.
                 break;
             case JsonTokenType.String:
                 writer.WriteStringValue(reader.GetString());

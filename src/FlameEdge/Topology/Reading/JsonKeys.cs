@@ -13,7 +13,7 @@ public static class JsonKeys
     private const int LongestShown = 40;
 
     /// <summary>Throws for the first key that the type does not have, and suggests the nearest known key.</summary>
-    /// <exception cref="JsonException">There is such a key, or the text is malformed.</exception>
+    /// <exception cref="JsonException">The text has an unknown key, or is malformed.</exception>
     public static void RequireKnown(ReadOnlyMemory<byte> utf8, JsonTypeInfo type)
     {
         using var json = JsonDocument.Parse(utf8, new() { CommentHandling = JsonCommentHandling.Skip });
@@ -68,7 +68,7 @@ public static class JsonKeys
 
         if (error.Message.Split(OfType, 2) is [var before, _])
         {
-            // A property's name.
+            // The serializer's message quotes the name of a property.
             return $"'{JsonNamingPolicy.CamelCase.ConvertName(before.Split('\'')[^1])}' is null, but must have a value.";
         }
 

@@ -9,7 +9,7 @@ namespace FlameEdge.Topology.Reading;
 /// </summary>
 public static class JsonSpecReader
 {
-    /// <summary>Deepest nesting accepted.</summary>
+    /// <summary>The maximum depth of nesting.</summary>
     public const int MaxDepth = 64;
 
     private const int SmallEnoughToScan = 12;
@@ -78,7 +78,7 @@ public static class JsonSpecReader
         }
     }
 
-    /// <summary>Where a text is malformed, and what is wrong there.</summary>
+    /// <summary>Converts a JSON exception into the position of the fault and a message.</summary>
     internal static (SpecPosition Position, string Message) FaultOf(JsonException exception, string file)
     {
         // The reader counts lines and bytes from 0, and its message repeats both at the end.

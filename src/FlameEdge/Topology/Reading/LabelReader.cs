@@ -1,10 +1,10 @@
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>The label settings of a dataset.</summary>
-/// <param name="Label">The column, or the first of them.</param>
+/// <param name="Label">The label column, or the first of several.</param>
 /// <param name="Bands">Limits that make classes of a measured value.</param>
 /// <param name="Labels">All columns whose measured values are learned.</param>
-/// <param name="Ahead">How much later the learned value is.</param>
+/// <param name="Ahead">How far in the future the learned value lies.</param>
 /// <param name="Lags">The ages of earlier label values that are used as features.</param>
 /// <param name="Time">The columns with the time of a row.</param>
 internal sealed record ReadLabel(
@@ -21,7 +21,6 @@ internal sealed record ReadLabel(
 }
 
 /// <summary>Reads an entry's label: a column of classes, or one or more measured values at the present or a later time.</summary>
-/// <param name="fields">The entry.</param>
 /// <param name="predictsNumbers">
 /// True if the job learns measured values. Null for a dataset on board of an agent, for which each job decides.
 /// </param>
@@ -41,7 +40,8 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         var lags = Lags(ahead is not null);
         foreach (var key in s_ofNumbers.Where(key => predictsNumbers == false && fields[key] is not null))
         {
-            Add(fields[key]!, $"{key} needs measured values: add 'predict: number' to the job, or remove it"); // not null: checked above
+            // The loop takes only keys whose node is not null.
+            Add(fields[key]!, $"{key} needs measured values: add 'predict: number' to the job, or remove it");
         }
 
         if (fields["hold"] is { } hold && fields["ahead"] is null && (fields["lags"] is null || fields.Is("lags", "none")))
@@ -55,7 +55,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         }
         else if (predictsNumbers == false && labels.Length > 1)
         {
-            // not null: it has items
+            // The node is not null, because it holds labels.
             Add(fields["label"]!, "several labels need measured values: add 'predict: number' to the job, or name one column");
         }
 
@@ -91,7 +91,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         bands.AddRange(label.Numbers("bands"));
         if (bands.Zip(bands.Skip(1)).Any(static pair => pair.First >= pair.Second))
         {
-            label.Wrong(label["bands"]!, "bands", "rising limits"); // not null: it has limits
+            label.Wrong(label["bands"]!, "bands", "rising limits"); // The node is not null, because it holds limits.
         }
 
         var unit = label.Text("unit");
@@ -99,7 +99,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         var deviation = label.Number("deviation", static value => value > 0, "a number above 0");
         if (unit?.Length > LongestUnit)
         {
-            label.Wrong(label["unit"]!, "unit", $"at most {LongestUnit} characters"); // not null: it has a text
+            label.Wrong(label["unit"]!, "unit", $"at most {LongestUnit} characters"); // The node is not null, because it holds the unit.
         }
 
         if (mean is null != deviation is null)
@@ -152,12 +152,12 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             Add(
                 fields[hasBands ? "label" : "classes"]!,
                 $"'predict: number' learns the value itself; remove {(hasBands ? "bands" : "classes")}"
-            ); // not null: checked above
+            ); // The condition above ensures that this node is not null.
         }
 
         if (labels.Length > MaxLabels || labels.DistinctBy(static label => label.Column).Count() < labels.Length)
         {
-            Add(fields["label"]!, $"give at most {MaxLabels} different labels"); // not null: it has items
+            Add(fields["label"]!, $"give at most {MaxLabels} different labels"); // The node is not null, because it holds labels.
         }
     }
 

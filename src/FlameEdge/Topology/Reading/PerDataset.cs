@@ -1,7 +1,8 @@
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>
-/// Assigns labels and agents to the datasets of an entry. Each is one value for all, a list in their order, or a mapping by part or device.
+/// Assigns tags and agents to the datasets of an entry. The file gives one value for all datasets, a list in their order, or a mapping by
+/// part or device.
 /// </summary>
 internal sealed class PerDataset(Fields fields, Naming naming, IReadOnlyList<(string Original, DatasetSpec Dataset)> made)
 {

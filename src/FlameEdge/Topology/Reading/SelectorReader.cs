@@ -3,7 +3,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads a channel's <c>selector</c>: a word, or a mapping with the word under <c>kind</c> and its settings.</summary>
 internal sealed class SelectorReader(string channel, KindCatalog kinds, SpecProblems problems)
 {
-    /// <summary>Which settings belong to a kind.</summary>
+    /// <summary>The setting keys of each kind of selector.</summary>
     public static readonly IReadOnlyDictionary<string, string[]> Kinds = new Dictionary<string, string[]>(StringComparer.Ordinal)
     {
         [SelectorSpec.All] = [],
@@ -36,7 +36,7 @@ internal sealed class SelectorReader(string channel, KindCatalog kinds, SpecProb
         var element = $"{channel}: selector";
         if (BuiltInKinds.OwnOf(BuiltInKinds.Selector, node, element, kinds, problems) is { } own)
         {
-            return (new(own.Name, node!), new() { Kind = own.Name, Own = own }); // not null: it holds the name
+            return (new(own.Name, node!), new() { Kind = own.Name, Own = own }); // The node is not null, because it holds the name.
         }
 
         if (node is not SpecMapping mapping)

@@ -49,12 +49,14 @@ internal static class SettingsReader
 
         foreach (var key in s_ofTrees.Where(key => kind is not ModelSpec.TreesKind && fields[key] is not null))
         {
-            problems.Add(fields[key]!, $"model: {key} belongs to kind: trees; remove it"); // not null: it was found
+            // The loop takes only keys whose node is not null.
+            problems.Add(fields[key]!, $"model: {key} belongs to kind: trees; remove it");
         }
 
         return new()
         {
-            Kind = kind is "linear" ? "softmax" : kind ?? "", // Both are one layer. The name softmax would mislead for a number.
+            // Both names mean one layer. The name softmax would mislead in a job that predicts a number.
+            Kind = kind is "linear" ? "softmax" : kind ?? "",
             Trees = fields.Whole("trees", 1, TreeSettings.MaxTrees),
             Depth = fields.Whole("depth", TreeSettings.MinDepth, TreeSettings.MaxDepth),
             Hidden = Sizes(fields, "hidden"),

@@ -8,11 +8,11 @@ public sealed record SpecOverride(string Path, SpecNode Value);
 /// <summary>Puts overrides into a tree before it is bound, so that they are checked like everything else.</summary>
 internal static class SpecOverrides
 {
-    /// <param name="root">The tree.</param>
+    /// <summary>Sets the value of each override in the tree.</summary>
     /// <param name="overrides">
-    /// What to set: a declared parameter, or a dotted path; items of a list are named by their <c>name</c> or index.
+    /// Each names a declared parameter or a dotted path. Items of a list are named by their <c>name</c> or index.
     /// </param>
-    /// <param name="rootKeys">Known keys at the top.</param>
+    /// <param name="rootKeys">The known top-level keys.</param>
     /// <param name="problems">Receives a problem for each invalid path.</param>
     public static void Apply(
         SpecMapping root,

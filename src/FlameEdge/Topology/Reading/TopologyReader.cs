@@ -223,7 +223,7 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
         return tags;
     }
 
-    /// <summary>The entries of a mapping of texts; others are reported.</summary>
+    /// <summary>The entries of a mapping whose values are texts. Entries with other values are reported as problems.</summary>
     internal static IEnumerable<(SpecScalar Key, SpecScalar Value)> Texts(Fields fields, string key, SpecMapping mapping)
     {
         foreach (var (name, value) in mapping.Entries.Where(entry => !SpecMapping.IsComment(entry.Key.Text)))

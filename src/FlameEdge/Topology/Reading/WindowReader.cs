@@ -3,9 +3,8 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads how an entry's rows are cut into windows.</summary>
 internal static class WindowReader
 {
-    /// <summary>The entry's window; null if it has none, or a wrong one.</summary>
-    /// <param name="dataset">The entry.</param>
-    /// <param name="features">The columns that it names.</param>
+    /// <summary>Reads the window settings of a dataset entry; null if they are absent or unusable.</summary>
+    /// <param name="features">The feature columns that the entry names.</param>
     public static WindowSpec? Read(Fields dataset, IReadOnlyList<FeatureSpec> features)
     {
         if (dataset["window"] is not { } node)
