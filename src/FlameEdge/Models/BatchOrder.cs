@@ -8,7 +8,9 @@ public sealed class BatchOrder
     private PortableRandom _generator = new(0);
     private int _next;
 
-    /// <summary>An order of <paramref name="rows"/> rows in batches of <paramref name="batchSize"/>; null for all rows at once.</summary>
+    /// <summary>
+    /// Creates an order for <paramref name="rows"/> rows. If <paramref name="batchSize"/> is null, one batch holds all rows.
+    /// </summary>
     public BatchOrder(int rows, int? batchSize)
     {
         _order = new int[rows];
@@ -20,7 +22,7 @@ public sealed class BatchOrder
     /// <summary>Rows of a full batch.</summary>
     public int Size { get; }
 
-    /// <summary>Rows of the shorter batch that ends an epoch; 0 where all are full.</summary>
+    /// <summary>The number of rows in the shorter batch that ends an epoch; 0 if all batches are full.</summary>
     public int Rest => Size == 0 ? 0 : _order.Length % Size;
 
     /// <summary>True if one batch holds all rows, which then keep their order.</summary>

@@ -4,10 +4,12 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Models;
 
 /// <summary>A trainer that holds only its parameters, and borrows an opened model to train or score them. Not thread-safe.</summary>
-/// <remarks>Gradient passes, corrections and exports need more than that. From the first of them on, it has a model of its own.</remarks>
-/// <param name="sample">One of the models.</param>
+/// <remarks>
+/// Gradient passes, corrections and exports need more than the parameters. The first such call opens a model that the trainer keeps.
+/// </remarks>
+/// <param name="sample">An opened model, which supplies the layout.</param>
 /// <param name="idle">The models that are not in use.</param>
-/// <param name="open">Opens a further one.</param>
+/// <param name="open">Opens another model.</param>
 internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer> idle, Func<ITrainer> open)
     : ITrainer,
         IGradientSource,

@@ -11,9 +11,7 @@ public sealed class ClassCounter(int classCount)
     private readonly long[] _predicted = new long[classCount];
     private readonly long[] _right = new long[classCount];
 
-    /// <summary>Counts one row.</summary>
-    /// <param name="actual">Its class.</param>
-    /// <param name="predicted">The class that the model gives it.</param>
+    /// <summary>Counts one row by its actual class and the class that the model predicts.</summary>
     public void Add(int actual, int predicted)
     {
         _actual[actual]++;
@@ -25,7 +23,7 @@ public sealed class ClassCounter(int classCount)
         }
     }
 
-    /// <summary>The counts so far; classes are called by their number.</summary>
+    /// <summary>Returns the counts so far. Each class is named by its number.</summary>
     public ConfusionMatrix ToMatrix() =>
         _pairs.Length > 0
             ? ConfusionMatrix.Of(_pairs)

@@ -13,9 +13,8 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
     /// <summary>True to compute on the thread pool. That is cheaper than a new thread each time, but can delay connections.</summary>
     internal bool UsesPool { get; init; }
 
-    /// <summary>Runs <paramref name="work"/> when there are threads for it.</summary>
-    /// <param name="threads">What its engine uses; more than the limit counts as all of it.</param>
-    /// <param name="work">The computation.</param>
+    /// <summary>Runs <paramref name="work"/> when enough threads are free.</summary>
+    /// <param name="threads">The number of threads that the work uses. A number above the limit counts as the limit.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
     public async Task<T> RunAsync<T>(int threads, Func<T> work, CancellationToken cancellationToken)
     {

@@ -51,14 +51,14 @@ public sealed class Dataset
     /// <summary>The number of model outputs: the number of classes, or of measured values. Labels are below it.</summary>
     public int ClassCount { get; }
 
-    /// <summary>[rows, featureCount], row-major.</summary>
+    /// <summary>The features: [rows, featureCount], row-major.</summary>
     public ReadOnlyMemory<float> Features { get; }
 
-    /// <summary>[rows], the class of each; zeros if a model learns measured values.</summary>
+    /// <summary>The class of each row: [rows]. All are zero if a model learns measured values.</summary>
     public ReadOnlyMemory<int> Labels { get; }
 
-    /// <summary>The values that a model learns to give, or that the labels are bands of; null if labels are classes.</summary>
-    /// <exception cref="ArgumentException">There are not as many values as rows need.</exception>
+    /// <summary>The measured values that a model learns, or that were cut into bands to make the labels; otherwise null.</summary>
+    /// <exception cref="ArgumentException">The number of values does not fit the number of rows.</exception>
     public MeasuredLabels? Measured
     {
         get;
@@ -80,7 +80,7 @@ public sealed class Dataset
     /// <summary>True if a model learns measured values from the rows, not classes.</summary>
     public bool HasNumbers => Measured is { Labels.Count: > 0 };
 
-    /// <summary>[rows, labels], what a model should give for each row, in deviations of the label; empty if labels are classes.</summary>
+    /// <summary>The outputs that a model should give, in deviations of the label: [rows, labels]. Empty if labels are classes.</summary>
     public ReadOnlyMemory<float> Targets => _targets ??= TargetsOf(Measured);
 
     /// <summary>Checks that the rows fit a model: the same number of features, and no class that the model lacks.</summary>

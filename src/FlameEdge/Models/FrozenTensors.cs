@@ -7,8 +7,10 @@ namespace FlameEdge.Models;
 /// <summary>Decides which tensors of a model keep their values.</summary>
 public static class FrozenTensors
 {
-    /// <summary>The frozen ones among <paramref name="names"/>, which come in the order of their use, lowest layer first.</summary>
-    /// <exception cref="ModelMismatchException">A pattern names nothing, or nothing is left to learn.</exception>
+    /// <summary>
+    /// Returns the frozen tensors among <paramref name="names"/>. The names must be in the order of use, lowest layer first.
+    /// </summary>
+    /// <exception cref="ModelMismatchException">A pattern matches no tensor, or all tensors are frozen.</exception>
     public static IReadOnlySet<string> Of(ModelSpec spec, IReadOnlyList<string> names)
     {
         var frozen = new HashSet<string>(StringComparer.Ordinal);

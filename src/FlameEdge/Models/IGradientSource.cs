@@ -7,11 +7,11 @@ public interface IGradientSource
     IReadOnlyList<TapPoint> TapPoints { get; }
 
     /// <summary>
-    /// Opens passes over the trainer's present parameters; <paramref name="taps"/> are names of tap points, watched on the way.
+    /// Opens a pass over the trainer's current parameters. The pass records the tap points named in <paramref name="taps"/>.
     /// </summary>
     /// <remarks>
-    /// The model runs in evaluation form: nothing is dropped out, statistics stay. A pass belongs to its trainer: not thread-safe, and
-    /// closed before it.
+    /// The model runs in evaluation mode: there is no dropout, and running statistics do not change. A pass is not thread-safe. Dispose it
+    /// before its trainer.
     /// </remarks>
     /// <exception cref="ArgumentException">There is no such tap point.</exception>
     IGradientPass OpenPass(IReadOnlyList<string> taps);
@@ -40,12 +40,12 @@ public interface IGradientPass : IDisposable
     void Backward(ReadOnlySpan<float> logitGradients);
 
     /// <summary>
-    /// The outside loss's gradient of tap <paramref name="tap"/> at the last backward pass, [rows, …its shape]; zero if no path leads to
-    /// the logits.
+    /// The gradient of your loss with respect to tap <paramref name="tap"/> in the last backward pass, [rows, …its shape]. It is zero if no
+    /// path leads to the logits.
     /// </summary>
     ReadOnlySpan<float> ActivationGradient(int tap);
 
-    /// <summary>The outside loss's gradient of every parameter at the last backward pass, in layout order; zero for buffers.</summary>
+    /// <summary>The gradient of your loss for every parameter in the last backward pass, in layout order; zero for buffers.</summary>
     ReadOnlySpan<float> ParameterGradients { get; }
 
     /// <summary>
@@ -60,7 +60,8 @@ public interface IGradientPass : IDisposable
 public interface IGradientCorrection
 {
     /// <summary>
-    /// Adds <paramref name="correction"/> (layout order; values at buffers are not used) to every coming gradient; empty for none.
+    /// Adds <paramref name="correction"/> to every later gradient. It is in layout order, and its values at buffers are ignored. An empty
+    /// span means no correction.
     /// </summary>
     /// <exception cref="ArgumentException">The length is neither 0 nor that of the layout.</exception>
     void SetCorrection(ReadOnlySpan<float> correction);

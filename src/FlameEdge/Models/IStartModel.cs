@@ -4,20 +4,19 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Models;
 
-/// <summary>A model that a run starts from in place of one from the job's seed.</summary>
+/// <summary>A model that a run starts from, instead of initial values from the job's seed.</summary>
 internal interface IStartModel
 {
     /// <summary>Classes and features that it was made for; null if they are not known.</summary>
     DataDescription? Description { get; }
 
-    /// <summary>Copies the parameters, once: then their bytes are given up.</summary>
-    /// <param name="job">The job.</param>
-    /// <param name="layout">Its model's tensors.</param>
-    /// <param name="values">Takes them; unchanged where they do not fit.</param>
-    /// <returns>Why they cannot be used; null if they are copied.</returns>
+    /// <summary>Copies the parameters and then releases their bytes. Call it only once.</summary>
+    /// <param name="layout">The tensors of the job's model.</param>
+    /// <param name="values">Receives the parameters; unchanged if they do not fit.</param>
+    /// <returns>Why the parameters cannot be used; null if they were copied.</returns>
     string? CopyTo(JobSpec job, ParameterLayout layout, Span<float> values);
 
-    /// <summary>True if rows by this description mean the same to the model as those that it has learned.</summary>
+    /// <summary>True if rows read by this description have the same meaning as the rows that the model learned from.</summary>
     bool Fits(DataDescription? description) =>
         Description is null
         || description is null

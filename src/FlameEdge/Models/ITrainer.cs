@@ -14,8 +14,8 @@ public interface ITrainer : IDisposable
     string? Notice => null;
 
     /// <summary>
-    /// Sets parameters to the model's own start: those stored in its file, else drawn from <paramref name="seed"/> (a softmax regression
-    /// starts at zero).
+    /// Sets the parameters to the initial values in the model's file, or else draws them from <paramref name="seed"/>. A softmax regression
+    /// starts at zero.
     /// </summary>
     void Initialize(ulong seed);
 
@@ -51,7 +51,7 @@ public interface IEngine
     /// <summary><c>onnx</c> or <c>torch</c>.</summary>
     string Name { get; }
 
-    /// <summary>Version of the runtime itself, such as <c>1.31.1</c>; loads it.</summary>
+    /// <summary>The version of the runtime, such as <c>1.31.1</c>. Reading it loads the runtime.</summary>
     string Version { get; }
 
     /// <summary>The version of the installed package. Unlike <see cref="Version"/>, it does not load the runtime.</summary>
@@ -70,7 +70,7 @@ public interface IEngine
 
     /// <summary>
     /// Opens a model for samples of <paramref name="sampleShape"/> and <paramref name="classCount"/> classes, with the optimizer of
-    /// <paramref name="training"/>. Where that predicts numbers, there is one output for each of them in place of the classes.
+    /// <paramref name="training"/>. A model that predicts measured values has one output per value instead of one per class.
     /// </summary>
     /// <exception cref="Diagnostics.ModelMismatchException">
     /// The model cannot be built, trained or fed with such samples; the message lists why.
@@ -86,7 +86,7 @@ public sealed record TrainingResult(int Samples, int Steps, double Loss);
 
 /// <summary>A model's score on a dataset.</summary>
 /// <param name="Samples">Rows scored.</param>
-/// <param name="Accuracy">Share of rows whose class was right, in [0, 1]; 0 where measured values are scored.</param>
+/// <param name="Accuracy">Share of rows whose class was right, in [0, 1]; 0 if measured values are scored.</param>
 /// <param name="Loss">Mean loss of a row, nats for the cross-entropies.</param>
 public sealed record EvaluationResult(int Samples, double Accuracy, double Loss)
 {

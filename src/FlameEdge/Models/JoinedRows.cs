@@ -3,7 +3,7 @@ namespace FlameEdge.Models;
 /// <summary>Makes one dataset of several that have the same features and labels.</summary>
 internal static class JoinedRows
 {
-    /// <summary>Their rows, one after the other; null if there are none.</summary>
+    /// <summary>Concatenates the rows of all datasets; null if there are no rows.</summary>
     public static Dataset? Of(IReadOnlyList<Dataset> datasets)
     {
         datasets = [.. datasets.Where(data => data.Count > 0)];
@@ -40,7 +40,8 @@ internal static class JoinedRows
             ? null
             : first with
             {
-                Values = datasets.SelectMany(static data => data.Measured!.Values.ToArray()).ToArray(), // All are of one description.
+                // All datasets share one description, so all have measured values.
+                Values = datasets.SelectMany(static data => data.Measured!.Values.ToArray()).ToArray(),
                 Last = datasets.SelectMany(static data => data.Measured!.Last.ToArray()).ToArray(),
             };
 }

@@ -1,28 +1,29 @@
 namespace FlameEdge.Models;
 
-/// <summary>The measured values of rows: those that a model learns to give, or those behind labels that are bands of a number.</summary>
-/// <param name="Values">[rows, labels], as measured; one label where <paramref name="Limits"/> make bands of it.</param>
+/// <summary>The measured values of rows. A model learns them directly, or they are cut into bands that serve as classes.</summary>
+/// <param name="Values">The values as measured: [rows, labels]. There is one label if <paramref name="Limits"/> cut it into bands.</param>
 /// <param name="Limits">
 /// Inclusive upper limits of all bands but the last, ascending: row i has label b where Limits[b − 1] &lt; Values[i] ≤ Limits[b]. Empty if
 /// the values themselves are learned.
 /// </param>
 public sealed record MeasuredLabels(ReadOnlyMemory<double> Values, IReadOnlyList<double> Limits)
 {
-    /// <summary>The values that a model learns to give; empty if labels are classes.</summary>
+    /// <summary>The measured labels that a model learns to predict; empty if labels are classes.</summary>
     public IReadOnlyList<NumberLabel> Labels { get; init; } = [];
 
     /// <summary>
-    /// [rows, labels], the newest value that was known when a row was measured, NaN if there was none; empty if labels are known only
-    /// afterwards.
+    /// The newest label value that was known when each row was measured: [rows, labels]. NaN if none was known. Empty if labels are known
+    /// only afterwards.
     /// </summary>
     public ReadOnlyMemory<double> Last { get; init; }
 
     /// <summary>
-    /// [rows], how many of the first rows had their label when this row, and each one after it, was measured; empty if all before it had.
+    /// For each row, the number of leading rows whose labels were known when this row and all later rows were measured. Empty if the labels
+    /// of all earlier rows were always known.
     /// </summary>
     internal ReadOnlyMemory<int> LabelledBefore { get; init; }
 
-    /// <summary>Values of one row.</summary>
+    /// <summary>The number of values in one row.</summary>
     internal int Width => Math.Max(1, Labels.Count);
 
     /// <summary>The values of some rows, in the order given.</summary>

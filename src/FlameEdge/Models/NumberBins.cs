@@ -13,10 +13,10 @@ internal static class NumberBins
     private const int Deviations = 4;
     private const int Limits = (2 * Deviations * PerDeviation) + 1;
 
-    /// <summary>Number of steps.</summary>
+    /// <summary>The number of bins.</summary>
     public const int Count = Limits + 1;
 
-    /// <summary>The step of a value in deviations from the mean; limits are inclusive, as those of bands.</summary>
+    /// <summary>The bin of a value that is given in deviations from the mean. Upper limits are inclusive, as for bands.</summary>
     public static int Of(double scaled) => (int)Math.Clamp(Math.Ceiling((scaled + Deviations) * PerDeviation), 0, Count - 1);
 
     /// <summary>The names of the bins, such as <c>12.5 to 15</c>.</summary>

@@ -5,10 +5,10 @@ using FlameEdge.Rounds;
 namespace FlameEdge.Models;
 
 /// <summary>The exact sums of the errors in one measured value. The sums of several workers give the same score in any order.</summary>
-/// <param name="Errors">Of |predicted − measured|.</param>
-/// <param name="FromMean">Of |measured − mean of the learned rows|.</param>
-/// <param name="FromLast">Of |measured − newest known value|; null if none is ever known.</param>
-/// <param name="Measured">Of the measured values.</param>
+/// <param name="Errors">The sums of |predicted − measured|.</param>
+/// <param name="FromMean">The sums of |measured − mean of the learned rows|.</param>
+/// <param name="FromLast">The sums of |measured − newest known value|; null if no value is ever known.</param>
+/// <param name="Measured">The sums of the measured values.</param>
 /// <param name="Matrix">Measured against predicted, in bins.</param>
 internal sealed record NumberSums(
     ExactMoments Errors,
@@ -18,8 +18,8 @@ internal sealed record NumberSums(
     [property: JsonConverter(typeof(BinCountsJson))] ConfusionMatrix Matrix
 )
 {
-    /// <summary>The sums of both rows together.</summary>
-    /// <exception cref="ArgumentException">They are not of one value.</exception>
+    /// <summary>Adds the sums of another set of rows.</summary>
+    /// <exception cref="ArgumentException">The sums belong to different measured values.</exception>
     public NumberSums Plus(NumberSums other) =>
         new(
             Errors.Plus(other.Errors),
@@ -29,7 +29,7 @@ internal sealed record NumberSums(
             Matrix.Plus(other.Matrix)
         );
 
-    /// <summary>True if each sum is of so many rows.</summary>
+    /// <summary>True if each sum covers the given number of rows.</summary>
     public bool AreOf(long rows) =>
         Errors.Count == rows
         && FromMean.Count == rows
@@ -38,7 +38,7 @@ internal sealed record NumberSums(
         && Matrix.Rows == rows
         && Matrix.Classes.Count == NumberBins.Count;
 
-    /// <summary>The score that they make.</summary>
+    /// <summary>Computes the score from the sums.</summary>
     public NumberScore ToScore(NumberLabel label) =>
         new(label.Column, label.Unit, Errors.Count, Errors.Mean, Errors.RootMeanSquare, Measured.ExplainedBut(Errors))
         {

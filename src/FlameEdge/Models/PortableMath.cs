@@ -7,8 +7,8 @@ namespace FlameEdge.Models;
 /// Sine, logarithm and exponential from IEEE additions, multiplications and divisions alone, hence equal on every platform.
 /// </summary>
 /// <remarks>
-/// Those of the C library differ in the last bit between systems. Errors here are a few units in the last place, more than features of a
-/// sensor need.
+/// The functions of the C library differ in the last bit between systems. These have errors of a few units in the last place, which is
+/// accurate enough for sensor features.
 /// </remarks>
 internal static class PortableMath
 {
@@ -17,7 +17,7 @@ internal static class PortableMath
     /// <summary>sin(2π turns).</summary>
     public static double SinTurns(double turns)
     {
-        // To the nearest quarter: |x| ≤ π/4, where the series below are exact to 1e-17.
+        // Reduces the angle to the nearest quarter turn, so that |x| ≤ π/4. There, the series below are exact to 1e-17.
         var quarters = Math.Floor((turns * 4) + 0.5);
         var x = (turns - (quarters / 4)) * (2 * Math.PI);
         return ((long)quarters & 3) switch
@@ -56,7 +56,7 @@ internal static class PortableMath
         return (exponent * Ln2) + (2 * t * sum);
     }
 
-    /// <summary>Exponential; 0 below −700, held at its value for 700 above.</summary>
+    /// <summary>The exponential function. Returns 0 below −700, and the value for 700 above 700.</summary>
     public static double Exp(double value)
     {
         if (value < -700)
@@ -75,7 +75,9 @@ internal static class PortableMath
         return sum * BitConverter.Int64BitsToDouble(((long)power + 1023) << 52);
     }
 
-    /// <summary>Exponential of values within ±700, with a relative error below 1e-11 and the same bits for every width.</summary>
+    /// <summary>
+    /// The exponential of values within ±700. The relative error is below 1e-11, and the bits are the same for every vector width.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vector<double> Exp(Vector<double> values)
     {

@@ -26,6 +26,6 @@ public static class RowSplit
         return (Rows(data, order[held..]), Rows(data, order[..held]));
     }
 
-    /// <summary>Some of the rows, ascending.</summary>
+    /// <summary>Returns the rows with the given indices, in ascending order.</summary>
     public static Dataset Rows(Dataset data, IEnumerable<int> indices) => data.Of([.. indices.Order()]);
 }

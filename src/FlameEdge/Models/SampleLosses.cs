@@ -21,7 +21,7 @@ public sealed class SampleLosses : IDisposable
     }
 
     /// <summary>The loss of every row, in their order.</summary>
-    /// <param name="data">Of the samples and classes the trainer was opened for.</param>
+    /// <param name="data">Rows with the sample shape and the classes that the trainer was opened for.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     public float[] Measure(Dataset data, CancellationToken cancellationToken)
     {
@@ -51,7 +51,7 @@ public sealed class SampleLosses : IDisposable
         return losses;
     }
 
-    /// <summary>Mean of the squares; null without rows, or where one is not finite.</summary>
+    /// <summary>The mean of the squared losses; null if there are none, or if one is not finite.</summary>
     public static double? MeanSquare(ReadOnlySpan<float> losses)
     {
         var sum = 0.0;

@@ -4,7 +4,7 @@ namespace FlameEdge.Models;
 
 /// <summary>Adds up the score of a model, row by row. Not thread-safe.</summary>
 /// <param name="training">Names the loss.</param>
-/// <param name="classCount">Outputs of the model: one a class, or one a measured value.</param>
+/// <param name="classCount">The number of model outputs: one per class, or one per measured value.</param>
 public sealed class ScoreCounter(TrainingSpec training, int classCount)
 {
     private readonly ClassCounter _classes = new(classCount);
@@ -14,7 +14,7 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
     private int _rows;
 
     /// <summary>Scores one row.</summary>
-    /// <param name="logits">The model's outputs, one a class.</param>
+    /// <param name="logits">The model's outputs, one per class.</param>
     /// <param name="label">The row's class.</param>
     public void Add(ReadOnlySpan<float> logits, int label)
     {
@@ -24,9 +24,9 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
     }
 
     /// <summary>Scores one row of a dataset, against its class or its measured values.</summary>
-    /// <param name="outputs">The model's.</param>
-    /// <param name="data">The same dataset for all rows.</param>
-    /// <param name="row">Which of its rows.</param>
+    /// <param name="outputs">The model's outputs for the row.</param>
+    /// <param name="data">The dataset. It must be the same in every call.</param>
+    /// <param name="row">The index of the row.</param>
     public void Add(ReadOnlySpan<float> outputs, Dataset data, int row)
     {
         if (!data.HasNumbers)
@@ -35,7 +35,7 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
             return;
         }
 
-        _numbers ??= new(data.Measured!); // It has numbers.
+        _numbers ??= new(data.Measured!); // HasNumbers is true, so Measured is not null.
         for (var label = 0; label < outputs.Length; label++)
         {
             _values[label] = data.Measured!.Labels[label].Of(outputs[label]);

@@ -21,7 +21,7 @@ public static class Scoring
     }
 
     /// <summary>
-    /// The loss of one row under the job's <see cref="TrainingSpec.Loss"/>; those against a one-hot target are means over the classes.
+    /// The loss of one row under the job's <see cref="TrainingSpec.Loss"/>. Losses against a one-hot target are averaged over the classes.
     /// </summary>
     public static double Loss(TrainingSpec training, ReadOnlySpan<float> logits, int label) =>
         training.Loss switch
@@ -39,9 +39,9 @@ public static class Scoring
 
     /// <summary>The loss of one row of a dataset, against its class or its measured values.</summary>
     /// <param name="training">Names the loss.</param>
-    /// <param name="outputs">What the model gives for the row.</param>
-    /// <param name="data">The rows.</param>
-    /// <param name="row">Which of them.</param>
+    /// <param name="outputs">The model's outputs for the row.</param>
+    /// <param name="data">The dataset that holds the row.</param>
+    /// <param name="row">The index of the row.</param>
     public static double Loss(TrainingSpec training, ReadOnlySpan<float> outputs, Dataset data, int row) =>
         data.HasNumbers
             ? AgainstValues(training, outputs, data.Targets.Span.Slice(row * outputs.Length, outputs.Length))
@@ -71,7 +71,7 @@ public static class Scoring
         return sum / outputs.Length;
     }
 
-    // Each value is in its own deviations, so all count alike.
+    // Each value is scaled by its own deviation, so all values have equal weight.
     private static double AgainstValues(TrainingSpec training, ReadOnlySpan<float> outputs, ReadOnlySpan<float> targets)
     {
         var sum = 0.0;

@@ -7,9 +7,7 @@ namespace FlameEdge.Models;
 /// <summary>Seeds for a worker and a round, so that a repeated round draws the same numbers.</summary>
 public static class Seeds
 {
-    /// <summary>
-    /// The seed of what <paramref name="worker"/> draws in <paramref name="round"/> of a job with <paramref name="jobSeed"/>.
-    /// </summary>
+    /// <summary>Derives the random seed of <paramref name="worker"/> in <paramref name="round"/> from <paramref name="jobSeed"/>.</summary>
     public static ulong Derive(ulong jobSeed, string worker, int round)
     {
         var hash = new XxHash3((long)jobSeed);

@@ -11,17 +11,14 @@ internal sealed class SharedModels : IDisposable
 {
     private readonly ConcurrentDictionary<(ModelSpec, TrainingSpec, string Shape, int Outputs), ConcurrentStack<ITrainer>> _idle = new();
 
-    /// <summary>A trainer that borrows a model for each use; one with a model of its own if the models cannot be shared.</summary>
-    /// <param name="model">What is opened.</param>
-    /// <param name="rows">For which rows.</param>
-    /// <param name="training">How it trains.</param>
+    /// <summary>Returns a trainer that borrows a model for each use. If models cannot be shared, the trainer gets its own model.</summary>
     /// <param name="open">Opens such a model. Between two uses it must remember nothing but its parameters.</param>
     public ITrainer Open(ModelSpec model, Dataset rows, TrainingSpec training, Func<ITrainer> open)
     {
         var idle = _idle.GetOrAdd((model, training, string.Join(' ', rows.SampleShape), rows.ClassCount), static _ => new());
         var sample = idle.TryPop(out var known) ? known : open();
 
-        // With a proximal term, a model also remembers what it was loaded with.
+        // With a proximal term, a model also keeps the parameters that were loaded into it.
         if (sample is not (IGradientSource and IGradientCorrection and IModelExporter) || training.Proximal != 0)
         {
             return sample;

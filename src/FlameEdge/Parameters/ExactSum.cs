@@ -34,7 +34,7 @@ public sealed class ExactSum
     /// <summary>Number of values.</summary>
     public int Length => _sums.Length;
 
-    /// <summary>The fixed point, announced before the first update.</summary>
+    /// <summary>The fixed-point format, which is set before the first update.</summary>
     public SumStep Step { get; private set; }
 
     /// <summary>Weights added so far.</summary>
@@ -184,7 +184,7 @@ public sealed class ExactSum
         }
     }
 
-    /// <summary>Adds the values from <paramref name="start"/> on, or none of them where one is out of range.</summary>
+    /// <summary>Adds the values to the sums from <paramref name="start"/> on. Adds nothing if a value is out of range.</summary>
     internal bool TryAccumulate(int start, ReadOnlySpan<float> values, double factor) =>
         FixedPoint.TryAccumulate(values, Step.LargestValue, factor, _sums.AsSpan(start, values.Length));
 

@@ -18,7 +18,7 @@ internal static class FixedPoint
     private const long ShortWeight = 1L << 28;
     private const long ExactDouble = 1L << 53;
 
-    // Added to a double below 2^51 in magnitude, it leaves the nearest whole number, ties to even, in the lowest bits.
+    // Adding this to a double below 2^51 in magnitude leaves the nearest integer, ties to even, in the lowest bits.
     private const double Magic = 6755399441055744.0;
     private const double MagicReach = 2251799813685248.0;
 
@@ -28,10 +28,9 @@ internal static class FixedPoint
 
     /// <summary>Adds values · factor to the sums, rounding each product to an integer, ties to even.</summary>
     /// <remarks>A negated factor undoes an addition, because this rounding is symmetric.</remarks>
-    /// <param name="values">What is added.</param>
     /// <param name="limit">The largest magnitude allowed.</param>
-    /// <param name="factor">Weight over step; no product of an allowed value reaches 2^62.</param>
-    /// <param name="sums">As many sums.</param>
+    /// <param name="factor">The weight divided by the step. No product with an allowed value reaches 2^62.</param>
+    /// <param name="sums">One sum per value.</param>
     /// <returns>False, with the sums unchanged, if a value is NaN or its magnitude exceeds <paramref name="limit"/>.</returns>
     public static bool TryAccumulate(ReadOnlySpan<float> values, float limit, double factor, Span<long> sums)
     {
@@ -94,9 +93,7 @@ internal static class FixedPoint
         }
     }
 
-    /// <summary>
-    /// Adds products below 2^51 and returns the largest magnitude of the values; with larger products what it adds means nothing.
-    /// </summary>
+    /// <summary>Adds products below 2^51 and returns the largest magnitude of the values. Larger products give invalid sums.</summary>
     internal static float AddSmall(ReadOnlySpan<float> values, double factor, Span<long> sums)
     {
         ref var source = ref MemoryMarshal.GetReference(values);
@@ -126,7 +123,7 @@ internal static class FixedPoint
         return ParameterMath.LargestOf(lanes, values[i..]);
     }
 
-    /// <summary>Takes back what <see cref="AddSmall"/> added, to the bit.</summary>
+    /// <summary>Undoes <see cref="AddSmall"/> exactly.</summary>
     internal static void SubtractSmall(ReadOnlySpan<float> values, double factor, Span<long> sums)
     {
         ref var source = ref MemoryMarshal.GetReference(values);
@@ -241,7 +238,8 @@ internal static class FixedPoint
             && Vector.GreaterThanAll(Vector.Abs(tail), Vector.Create(NearTheMiddle));
     }
 
-    // The double quotient is off by at most a few of its last bits: far from the middle between two floats that cannot change the float.
+    // The double quotient is wrong by at most a few of its last bits. That error cannot change the float unless the quotient is near the
+    // midpoint between two floats.
     private static bool IsSafelyRounded(double quotient)
     {
         if (quotient == 0)

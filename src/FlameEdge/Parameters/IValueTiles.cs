@@ -13,6 +13,6 @@ public interface IValueTiles
     /// Reads as many values from <paramref name="start"/> as <paramref name="buffer"/> holds. Returns the buffer or the original memory.
     /// The caller must check the values.
     /// </summary>
-    /// <exception cref="Diagnostics.PayloadException">The bytes behind them are malformed.</exception>
+    /// <exception cref="Diagnostics.PayloadException">The encoded values are malformed.</exception>
     ReadOnlySpan<float> Read(int start, Span<float> buffer);
 }

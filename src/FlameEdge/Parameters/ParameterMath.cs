@@ -113,7 +113,7 @@ public static class ParameterMath
     /// <summary>The largest magnitude; NaN if any value is NaN, 0 for no values.</summary>
     public static float LargestMagnitude(ReadOnlySpan<float> values)
     {
-        // Without their sign bits floats order as whole numbers do, NaN above infinity.
+        // Without their sign bits, floats sort like integers, with NaN above infinity.
         ref var source = ref MemoryMarshal.GetReference(MemoryMarshal.Cast<float, int>(values));
         var mask = Vector.Create(int.MaxValue);
         var first = Vector<int>.Zero;
@@ -152,7 +152,7 @@ public static class ParameterMath
     }
 
     /// <summary>
-    /// The largest magnitude among the bits without sign in <paramref name="lanes"/> and the values of <paramref name="rest"/>.
+    /// The largest magnitude in <paramref name="lanes"/>, which holds float bits without their sign, and in <paramref name="rest"/>.
     /// </summary>
     internal static float LargestOf(Vector<int> lanes, ReadOnlySpan<float> rest)
     {

@@ -68,7 +68,7 @@ internal static class PortableSums
         return Vector128.Sum(lower) + Vector128.Sum(upper);
     }
 
-    // The terms of the vector at start, with zero for those before the index first.
+    // Computes the terms of the vector at 'start'. Terms before the index 'first' are zero.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static Vector128<T> Terms<T, TTerm>(ReadOnlySpan<T> x, ReadOnlySpan<T> y, int start, int first)
         where T : struct, IFloatingPointIeee754<T>

@@ -11,7 +11,7 @@ internal static class Ranges
     /// </summary>
     public const int Length = 1 << 18;
 
-    // More threads than this add nothing once memory is the limit, and the rest of the device has work of its own.
+    // More threads do not help, because memory speed is the limit. The gateway also has other work.
     private const int LargestDegree = 4;
 
     private static readonly int s_degree = Math.Min(LargestDegree, Environment.ProcessorCount);
@@ -23,7 +23,7 @@ internal static class Ranges
     /// <exception cref="AggregateException">Work on another thread failed.</exception>
     public static void Run(int length, Action<int, int, int> work, int rangeLength = Length)
     {
-        // Not Parallel.For: a device's program would carry a tenth of a megabyte for it.
+        // Parallel.For would add 0.1 MB to the agent's program.
         var count = CountOf(length, rangeLength);
         var next = -1;
         var others = new Task[Math.Max(0, Math.Min(s_degree, count) - 1)];

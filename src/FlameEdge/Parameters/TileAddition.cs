@@ -10,7 +10,7 @@ internal sealed class TileAddition(ExactSum sum, IValueTiles tiles, double facto
     private readonly int[] _added = new int[Ranges.CountOf(tiles.Length, Math.Max(1, Ranges.Length / tiles.TileLength) * tiles.TileLength)];
     private volatile bool _isRefused;
 
-    /// <summary>Why a tile could not be read; null if it was, or was only out of range.</summary>
+    /// <summary>The error from reading a tile; null if all tiles could be read, even if a value was out of range.</summary>
     public PayloadException? Fault { get; private set; }
 
     /// <summary>Adds every tile that is within range; false if one is not.</summary>

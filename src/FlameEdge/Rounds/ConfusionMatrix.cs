@@ -14,7 +14,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     /// <summary>The maximum number of classes for which each pair has a count.</summary>
     public const int LargestTable = 256;
 
-    // A trillion rows: no data has as many, and the sums of millions of devices stay far from the end of a long.
+    // No dataset has a trillion rows. With this limit, the sums of millions of workers do not overflow a long.
     private const long LargestCount = 1L << 40;
 
     // [actual, predicted], row-major; empty if only the sums are known.
@@ -40,8 +40,10 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     /// <summary>Rows whose class was right.</summary>
     public long Right { get; }
 
-    /// <summary>Rows of the class <paramref name="actual"/> that the model took for <paramref name="predicted"/>.</summary>
-    /// <exception cref="InvalidOperationException">There are only sums: <see cref="HasCounts"/>.</exception>
+    /// <summary>
+    /// The number of rows of the class <paramref name="actual"/> for which the model predicted <paramref name="predicted"/>.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">The matrix has only sums: <see cref="HasCounts"/> is false.</exception>
     public long this[int actual, int predicted] =>
         HasCounts
             ? _counts[(actual * Classes.Count) + predicted]
@@ -50,7 +52,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     /// <summary>A matrix of counts for each pair of classes.</summary>
     /// <param name="counts">[actual, predicted], row-major; its length is a square, no count is below 0.</param>
     /// <param name="names">The classes' names; null for their numbers.</param>
-    /// <exception cref="ArgumentException">The counts are none of a matrix.</exception>
+    /// <exception cref="ArgumentException">The counts do not form a valid square matrix.</exception>
     public static ConfusionMatrix Of(ReadOnlySpan<long> counts, IReadOnlyList<string>? names = null)
     {
         var size = (int)Math.Sqrt(counts.Length);
@@ -80,7 +82,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     }
 
     /// <summary>A matrix of which only the sums of each class are known.</summary>
-    /// <exception cref="ArgumentException">A count cannot be, or more rows were right than there are.</exception>
+    /// <exception cref="ArgumentException">A count is out of range, or a class has more correct predictions than rows.</exception>
     public static ConfusionMatrix Of(IReadOnlyList<ClassScore> classes) =>
         classes.Count > 0
         && classes.All(one =>
@@ -99,7 +101,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     /// <summary>A copy with only the sums of each class.</summary>
     public ConfusionMatrix WithoutCounts() => new(Classes, []);
 
-    /// <summary>The sum of both; names are those of this one.</summary>
+    /// <summary>Adds another matrix. The result has the class names of this matrix.</summary>
     /// <exception cref="ArgumentException">The numbers of classes differ.</exception>
     public ConfusionMatrix Plus(ConfusionMatrix other)
     {

@@ -8,10 +8,10 @@ namespace FlameEdge.Rounds;
 /// <summary>Converts a matrix to JSON with one line per class and per row, so that an indented file is easy to read.</summary>
 public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
 {
-    // As many as a job may have classes.
+    // The same limit as for the classes of a job.
     private const int MaxClasses = 1 << 16;
 
-    // Enough for people; the counts beside them are exact.
+    // Precision and recall are rounded for reading. The counts beside them are exact.
     private const int Decimals = 4;
 
     /// <inheritdoc/>

@@ -5,6 +5,6 @@ namespace FlameEdge.Rounds;
 /// <param name="Share">Its share of the gains of all splits, in [0, 1].</param>
 public sealed record FeatureShare(string Feature, double Share)
 {
-    /// <summary>Most features in a retained message.</summary>
+    /// <summary>The maximum number of features in a retained message.</summary>
     internal const int MaxPosted = 10;
 }

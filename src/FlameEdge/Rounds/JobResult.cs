@@ -17,13 +17,13 @@ public sealed record JobResult
     /// <summary><c>completed</c> or <c>failed</c>.</summary>
     public required string State { get; init; }
 
-    /// <summary>Why it failed or ended early, followed by the doubts.</summary>
+    /// <summary>Why the job failed or ended early, followed by the doubts.</summary>
     public string? Reason { get; init; }
 
     /// <summary>Why the model may be of no use, or why its score means little. Missing if there is no doubt.</summary>
     public IReadOnlyList<string>? Doubts { get; init; }
 
-    /// <summary>Framework, engine and instruction set that computed it. Only the same ones give exactly the same model again.</summary>
+    /// <summary>Framework, engine and instruction set of the run. Only the same ones give exactly the same model again.</summary>
     public required string Runtime { get; init; }
 
     /// <summary>The aggregator, if the job has several at its top.</summary>
@@ -40,7 +40,7 @@ public sealed record JobResult
     /// </summary>
     public JsonElement? Data { get; init; }
 
-    /// <summary>All features by what boosted trees gained from them, the largest share first. Missing for other models.</summary>
+    /// <summary>All features, ranked by their share of the gains of boosted trees, the largest first. Missing for other models.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
     /// <summary>All rounds.</summary>

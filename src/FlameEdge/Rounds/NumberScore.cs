@@ -37,10 +37,10 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     [JsonIgnore]
     public string? Doubt => Simpler() is var (name, error) ? $"{Label}: error {Error}, no better than {name} ({Text(error)})" : null;
 
-    /// <summary>Such as <c>power error 0.31 kW</c>.</summary>
+    /// <summary>A short summary, such as <c>power error 0.31 kW</c>.</summary>
     public override string ToString() => $"{Label} error {Error}";
 
-    // Three digits, and none lost before the point.
+    // Shows three significant digits, but keeps all digits before the decimal point.
     private static string Text(double error) =>
         error.ToString(
             error switch
@@ -53,7 +53,7 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
             CultureInfo.InvariantCulture
         );
 
-    // The better of the simple answers is the one to beat.
+    // The model is compared with the better of the two baselines.
     private (string Name, double Error)? Simpler()
     {
         var best =

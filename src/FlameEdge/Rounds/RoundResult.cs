@@ -21,7 +21,7 @@ public sealed record RoundResult
     /// <summary>Number of the round, from 1.</summary>
     public required int Round { get; init; }
 
-    /// <summary>How it ended.</summary>
+    /// <summary>How the round ended.</summary>
     public required RoundOutcome Outcome { get; init; }
 
     /// <summary>Accuracy of the new model on the evaluation rows or on held-out rows, from 0 to 1.</summary>
@@ -48,7 +48,7 @@ public sealed record RoundResult
     /// <summary>Euclidean norm of the new model.</summary>
     public double Norm { get; init; }
 
-    /// <summary>Number of rows behind the counted updates.</summary>
+    /// <summary>Total number of rows that the counted updates were trained on.</summary>
     public long Samples { get; init; }
 
     /// <summary>Duration of the round.</summary>
@@ -57,13 +57,13 @@ public sealed record RoundResult
     /// <summary>Bytes that the top aggregator received.</summary>
     public long BytesUp { get; init; }
 
-    /// <summary>Bytes that it sent. A message to many counts once.</summary>
+    /// <summary>Bytes that the top aggregator sent. A message to several workers counts once.</summary>
     public long BytesDown { get; init; }
 
     /// <summary>Size of the counted updates.</summary>
     public PayloadBytes UpdateBytes { get; init; } = new(0, 0);
 
-    /// <summary>Size of the models that were sent. A message to many counts once.</summary>
+    /// <summary>Size of the models that were sent. A message to several workers counts once.</summary>
     public PayloadBytes ModelBytes { get; init; } = new(0, 0);
 
     /// <summary>SHA-256 of the model that the workers started from.</summary>

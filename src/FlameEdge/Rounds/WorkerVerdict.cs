@@ -6,11 +6,11 @@ namespace FlameEdge.Rounds;
 [JsonConverter(typeof(JsonStringEnumConverter<Verdict>))]
 public enum Verdict
 {
-    /// <summary>Its update is in the model.</summary>
+    /// <summary>The update is part of the new model.</summary>
     [JsonStringEnumMemberName("counted")]
     Counted,
 
-    /// <summary>Its update was not complete at the deadline.</summary>
+    /// <summary>The update was not complete at the deadline.</summary>
     [JsonStringEnumMemberName("late")]
     Late,
 
@@ -22,11 +22,11 @@ public enum Verdict
     [JsonStringEnumMemberName("absent")]
     Absent,
 
-    /// <summary>Its update could not be counted; the reason names the cause.</summary>
+    /// <summary>The update could not be counted; the reason names the cause.</summary>
     [JsonStringEnumMemberName("refused")]
     Refused,
 
-    /// <summary>Its own aggregator was not counted, so its update did not reach the model.</summary>
+    /// <summary>The worker's aggregator was not counted, so the update did not reach the model.</summary>
     [JsonStringEnumMemberName("unheard")]
     Unheard,
 
@@ -48,16 +48,16 @@ public sealed record WorkerVerdict
     /// <summary>What happened to the worker's update.</summary>
     public required Verdict Verdict { get; init; }
 
-    /// <summary>Why its update was not counted.</summary>
+    /// <summary>Why the update was not counted.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Weight of its update, usually the number of its rows; 0 if it was not counted.</summary>
+    /// <summary>Weight of the update, usually the worker's number of rows; 0 if it was not counted.</summary>
     public long Samples { get; init; }
 
-    /// <summary>Its mean training loss.</summary>
+    /// <summary>The worker's mean training loss.</summary>
     public double? Loss { get; init; }
 
-    /// <summary>How many models ago its update started, in an asynchronous job.</summary>
+    /// <summary>How many model versions old the update was, in an asynchronous job.</summary>
     public int? Staleness { get; init; }
 
     /// <summary>The aggregator that judged the update, if it was not the top one.</summary>

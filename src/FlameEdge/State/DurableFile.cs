@@ -42,7 +42,7 @@ public static partial class DurableFile
     /// <summary>Renames a complete file durably. Returns false, and changes nothing, if that is not possible.</summary>
     internal static bool TryRename(SafeFileHandle file, string from, string to)
     {
-        // Windows does not rename what is mapped.
+        // Windows cannot rename a memory-mapped file.
         if (OperatingSystem.IsWindows())
         {
             return false;
@@ -58,7 +58,7 @@ public static partial class DurableFile
         }
         catch (FileNotFoundException)
         {
-            // It has been given its new name before.
+            // The file has already been renamed.
             return false;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -94,7 +94,7 @@ public static partial class DurableFile
             return;
         }
 
-        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!; // A file has a folder, also where the path names none.
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!; // The full path of a file always has a folder.
         const int readOnly = 0;
         var descriptor = Open(folder, readOnly);
         if (descriptor < 0)

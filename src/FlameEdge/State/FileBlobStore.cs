@@ -10,10 +10,10 @@ namespace FlameEdge.State;
 /// <remarks>The folder of a worker also has its updates, whose names contain a faster checksum.</remarks>
 public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 {
-    // Below it a copy is cheaper than a mapping.
+    // Below this size, a copy is cheaper than a memory mapping.
     private const int MappedAboveBytes = 1024 * 1024;
 
-    // Arrays of 85,000 bytes and more are collected rarely. A multiple of every element's size.
+    // Pieces stay below 85,000 bytes, because larger arrays are collected rarely. The size is a multiple of every element size.
     private const int PieceBytes = 64 * 1024;
 
     private readonly string _folder;

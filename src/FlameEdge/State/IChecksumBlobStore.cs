@@ -8,7 +8,7 @@ internal interface IChecksumBlobStore : IBlobStore
     /// <summary>Stores content durably, and returns a new name for it.</summary>
     ValueTask<string> PutWithChecksumAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken);
 
-    /// <summary>Uses the checksum if the store can, and else SHA-256.</summary>
+    /// <summary>Stores content under a checksum name if the store supports it, otherwise under its SHA-256.</summary>
     static ValueTask<string> PutAsync(IBlobStore blobs, ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
         blobs is IChecksumBlobStore quick
             ? quick.PutWithChecksumAsync(content, cancellationToken)

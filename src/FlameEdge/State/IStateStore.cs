@@ -11,7 +11,7 @@ public interface IStateStore : IAsyncDisposable
     /// <summary>The blob store of a worker. Each worker has its own, so that it cannot delete a blob that another worker needs.</summary>
     IBlobStore BlobsOf(WorkerId worker);
 
-    /// <summary>The document, or null.</summary>
+    /// <summary>Reads a document; null if it does not exist.</summary>
     ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken);
 
     /// <summary>All documents of a collection, by key.</summary>

@@ -3,7 +3,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.State;
 
 /// <summary>
-/// Reports failures while restoring state with a valid checksum. Readers trust such content, so foreign content can fail anywhere in them.
+/// Reports failures while reading stored state whose checksum is valid. Readers trust such content, so unexpected content can cause any
+/// exception.
 /// </summary>
 internal static class StoredContent
 {

@@ -3,10 +3,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tasklets;
 
-/// <summary>The codecs a job's channels name.</summary>
+/// <summary>Creates the codecs that a job's channels name.</summary>
 public static class Codecs
 {
-    /// <summary>The codec that a direction of a channel is written in.</summary>
+    /// <summary>Creates the codec for one direction of a channel.</summary>
     public static UpdateCodec Of(CodecSpec spec) =>
         spec == CodecSpec.Plain
             ? UpdateCodec.Plain

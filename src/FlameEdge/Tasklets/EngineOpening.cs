@@ -7,9 +7,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tasklets;
 
-/// <summary>
-/// Opens models for roles and reports what is special about the machine or the model, once for all workers of the process.
-/// </summary>
+/// <summary>Opens models for roles. Reports each notice of the engine or the model once for all workers of the process.</summary>
 internal static class EngineOpening
 {
     private static readonly ConditionalWeakTable<IEngine, ConcurrentDictionary<string, bool>> s_reported = [];

@@ -19,7 +19,7 @@ public interface IJobObserver
     /// <summary>A round is over, and its result is stored.</summary>
     void RoundEnded(WorkerId worker, RoundResult round);
 
-    /// <summary>The score of a round has arrived from the devices. By default nothing happens.</summary>
+    /// <summary>The score of a round has arrived from the workers. By default nothing happens.</summary>
     void RoundScored(WorkerId worker, RoundResult round) { }
 
     /// <summary>Progress of a round: how many workers are present, counted and expected.</summary>

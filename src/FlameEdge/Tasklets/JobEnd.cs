@@ -6,9 +6,9 @@ using FlameEdge.Rounds;
 namespace FlameEdge.Tasklets;
 
 /// <summary>How a job ended.</summary>
-/// <param name="Run">This run's name, kept over resumes.</param>
+/// <param name="Run">The name of the run. It stays the same after a resume.</param>
 /// <param name="State"><c>completed</c> or <c>failed</c>.</param>
-/// <param name="Reason">Why it failed or ended early, followed by <see cref="Doubts"/>; null if there is neither.</param>
+/// <param name="Reason">Why the job failed or ended early, followed by <see cref="Doubts"/>; null if there is neither.</param>
 /// <param name="Rounds">Every round, those before a resume included.</param>
 /// <param name="Model">The last model.</param>
 /// <param name="Exporter">Writes the last model for other programs, during the call only; null if the engine cannot.</param>
@@ -32,6 +32,6 @@ public sealed record JobEnd(
     /// <summary>Why the model may be of no use, or why its score means little. Empty for a job that failed.</summary>
     public IReadOnlyList<string> Doubts { get; init; } = [];
 
-    /// <summary>All features by what boosted trees gained from them, the largest share first; null for other models.</summary>
+    /// <summary>All features, ranked by their share of the gains of boosted trees, the largest first; null for other models.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 }

@@ -29,7 +29,7 @@ public sealed class RoleCatalog : IKindOwner
         return this;
     }
 
-    /// <summary>True for a program that a user has added, or put in the place of one of ours.</summary>
+    /// <summary>True for a program that a user has added, or that replaces a built-in one.</summary>
     internal bool IsOwn(string name) => _factories.TryGetValue(name, out var factory) && !_builtIn.Contains(factory);
 
     /// <summary>Creates the program for a worker.</summary>

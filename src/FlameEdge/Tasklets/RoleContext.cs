@@ -57,7 +57,7 @@ public sealed record RoleContext
     /// <summary>Classes, features and preprocessing that all workers of the job agreed on; null if there was nothing to agree on.</summary>
     public DataDescription? Description { get; init; }
 
-    /// <summary>Reads what the datasets of the job hold, as far as this process knows.</summary>
+    /// <summary>Returns the reports of the job's datasets that this process knows.</summary>
     internal Func<IReadOnlyList<SourceReport>> Reports { get; init; } = static () => [];
 
     /// <summary>The run's description, with a summary of each dataset reported so far.</summary>
@@ -84,7 +84,7 @@ public sealed record RoleContext
     /// <summary>Receives what this worker reports.</summary>
     public required IJobObserver Observer { get; init; }
 
-    /// <summary>Reports what this worker lacks while it runs, for <c>job show</c> and the page; null for nothing.</summary>
+    /// <summary>Reports what this worker lacks while it runs, for <c>job show</c> and the page. Null means that it lacks nothing.</summary>
     internal Action<string?> Lacks { get; init; } = static _ => { };
 
     /// <summary>Reports what a live site knows of each class, for <c>job show</c> and the page.</summary>
@@ -126,7 +126,7 @@ public sealed record RoleContext
     /// <summary>How models are written on <paramref name="channel"/>.</summary>
     public UpdateCodec DownCodecOf(IChannel channel) => Codecs.Of(SpecOf(channel).DownCodec);
 
-    /// <summary>The workers this one can meet on <paramref name="channel"/> as of now, in plan order.</summary>
+    /// <summary>The workers that this worker can currently meet on <paramref name="channel"/>, in plan order.</summary>
     public IReadOnlyList<WorkerPlan> CohortOf(IChannel channel) =>
         (LatestPlan?.Invoke() ?? Plan).Members(channel.Endpoint.Channel, channel.Endpoint.Group, channel.Endpoint.OtherRole);
 

@@ -6,10 +6,10 @@ public enum Flow
     /// <summary>The next step of the chain.</summary>
     Next,
 
-    /// <summary>Back to the start of the innermost loop, whose exit test runs first.</summary>
+    /// <summary>Returns to the start of the innermost loop, whose exit test runs first.</summary>
     Again,
 
-    /// <summary>Out of the innermost loop.</summary>
+    /// <summary>Leaves the innermost loop.</summary>
     Leave,
 }
 
@@ -31,7 +31,7 @@ public abstract record Step(string Name)
 /// <summary>A step with a name and a method.</summary>
 public sealed record Tasklet(string Name, Func<CancellationToken, Task<Flow>> Work) : Step(Name)
 {
-    /// <summary>Work that always goes on to the next step.</summary>
+    /// <summary>Creates a tasklet that always continues with the next step.</summary>
     public Tasklet(string name, Func<CancellationToken, Task> work)
         : this(name, async cancellationToken =>
         {

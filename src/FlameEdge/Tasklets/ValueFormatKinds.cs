@@ -10,8 +10,8 @@ public static class ValueFormatKinds
     public const byte SmallestId = 128;
 
     /// <summary>Gives a format a name in job files: <c>codec: my-format</c> on a channel. All workers of the channel need it.</summary>
-    /// <param name="owner">The catalog of roles, or one of kinds.</param>
-    /// <param name="create">Makes it. Its <see cref="ValueFormat.Name"/> is the name in job files.</param>
+    /// <param name="owner">The catalog of roles, or a catalog of kinds.</param>
+    /// <param name="create">Creates the format. Its <see cref="ValueFormat.Name"/> is the name in job files.</param>
     /// <exception cref="ArgumentException">The name is taken, or the id is below <see cref="SmallestId"/>.</exception>
     public static T AddValueFormat<T>(this T owner, Func<ValueFormat> create)
         where T : IKindOwner

@@ -15,10 +15,10 @@ internal sealed class AddedClasses
 
     private const int MaxCount = 8;
 
-    // All of them fit into an alarm's message, also if JSON escapes each character.
+    // At this length, all added names fit an alarm message, even if JSON escapes each character.
     private const int LongestName = 40;
 
-    // The last is Home Assistant's word for no value.
+    // 'None' is Home Assistant's word for no value.
     private static readonly string[] s_reserved = ["usual", "unusual", "None"];
     private readonly IStateStore _state;
     private readonly string _dataset;
@@ -32,10 +32,10 @@ internal sealed class AddedClasses
         _names = names;
     }
 
-    /// <summary>Their number. It only rises.</summary>
+    /// <summary>The number of added classes. It never falls.</summary>
     public int Count => _names.Length;
 
-    /// <summary>Reads what earlier runs have added.</summary>
+    /// <summary>Loads the classes that earlier runs have added.</summary>
     /// <exception cref="Diagnostics.StateException">The state cannot be read.</exception>
     public static async Task<AddedClasses> LoadAsync(IStateStore state, string dataset, CancellationToken cancellationToken) =>
         new(state, dataset, Read(await state.ReadAsync(Collection, dataset, cancellationToken)));
@@ -86,7 +86,7 @@ internal sealed class AddedClasses
         return null;
     }
 
-    // It must also work as an answer of one word, and invisible characters would make two classes look alike.
+    // A name must also work as a one-word answer. Invisible characters would make two classes look alike.
     private static bool IsName(string? name) =>
         name is { Length: > 0 and <= LongestName }
         && char.IsLetterOrDigit(name, 0)

@@ -6,9 +6,9 @@ internal enum ClassJudgement
     /// <summary>The device shows this class.</summary>
     Right,
 
-    /// <summary>Its alarm was false: the device behaves as usual.</summary>
+    /// <summary>The alarm was false: the device behaves as usual.</summary>
     Usual,
 
-    /// <summary>Its alarm has named the wrong fault.</summary>
+    /// <summary>The alarm named the wrong fault.</summary>
     OtherFault,
 }

@@ -7,7 +7,7 @@ internal sealed class ClassNames(IReadOnlyList<string> classes)
 {
     private readonly string[] _names = [.. classes.Select(static name => ComposedText.Of(name.Trim()))];
 
-    /// <summary>The classes in words, for a message.</summary>
+    /// <summary>The class names, separated by commas, for a message.</summary>
     public string All => string.Join(", ", classes);
 
     /// <summary>
@@ -22,10 +22,10 @@ internal sealed class ClassNames(IReadOnlyList<string> classes)
             : null;
     }
 
-    /// <summary>True if the text is the class's name but for spaces and quotes.</summary>
+    /// <summary>True if the text equals the class's name, ignoring surrounding spaces and quotes.</summary>
     public bool IsExact(string text, int index) => _names[index] == Bare(text);
 
-    /// <summary>" (did you mean 'x'?)", or nothing.</summary>
+    /// <summary>Returns " (did you mean 'x'?)" if a class name is similar, otherwise an empty text.</summary>
     public string Hint(string text) => NearestName.Of(Bare(text), classes) is { } near ? $" (did you mean '{near}'?)" : string.Empty;
 
     private static string Bare(string text) => ComposedText.Of(text.Trim().Trim('"').Trim());

@@ -5,15 +5,15 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Devices' names as levels of topics.</summary>
+/// <summary>Converts device names to topic levels.</summary>
 internal static class DeviceName
 {
     private const int HashDigits = 4;
     private const int LongHashDigits = 10;
 
     /// <summary>
-    /// The name itself where it is safe; else the nearest safe one and four digits of a hash, so that <c>Press 1</c> and <c>press-1</c>
-    /// stay two devices. The only device of a dataset is <c>all</c>.
+    /// Returns a safe name unchanged. Any other name becomes the nearest safe name plus four hash digits, so that <c>Press 1</c> and
+    /// <c>press-1</c> stay two devices. The only device of a dataset is <c>all</c>.
     /// </summary>
     public static string LevelOf(string device)
     {
@@ -30,7 +30,9 @@ internal static class DeviceName
         return Hashed(device, HashDigits, seed: 0);
     }
 
-    /// <summary>The levels that a device can have, without end: the usual one, then longer ones for when another device has that.</summary>
+    /// <summary>
+    /// An endless sequence of possible levels for a device. The usual level comes first; longer ones follow in case another device has it.
+    /// </summary>
     public static IEnumerable<string> LevelsOf(string device)
     {
         yield return LevelOf(device);

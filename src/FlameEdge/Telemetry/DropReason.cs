@@ -3,7 +3,7 @@ namespace FlameEdge.Telemetry;
 /// <summary>Why a message or a window is not used.</summary>
 /// <param name="Name">Its name in figures and metrics. Released names stay.</param>
 /// <param name="Kind">What it means for the dataset.</param>
-/// <param name="Explanation">What <c>doctor</c> writes: what was dropped, and what to do.</param>
+/// <param name="Explanation">The text that <c>doctor</c> prints: what was dropped, and what to do.</param>
 internal sealed record DropReason(string Name, DropKind Kind, string Explanation)
 {
     public static DropReason Malformed { get; } =

@@ -2,24 +2,24 @@ namespace FlameEdge.Telemetry;
 
 /// <summary>A person's answer about a device's behaviour in a period.</summary>
 /// <param name="Level">The device as a topic level.</param>
-/// <param name="From">Since when.</param>
-/// <param name="To">Until when.</param>
+/// <param name="From">The start of the period.</param>
+/// <param name="To">The end of the period.</param>
 /// <param name="Windows">Windows of that time that the history may lack.</param>
 internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOffset To, IReadOnlyList<HistoryRow> Windows)
 {
-    /// <summary>The class that it showed; null for none.</summary>
+    /// <summary>The class that the device showed; null for none.</summary>
     public string? Class { get; init; }
 
     /// <summary>True for usual behaviour, false for unusual; null if the class implies neither.</summary>
     public bool? IsUsual { get; init; }
 
-    /// <summary>True if it is only about the last window of that time.</summary>
+    /// <summary>True if the answer is only about the last window of the period.</summary>
     public bool IsAboutLast { get; init; }
 
     /// <summary>True if the class is to be added to the dataset.</summary>
     public bool AddsClass { get; init; }
 
-    /// <summary>The class of an equally long time before it; null for none.</summary>
+    /// <summary>The class of an equally long period before this one; null for none.</summary>
     public string? Before { get; init; }
 
     /// <summary>
@@ -27,6 +27,6 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
     /// </summary>
     public DateTimeOffset? CauseFrom { get; init; }
 
-    /// <summary>True if it replaces only earlier answers of its own class.</summary>
+    /// <summary>True if the answer replaces only earlier answers of its own class.</summary>
     public bool KeepsOtherClasses { get; init; }
 }

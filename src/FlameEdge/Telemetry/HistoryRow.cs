@@ -1,7 +1,7 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>A window that is remembered.</summary>
+/// <summary>A window in a device's history.</summary>
 /// <param name="Time">When it was complete, by the agent's clock.</param>
 /// <param name="Values">Its features.</param>
-/// <param name="IsUnusual">True under an alarm for a class or for unusual behaviour: it is not learned as usual.</param>
+/// <param name="IsUnusual">True during an alarm for a class or for unusual behaviour. Such a window is not learned as usual.</param>
 internal sealed record HistoryRow(DateTimeOffset Time, float[] Values, bool IsUnusual);

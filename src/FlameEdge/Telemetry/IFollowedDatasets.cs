@@ -3,10 +3,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Datasets of which some can be learned from while they are collected.</summary>
+/// <summary>Connects learners to datasets that are still being collected.</summary>
 internal interface IFollowedDatasets
 {
-    /// <summary>Sets the learner of a dataset's later windows, through all changes of its settings. Null removes it.</summary>
+    /// <summary>
+    /// Sets the learner that receives a dataset's later windows, even after its settings change. Null removes the learner.
+    /// </summary>
     /// <remarks>With <paramref name="withPast"/>, the learner first receives the rows that are there already.</remarks>
     /// <exception cref="DatasetException">The dataset is not collected here.</exception>
     Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken);
@@ -14,7 +16,7 @@ internal interface IFollowedDatasets
     /// <summary>Passes the answers that are new since the last call to the learner.</summary>
     Task PassAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken);
 
-    /// <summary>Makes a neighbour's class one of the dataset, unless it is one. Returns why it is refused, or null.</summary>
+    /// <summary>Adds a neighbour's class to the dataset, unless the dataset has it. Returns why it is refused, or null.</summary>
     /// <exception cref="StateException">The state cannot be written.</exception>
     Task<string?> AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken);
 }

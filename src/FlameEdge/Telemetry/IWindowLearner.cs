@@ -10,7 +10,7 @@ internal interface IWindowLearner
     /// <summary>The job whose worker learns.</summary>
     string Job { get; }
 
-    /// <summary>The classes that it can name.</summary>
+    /// <summary>The classes that the learner can predict.</summary>
     IReadOnlyList<string> Classes { get; }
 
     /// <summary>The learner's scores; null before the first label.</summary>
@@ -34,18 +34,18 @@ internal interface IWindowLearner
     /// <summary>Takes the dataset's classes, also those without a row.</summary>
     void AddClasses(IReadOnlyList<string> names)
     {
-        // Other learners meet a class with its first row.
+        // By default, a learner adds a class when its first row arrives.
     }
 
-    /// <summary>Takes a device's usual windows, the oldest first, in the place of those before; null forgets the device.</summary>
+    /// <summary>Replaces a device's usual windows, which come oldest first. Null removes the device.</summary>
     void SetUsual(string device, IReadOnlyList<UsualWindow>? windows)
     {
         // Only relative specialists need them.
     }
 
-    /// <summary>Takes what people have answered about a class in these windows of a device.</summary>
+    /// <summary>Receives people's answer about a class in these windows of a device.</summary>
     void Judge(string device, string name, ClassJudgement judgement, IReadOnlyList<float[]> windows)
     {
-        // As above.
+        // Only relative specialists need these answers.
     }
 }

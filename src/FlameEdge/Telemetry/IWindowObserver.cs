@@ -9,7 +9,7 @@ internal interface IWindowObserver
     /// <summary>A number that changes with each stored answer.</summary>
     long AnsweredAt => 0;
 
-    /// <summary>True if it watches any device, also one from before a restart that has not sent yet.</summary>
+    /// <summary>True if the observer watches any device, including one from before a restart that has not sent yet.</summary>
     bool KnowsAny => false;
 
     /// <summary>A device has sent a message, with values or without.</summary>
@@ -23,7 +23,9 @@ internal interface IWindowObserver
     /// <summary>A device, or the broker for it, reports that it is offline.</summary>
     void NoteOffline(string device) { }
 
-    /// <summary>Why the dataset as a whole is not seen, such as "200 of 210 messages are dropped"; null when it is seen again.</summary>
+    /// <summary>
+    /// Reports why the whole dataset cannot be watched, such as "200 of 210 messages are dropped"; null when it works again.
+    /// </summary>
     void Impair(string? why) { }
 
     /// <summary>False for a forgotten or unknown device, whose place can go to another device.</summary>
@@ -33,13 +35,11 @@ internal interface IWindowObserver
     string LevelOf(string device) => DeviceName.LevelOf(device);
 
     /// <summary>A window is complete.</summary>
-    /// <param name="device">The topic's level that names it; empty if all messages are of one device.</param>
-    /// <param name="features">Its features, for the observer to keep.</param>
+    /// <param name="device">The device's name from the topic; empty if all messages are of one device.</param>
+    /// <param name="features">The window's features. The observer may keep the array.</param>
     void Take(string device, float[] features);
 
     /// <summary>Receives a complete window of a dataset whose labels are measured values.</summary>
-    /// <param name="device">The device.</param>
-    /// <param name="features">The window's features.</param>
-    /// <param name="values">What was measured in it: [labels], NaN if a value is missing.</param>
+    /// <param name="values">The window's measured values: [labels], NaN if a value is missing.</param>
     void Take(string device, float[] features, double[] values) => Take(device, features);
 }

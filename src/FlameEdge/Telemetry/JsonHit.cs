@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry;
 /// <param name="IsBad">True if its item marks it as bad.</param>
 internal readonly record struct JsonHit(JsonElement Element, bool IsBad = false)
 {
-    /// <summary>The named item that the path has found by its place; null for none.</summary>
+    /// <summary>The named item that the path found by its list index; null for none.</summary>
     public Place? Placed { get; init; }
 
     /// <summary>The inner value of an object such as <c>{"value":52.1}</c>; otherwise this hit.</summary>

@@ -13,7 +13,7 @@ internal static class JsonItem
     /// <summary>The texts and numbers that name an item, each with its key.</summary>
     public static IEnumerable<(string Key, string Text)> NamesOf(JsonElement item) => HasName(item) ? Names(item) : [];
 
-    /// <summary>The first of them; null for none.</summary>
+    /// <summary>The first name of an item; null if it has none.</summary>
     public static (string Key, string Text)? NameOf(JsonElement item)
     {
         foreach (var name in NamesOf(item))
@@ -24,7 +24,7 @@ internal static class JsonItem
         return null;
     }
 
-    /// <summary>False for what has none of the keys of names, nor SenML's base name. It is quick, for ordinary messages.</summary>
+    /// <summary>True if the item has a name key or SenML's base name. This check is fast, because it runs for ordinary messages.</summary>
     public static bool HasName(JsonElement item)
     {
         if (item.ValueKind != JsonValueKind.Object)
@@ -50,7 +50,9 @@ internal static class JsonItem
         return false;
     }
 
-    /// <summary>An item's name as a level of a path. Digits alone would be a place, so they have their key: <c>id=7</c>.</summary>
+    /// <summary>
+    /// An item's name as a level of a path. A name of only digits would be read as a list index, so it gets its key: <c>id=7</c>.
+    /// </summary>
     public static string LevelOf((string Key, string Text) name) =>
         name.Text.All(char.IsAsciiDigit) ? $"{name.Key}={name.Text}" : name.Text;
 

@@ -6,8 +6,10 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Telemetry;
 
 /// <summary>Finds a field in a JSON message, such as <c>vibration.x</c>. Keys and names may hold dots themselves.</summary>
-/// <remarks>In a list, a level is a place (<c>current.0</c>) or an item's name (<c>values.Oven.Temp.v</c>, <c>values.id=7.v</c>).
-/// Of several items with one name, the last counts.</remarks>
+/// <remarks>
+/// In a list, a level is an index (<c>current.0</c>) or an item's name (<c>values.Oven.Temp.v</c>, <c>values.id=7.v</c>). If several items
+/// have the same name, the last one is used.
+/// </remarks>
 internal sealed class JsonPath
 {
     private readonly byte[]? _ascii;
@@ -30,18 +32,18 @@ internal sealed class JsonPath
     public JsonElement? Find(JsonElement root) => IsKeyOf(root, out var value) ? value : Below(root, 0, isItem: false)?.Element;
 
     /// <summary>The value and how it was found; null if the message lacks the path.</summary>
-    /// <param name="root">Where the path begins.</param>
-    /// <param name="isItem">True if that is an item of a list.</param>
+    /// <param name="root">The element at which the path begins.</param>
+    /// <param name="isItem">True if the root is an item of a list.</param>
     public JsonHit? Locate(JsonElement root, bool isItem = false) =>
         IsKeyOf(root, out var value) ? Behind(root, value, Text.Length, isItem) : Below(root, 0, isItem);
 
-    /// <summary>The value in an item, if the path begins with this name of it.</summary>
+    /// <summary>The value in an item, if the path begins with the given name of the item.</summary>
     public JsonHit? InItem(JsonElement item, string name) => InItem(item, name, 0);
 
     /// <summary>The value in an item, if the path begins with one of its names.</summary>
     public JsonHit? InNamed(JsonElement item) => InNamed(item, 0);
 
-    // Most paths are one key. A key with dots at the top also goes before a path through several objects.
+    // Most paths are one key. A top-level key with dots takes precedence over a path through several objects.
     private bool IsKeyOf(JsonElement root, out JsonElement value)
     {
         value = default;
@@ -112,7 +114,7 @@ internal sealed class JsonPath
         var isNumber = Text.AsSpan(at, EndOfLevel(at) - at).IndexOfAnyExceptInRange('0', '9') < 0;
         foreach (var item in list.EnumerateArray())
         {
-            // In a longer list, the same number would be a place.
+            // In a longer list, the same number would be read as an index.
             var hit = InNamed(item, at);
             found = (isNumber ? Placed(hit, item, at) : hit) ?? found;
         }

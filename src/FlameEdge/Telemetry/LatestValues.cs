@@ -2,7 +2,8 @@ namespace FlameEdge.Telemetry;
 
 /// <summary>The last value of each field of one device, for fields that a message lacks or that have topics of their own.</summary>
 /// <remarks>
-/// Values on topics of their own make a sample when all have come again, or when one comes again before the others: those have not changed.
+/// Values on separate topics make a sample when each field has a new value, or when one field arrives a second time. The other fields then
+/// count as unchanged.
 /// </remarks>
 /// <param name="isOwn">Which fields have a topic of their own: [fields].</param>
 internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
@@ -11,10 +12,9 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
     private readonly bool[] _isNew = new bool[isOwn.Count];
 
     /// <summary>Takes a value.</summary>
-    /// <param name="field">The field.</param>
-    /// <param name="value">NaN for a missing one.</param>
+    /// <param name="value">The value; NaN if it is missing.</param>
     /// <param name="isReading">
-    /// False for an old value that the broker repeats: it is known from then on, but nothing has been measured.
+    /// False for an old value that the broker repeats. It is stored, but does not count as a new measurement.
     /// </param>
     /// <returns>The sample that it completes: [fields][1]; null for none.</returns>
     public double[][]? Take(int field, double value, bool isReading)
@@ -25,9 +25,9 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
         return completed ?? (_isNew.SequenceEqual(isOwn) ? Sample() : null);
     }
 
-    /// <summary>Puts the last values in the place of fields that the samples lack.</summary>
+    /// <summary>Fills the fields that the samples lack with their last values.</summary>
     /// <param name="samples">The samples, which are changed.</param>
-    /// <param name="isNewest">True if their own values are the last ones from here on; false for a late message.</param>
+    /// <param name="isNewest">True to store the samples' values as the last values; false for a late message.</param>
     public void Fill(TelemetrySamples samples, bool isNewest)
     {
         for (var field = 0; field < _latest.Length; field++)

@@ -25,7 +25,8 @@ internal sealed class LearnedColumns
         All =
         [
             .. _ofWindow.Select(at => new DescribedFeature { Column = names[at] }),
-            .. _ofValues.Select(at => new DescribedFeature { Column = terms!.Labels[at].Column }), // There are none without terms.
+            // Without label rules, _ofValues is empty, so this line does not run.
+            .. _ofValues.Select(at => new DescribedFeature { Column = terms!.Labels[at].Column }),
             .. (terms?.Lags ?? []).SelectMany(lag =>
                 terms!.Labels.Select(label => new DescribedFeature
                 {
@@ -44,9 +45,9 @@ internal sealed class LearnedColumns
     public static LearnedColumns Of(TelemetrySettings settings) => new(settings);
 
     /// <summary>A row of a window whose label is a measured value.</summary>
-    /// <param name="window">All that it shows.</param>
-    /// <param name="values">Its own measured values: [labels].</param>
-    /// <param name="older">Those of each lag: [lags][labels].</param>
+    /// <param name="window">All features of the window.</param>
+    /// <param name="values">The window's measured values: [labels].</param>
+    /// <param name="older">The measured values at each lag: [lags][labels].</param>
     public float[] Join(float[] window, double[] values, double[][] older) =>
         [
             .. _ofWindow.Select(at => window[at]),

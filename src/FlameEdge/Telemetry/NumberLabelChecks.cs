@@ -6,7 +6,7 @@ namespace FlameEdge.Telemetry;
 /// <summary>Checks a telemetry dataset's settings for measured values.</summary>
 internal static class NumberLabelChecks
 {
-    // Scores of more do not fit the message of a round.
+    // The scores of more labels would not fit the message of a round.
     private const int MaxLabels = 8;
     private const int MaxLags = 16;
     private const int LongestUnit = 16;
@@ -65,7 +65,7 @@ internal static class NumberLabelChecks
             settings.Lags.Count <= MaxLags && settings.Lags.TrueForAll(static lag => NumberLabelRules.TimeOf(lag) is not null),
             $"they must be at most {MaxLags} times such as 15m or 1h, up to 366d"
         );
-        var terms = NumberLabelRules.Of(settings)!; // The labels are measured values.
+        var terms = NumberLabelRules.Of(settings)!; // The labels are measured values, so the rules are not null.
         yield return (
             "fields",
             terms.Ahead is not null

@@ -5,12 +5,12 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Telemetry;
 
 /// <summary>The measured values that jobs learn from a dataset.</summary>
-/// <param name="Labels">The fields, with their units, and their scale where it is given.</param>
-/// <param name="Ahead">How much later than its row a value is measured; null for at once.</param>
+/// <param name="Labels">The fields, with their units, and their scale if it is given.</param>
+/// <param name="Ahead">How much later than its row a value is measured; null for the row's own time.</param>
 /// <param name="Lags">Ages of values that are features too, ascending.</param>
 internal sealed record NumberLabelRules(IReadOnlyList<LabelSpec> Labels, TimeSpan? Ahead, IReadOnlyList<TimeSpan> Lags)
 {
-    /// <summary>How long a value counts at most, until the next one; null if it counts only near its own time.</summary>
+    /// <summary>How long a value stays valid if no other follows; null if it is valid only near its own time.</summary>
     public TimeSpan? Hold { get; init; }
 
     /// <summary>Reads valid settings; null if labels are classes, or if there are no labels.</summary>
@@ -42,7 +42,7 @@ internal sealed record NumberLabelRules(IReadOnlyList<LabelSpec> Labels, TimeSpa
                 Hold = TimeOf(settings.Hold),
             };
 
-    /// <summary>A time such as <c>15m</c>; null if it is none.</summary>
+    /// <summary>Parses a duration such as <c>15m</c>; null if the text is not one.</summary>
     public static TimeSpan? TimeOf(string? text) =>
         text is not null && Durations.TryParse(text.Replace(" ", "", StringComparison.Ordinal), out var time) ? time : null;
 }

@@ -47,14 +47,16 @@ internal abstract class OneOrListConverter<T> : JsonConverter<List<T>>
     }
 
     /// <summary>Reads one value.</summary>
-    /// <exception cref="JsonException">It is of the wrong kind.</exception>
+    /// <exception cref="JsonException">The value is of the wrong kind.</exception>
     protected abstract T ReadOne(ref Utf8JsonReader reader);
 
     /// <summary>Writes one value.</summary>
     protected abstract void WriteOne(Utf8JsonWriter writer, T value);
 }
 
-/// <summary>Whole numbers. .NET's configuration gives them as texts.</summary>
+/// <summary>
+/// Reads one integer or a list of integers. It also accepts texts, because .NET's configuration supplies numbers as texts.
+/// </summary>
 internal sealed class NumberOrListConverter : OneOrListConverter<int>
 {
     /// <inheritdoc/>
@@ -70,7 +72,7 @@ internal sealed class NumberOrListConverter : OneOrListConverter<int>
     protected override void WriteOne(Utf8JsonWriter writer, int value) => writer.WriteNumberValue(value);
 }
 
-/// <summary>Texts.</summary>
+/// <summary>Reads one text or a list of texts.</summary>
 internal sealed class TextOrListConverter : OneOrListConverter<string>
 {
     /// <inheritdoc/>

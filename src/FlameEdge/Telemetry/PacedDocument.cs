@@ -23,7 +23,7 @@ internal sealed class PacedDocument(IStateStore state, string key, TimeProvider 
     private long _savedAt = time.GetTimestamp();
     private double _pauseMinutes = LeastMinutes;
 
-    /// <summary>True if it may be written again.</summary>
+    /// <summary>True if the document may be written again.</summary>
     public bool IsDue => time.GetElapsedTime(_savedAt).TotalMinutes >= _pauseMinutes;
 
     /// <summary>The bytes that <paramref name="write"/> writes.</summary>
@@ -45,7 +45,9 @@ internal sealed class PacedDocument(IStateStore state, string key, TimeProvider 
         _pauseMinutes = Math.Max(LeastMinutes, json.Length / BytesPerMinute);
     }
 
-    /// <summary>Passes the stored bytes, if there are any, to <paramref name="read"/>. False if they are unreadable, and deleted.</summary>
+    /// <summary>
+    /// Passes the stored bytes, if there are any, to <paramref name="read"/>. If they are unreadable, deletes them and returns false.
+    /// </summary>
     public async Task<bool> TryLoadAsync(Action<BinaryReader> read, CancellationToken cancellationToken)
     {
         bool isRead;

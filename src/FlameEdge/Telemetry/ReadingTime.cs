@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>A time as a message has it. <see cref="TimeUnits"/> makes seconds of it.</summary>
+/// <summary>A time as it appears in a message. <see cref="TimeUnits"/> converts it to seconds.</summary>
 internal readonly record struct ReadingTime(double Value, ReadingTime.Kinds Kind)
 {
     /// <summary>The unit and origin of the value.</summary>

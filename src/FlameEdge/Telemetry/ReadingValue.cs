@@ -12,7 +12,7 @@ internal static class ReadingValue
     /// <summary>The advice in a warning about a time that cannot be read.</summary>
     public const string TimeRemedy = "send a number, or ISO 8601 such as 2026-01-05T08:00:11Z";
 
-    // A four-digit year and a dash: 01/02/2026 could be two dates, and is refused.
+    // A date must start with a four-digit year and a dash. 01/02/2026 is ambiguous, so it is rejected.
     private const int YearDigits = 4;
 
     /// <summary>The number in a text: 21.5; true, on or yes (1); false, off or no (0); NaN for no text, null, nan and n/a.</summary>
@@ -34,7 +34,7 @@ internal static class ReadingValue
         element.ValueKind switch
         {
             JsonValueKind.Number => element.TryGetDouble(out var value) ? Fitting(value) : null,
-            JsonValueKind.String => Of(element.GetString()!), // not null: it is a string
+            JsonValueKind.String => Of(element.GetString()!), // GetString never returns null for a string.
             JsonValueKind.True => 1,
             JsonValueKind.False => 0,
             JsonValueKind.Null => double.NaN,
@@ -45,7 +45,7 @@ internal static class ReadingValue
     public static string NoNumber(string? field, string text) =>
         $"field '{field}' holds {ReceivedText.Quote(text)}, which is no number; {Remedy}";
 
-    /// <summary>A time: a number, or ISO 8601, which is in UTC where it names no offset. Its value is NaN for a missing one.</summary>
+    /// <summary>Parses a time: a number, or ISO 8601, which is UTC if it names no offset. A missing time has the value NaN.</summary>
     public static ReadingTime? TimeOf(string text)
     {
         var time = text.Trim();

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Shows in a log what a device has sent, whatever characters it holds.</summary>
+/// <summary>Makes text from a device safe to show in a log.</summary>
 internal static class ReceivedText
 {
     private const int Longest = 40;

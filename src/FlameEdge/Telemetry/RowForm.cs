@@ -5,7 +5,7 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Telemetry;
 
 /// <summary>The meaning of a row's values.</summary>
-/// <param name="Values">Their names.</param>
+/// <param name="Values">The names of the values.</param>
 /// <param name="Sampling">How windows are cut. Values of differently cut windows are not comparable.</param>
 internal sealed record RowForm(string[] Values, string Sampling)
 {
@@ -19,7 +19,10 @@ internal sealed record RowForm(string[] Values, string Sampling)
     /// <summary>A hash that identifies the form.</summary>
     public string Key() => Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes($"{string.Join('\n', Values)}\n{Sampling}")));
 
-    /// <summary>Reads a row of another form, value by value; null if none of them is known there. What it lacks is missing.</summary>
+    /// <summary>
+    /// Converts a row of another form by the names of its values. Values that it lacks become NaN. Returns null if the sampling differs or
+    /// no value is left.
+    /// </summary>
     public float[]? Read(ReadOnlySpan<float> row, RowForm other)
     {
         var read = new float[Values.Length];

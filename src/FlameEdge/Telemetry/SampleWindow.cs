@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry;
 /// <param name="EndSeconds">When it ended, on the clock of its device's readings.</param>
 internal sealed record SampleWindow(double[][] Fields, double EndSeconds)
 {
-    /// <summary>The seconds for which each sample counts: [samples]. Null if all count alike.</summary>
+    /// <summary>The duration of each sample in seconds, as its weight: [samples]. Null if all weights are equal.</summary>
     public double[]? Weights { get; init; }
 
     /// <summary>True if the device has newer windows already.</summary>

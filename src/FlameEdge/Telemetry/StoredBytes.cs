@@ -21,7 +21,7 @@ internal static class StoredBytes
         return numbers;
     }
 
-    /// <summary>The length of a list whose items have so many bytes at least.</summary>
+    /// <summary>Reads the length of a list. Checks that the remaining bytes can hold that many items of the given minimum size.</summary>
     public static int ReadCount(this BinaryReader reader, int itemBytes = 1)
     {
         var count = reader.ReadInt32();
@@ -39,6 +39,6 @@ internal static class StoredBytes
     public static ulong? ReadOptional(this BinaryReader reader) =>
         (reader.ReadBoolean(), reader.ReadUInt64()) is (true, var number) ? number : null;
 
-    /// <summary>A text that was written as empty if there was none.</summary>
+    /// <summary>Reads a text; null if it is empty.</summary>
     public static string? ReadOptionalText(this BinaryReader reader) => reader.ReadString() is { Length: > 0 } text ? text : null;
 }

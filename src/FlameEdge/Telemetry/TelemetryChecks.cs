@@ -9,16 +9,16 @@ namespace FlameEdge.Telemetry;
 /// <summary>Checks the settings of a telemetry dataset.</summary>
 internal static class TelemetryChecks
 {
-    /// <summary>Fields and columns of a dataset.</summary>
+    /// <summary>The maximum number of fields, and of columns, in a dataset.</summary>
     public const int MaximumFields = 64;
 
-    /// <summary>Characters of the name of a field or class.</summary>
+    /// <summary>The maximum length of a field or class name, in characters.</summary>
     public const int LongestName = 100;
 
     private const int MaxNameParts = 4;
     private const long MaximumReservoirBytes = 64L << 20;
 
-    /// <summary>Everything that is wrong: the key below the item, and why.</summary>
+    /// <summary>Returns each problem, with its key relative to the dataset and the reason.</summary>
     public static IEnumerable<(string Key, string Why)> Of(TelemetrySettings settings)
     {
         if (HoldsNull(settings))
@@ -60,7 +60,7 @@ internal static class TelemetryChecks
         }
     }
 
-    // The reader lets null through where a list or a map holds texts.
+    // The JSON reader accepts null as an item of a list or a map of texts.
     private static bool HoldsNull(TelemetrySettings settings)
     {
         IEnumerable<object?>[] lists =
@@ -237,6 +237,6 @@ internal static class TelemetryChecks
             .NumberFields.Where(field => !settings.Topics.ContainsKey(field))
             .Concat(new[] { settings.TimeField, settings.ClassField }.OfType<string>());
 
-    /// <summary>True for what can be the name of a field or class.</summary>
+    /// <summary>True if the text is a valid field or class name.</summary>
     public static bool IsName(string name) => name.Length is > 0 and <= LongestName && !name.Any(char.IsControl);
 }

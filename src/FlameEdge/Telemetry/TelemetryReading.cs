@@ -54,7 +54,8 @@ public sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, 
             TelemetryRefusal[] problems = settings is null
                 ? [new(key, "it must be an object")]
                 : [.. TelemetryChecks.Of(settings).Select(problem => new TelemetryRefusal($"{key}.{problem.Key}", problem.Why))];
-            if (problems.Length == 0 && sources.Exists(other => other.Name == settings!.Name)) // not null: that is a problem
+            // Null settings count as a problem, so these are not null.
+            if (problems.Length == 0 && sources.Exists(other => other.Name == settings!.Name))
             {
                 problems = [new($"{key}.name", $"'{settings!.Name}' is taken by another item")];
             }
@@ -62,7 +63,7 @@ public sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, 
             refused.AddRange(problems);
             if (problems.Length == 0)
             {
-                sources.Add(settings!); // not null: that is a problem
+                sources.Add(settings!); // Null settings count as a problem, so these are not null.
             }
         }
         catch (JsonException error)

@@ -4,7 +4,7 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Telemetry;
 
 /// <summary>A uniform random sample of bounded size from a stream of rows. The same stream and seed keep the same rows.</summary>
-/// <remarks>Not thread-safe. Balanced, each class has an equal part of the places and is sampled by itself.</remarks>
+/// <remarks>Not thread-safe. In a balanced reservoir, each class has an equal share of the places and is sampled separately.</remarks>
 /// <seealso href="https://doi.org/10.1145/3147.3165">Vitter 1985: random sampling with a reservoir, algorithm R</seealso>
 internal sealed class TelemetryReservoir
 {
@@ -21,17 +21,17 @@ internal sealed class TelemetryReservoir
         _counts = new int[classCount];
     }
 
-    /// <summary>Rows offered so far, by class where the reservoir is balanced.</summary>
+    /// <summary>The number of rows offered so far, per class if the reservoir is balanced.</summary>
     public IReadOnlyList<long> Seen => _seen;
 
-    /// <summary>Rows it holds, in the order of their places.</summary>
+    /// <summary>The stored rows, in the order of their places.</summary>
     public IEnumerable<TelemetryRow> Rows => _rows.OfType<TelemetryRow>();
 
     /// <summary>The rows with their places.</summary>
     public IEnumerable<(int Place, TelemetryRow Row)> Placed =>
-        _rows.Index().Where(entry => entry.Item is not null).Select(entry => (entry.Index, entry.Item!)); // not null: asked just now
+        _rows.Index().Where(entry => entry.Item is not null).Select(entry => (entry.Index, entry.Item!)); // Where has removed the nulls.
 
-    /// <summary>Number of rows it holds.</summary>
+    /// <summary>The number of stored rows.</summary>
     public int Count { get; private set; }
 
     /// <summary>The number of rows of each class.</summary>
@@ -112,20 +112,21 @@ internal sealed class TelemetryReservoir
 
 /// <summary>A window's features and label.</summary>
 /// <param name="Features">[features]</param>
-/// <param name="Label">The class's index; 0 where the label is a measured value.</param>
+/// <param name="Label">The class's index; 0 if the label is a measured value.</param>
 internal sealed record TelemetryRow(float[] Features, int Label)
 {
     /// <summary>
-    /// How many rows its reservoir was offered before, of its class where it is balanced; 0 for rows that version 6f28c15 stored.
+    /// The number of rows offered to the reservoir before this one, counted per class in a balanced reservoir. It is 0 for rows that
+    /// version 6f28c15 stored.
     /// </summary>
     public long Number { get; init; }
 
-    /// <summary>Measured values that are its labels: [labels]; null if the label is a class.</summary>
+    /// <summary>The measured values that are the row's labels: [labels]; null if the label is a class.</summary>
     public double[]? Values { get; init; }
 
-    /// <summary>The newest measured values that were known with it; null if labels are known only afterwards.</summary>
+    /// <summary>The newest measured values that were known when the row was measured; null if labels are known only afterwards.</summary>
     public double[]? Last { get; init; }
 
-    /// <summary>How many of the rows before it got their label after it was measured.</summary>
+    /// <summary>The number of earlier rows that got their label only after this row was measured.</summary>
     public long Waited { get; init; }
 }

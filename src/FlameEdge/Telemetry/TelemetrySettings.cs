@@ -7,7 +7,7 @@ namespace FlameEdge.Models.Telemetry;
 /// <summary>A dataset that an agent collects from sensors' messages: an item of the list <c>telemetry</c>.</summary>
 public sealed class TelemetrySettings
 {
-    /// <summary>Milliseconds.</summary>
+    /// <summary>By default, a time is in milliseconds.</summary>
     internal const double DefaultTimeUnitSeconds = 0.001;
 
     private const int NamesOfDevice = 4;
@@ -63,7 +63,9 @@ public sealed class TelemetrySettings
     /// <summary>Samples a second. Needed for <see cref="Bands"/>, and to notice gaps.</summary>
     public double? RateHz { get; set; }
 
-    /// <summary>Level of the topic that names the device, counted from 0: the only one of <see cref="DeviceLevels"/>, else null.</summary>
+    /// <summary>
+    /// Level of the topic that names the device, counted from 0. Null unless <see cref="DeviceLevels"/> has exactly one level.
+    /// </summary>
     [JsonIgnore]
     public int? DeviceLevel
     {
@@ -113,7 +115,9 @@ public sealed class TelemetrySettings
     /// <summary>Ages of values of the label that are features too, such as <c>["15m", "1h"]</c>. Only for measured values.</summary>
     public List<string> Lags { get; set; } = [];
 
-    /// <summary>For sensors that send only changes: how long a value counts for <c>ahead</c> and <c>lags</c>, such as <c>12h</c>.</summary>
+    /// <summary>
+    /// For sensors that send only changes: how long a value stays valid for <c>ahead</c> and <c>lags</c>, such as <c>12h</c>.
+    /// </summary>
     public string? Hold { get; set; }
 
     /// <summary>Fields that only rise, such as an energy meter's. Their increase per hour is used, and a fall is a missing value.</summary>
@@ -125,15 +129,20 @@ public sealed class TelemetrySettings
     /// <summary>How many rows the agent keeps.</summary>
     public TelemetryReservoirSettings Reservoir { get; set; } = new();
 
-    /// <summary>Messages a second that are read; those of a minute may come at once. The agent drops and counts the others.</summary>
+    /// <summary>
+    /// The maximum number of messages read per second. The messages of a whole minute may arrive at once. The agent drops and counts the
+    /// others.
+    /// </summary>
     public double MaximumRate { get; set; } = 1000;
 
-    /// <summary>Most devices: 1 to 10000. By default 4096, or fewer if the agent has little memory, but at least 256.
-    /// The agent drops the messages of further devices, and is then <c>alert</c>.</summary>
+    /// <summary>
+    /// The maximum number of devices: 1 to 10000. By default 4096, or fewer if the agent has little memory, but at least 256. The agent
+    /// drops the messages of further devices, and is then <c>alert</c>.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? MaxDevices { get; set; }
 
-    /// <summary>Devices that have a place.</summary>
+    /// <summary>The maximum number of devices, with the default applied.</summary>
     internal int Places => MaxDevices ?? DeviceLimit.Default;
 
     /// <summary>How many topics or names are remembered. A device may have several, and others send on the same filter.</summary>
@@ -151,7 +160,7 @@ public sealed class TelemetrySettings
     /// <summary>The field with the name of a class; null if there is none.</summary>
     internal string? ClassField => LearnsNumbers ? null : Label.Field;
 
-    /// <summary>Fields whose numbers are read: those of the features first, then what only labels and rules need.</summary>
+    /// <summary>The fields whose numbers are read: first those for features, then those that only labels and rules need.</summary>
     internal IEnumerable<string> NumberFields =>
         Fields
             .Concat(Label.Rules.Select(static rule => rule.Field))
@@ -188,7 +197,9 @@ public sealed class TelemetryWindow
     /// <summary>Length of a window in seconds. Without <c>rateHz</c>, a window has any number of samples, weighted by time.</summary>
     public double? Seconds { get; set; }
 
-    /// <summary>From the start of one window to the start of the next, in the same unit. By default windows do not overlap.</summary>
+    /// <summary>
+    /// The distance from the start of one window to the start of the next, in the window's unit. By default windows do not overlap.
+    /// </summary>
     public double? Step { get; set; }
 
     /// <summary>Unknown keys; they are refused.</summary>
@@ -202,7 +213,7 @@ public sealed class TelemetryWindow
 /// </summary>
 public sealed class TelemetryLabel
 {
-    /// <summary>Topics whose messages are class names. A name holds until the next one comes.</summary>
+    /// <summary>Topics whose messages are class names. A name applies until the next one arrives.</summary>
     public string? Topic { get; set; }
 
     /// <summary>
@@ -225,13 +236,13 @@ public sealed class TelemetryLabel
     /// <summary>The change of the value that corresponds to a change of 1 in the model's output. Needed with <see cref="Mean"/>.</summary>
     public double? Deviation { get; set; }
 
-    /// <summary>Rules by the mean of a field. The first one that holds gives the class.</summary>
+    /// <summary>Rules that compare the mean of a field with a limit. The first rule that holds gives the class.</summary>
     public List<TelemetryRule> Rules { get; set; } = [];
 
     /// <summary>Class of rows that have none. Without it, the agent drops such rows.</summary>
     public string? Otherwise { get; set; }
 
-    /// <summary>True if something gives labels.</summary>
+    /// <summary>True if a topic, a field or a rule supplies labels.</summary>
     internal bool IsGiven => Topic is not null || Field is not null || Fields.Count > 0 || Rules.Count > 0;
 
     /// <summary>Unknown keys; they are refused.</summary>
@@ -239,7 +250,7 @@ public sealed class TelemetryLabel
     public Dictionary<string, JsonElement>? Unknown { get; set; }
 }
 
-/// <summary>A rule by the mean of a field over the window.</summary>
+/// <summary>A rule that assigns a class by the mean of a field over the window.</summary>
 public sealed class TelemetryRule
 {
     /// <summary>The field or column. It need not be among the <c>fields</c>.</summary>
@@ -262,13 +273,13 @@ public sealed class TelemetryRule
 /// <summary>How many rows the agent keeps. Every row has the same chance to stay, whenever it came.</summary>
 public sealed class TelemetryReservoirSettings
 {
-    /// <summary>Most rows: 1 to 100000, and at most 64 MB.</summary>
+    /// <summary>The maximum number of rows: 1 to 100000, and at most 64 MB.</summary>
     public int Capacity { get; set; } = 2000;
 
     /// <summary><c>true</c> gives each class the same share of the rows, so that rare classes stay.</summary>
     public bool Balanced { get; set; }
 
-    /// <summary>A job waits until there are so many rows.</summary>
+    /// <summary>The minimum number of rows. A job waits until the dataset has them.</summary>
     public int Least { get; set; } = 1;
 
     /// <summary>Seed for choosing the rows that stay.</summary>

@@ -3,7 +3,7 @@ namespace FlameEdge.Telemetry;
 /// <summary>Rounded times for the figures of a dataset.</summary>
 internal static class TimeSpent
 {
-    /// <summary>Such as <c>40 s</c>, <c>90 min</c> or <c>6.5 h</c>.</summary>
+    /// <summary>Formats a duration, such as <c>40 s</c>, <c>90 min</c> or <c>6.5 h</c>.</summary>
     public static string Text(double seconds) =>
         seconds switch
         {

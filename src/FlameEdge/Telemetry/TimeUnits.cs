@@ -2,9 +2,11 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Makes seconds of times. Without <c>timeUnitSeconds</c>, the unit of a number follows from its size.</summary>
-/// <remarks>A counter of milliseconds since a device started reaches the size of seconds since 1970 after ten days.
-/// It is recognised by the device's earlier times, or by <c>rateHz</c>.</remarks>
+/// <summary>Converts times to seconds. Without <c>timeUnitSeconds</c>, the unit of a number follows from its size.</summary>
+/// <remarks>
+/// A counter of milliseconds since a device started reaches the size of seconds since 1970 after ten days. It is recognised by the device's
+/// earlier times, or by <c>rateHz</c>.
+/// </remarks>
 internal sealed class TimeUnits(TelemetrySettings settings)
 {
     // As seconds, the years 1998 to 2052. Clocks that were never set often start in 2000.
@@ -18,7 +20,7 @@ internal sealed class TimeUnits(TelemetrySettings settings)
     private const double DayMilliseconds = 86_400_000;
     private readonly Dictionary<string, Last> _last = new(StringComparer.Ordinal);
 
-    /// <summary>Seconds by the number alone, to order the readings of one message.</summary>
+    /// <summary>Converts a time to seconds without the device's history, to order the readings of one message.</summary>
     public double Roughly(ReadingTime time) =>
         time switch
         {
@@ -31,9 +33,8 @@ internal sealed class TimeUnits(TelemetrySettings settings)
         };
 
     /// <summary>The seconds of a device's next reading; null for a time that is only relative.</summary>
-    /// <param name="time">What the message has.</param>
-    /// <param name="device">Whose reading it is.</param>
-    /// <param name="count">Its samples.</param>
+    /// <param name="time">The time in the message.</param>
+    /// <param name="count">The number of samples in the reading.</param>
     public double? SecondsOf(ReadingTime time, string device, int count)
     {
         if (
@@ -68,7 +69,7 @@ internal sealed class TimeUnits(TelemetrySettings settings)
         }
     }
 
-    /// <summary>Continues from what was written.</summary>
+    /// <summary>Restores the stored last times.</summary>
     public void Restore(BinaryReader reader)
     {
         for (var left = reader.ReadCount(); left > 0; left--)

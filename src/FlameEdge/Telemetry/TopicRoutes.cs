@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Knows what comes on which topic: labels, messages with several fields, or the value of one.</summary>
+/// <summary>Determines the content of each topic: labels, messages with several fields, or the value of one field.</summary>
 internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<string> fields)
 {
     // Comparing a topic with every filter takes longer than reading a small message.
@@ -52,9 +52,9 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
 /// <param name="IsLabel">Names of classes.</param>
 /// <param name="IsOffline">Reports that a device is offline or online.</param>
 /// <param name="IsShared">Messages with several fields.</param>
-/// <param name="Own">The fields whose own topic it is, by their index.</param>
+/// <param name="Own">The indices of the fields that have this topic as their own.</param>
 internal sealed record TopicRoute(bool IsLabel, bool IsOffline, bool IsShared, int[] Own)
 {
-    /// <summary>True if it brings values of any field.</summary>
+    /// <summary>True if the topic carries values of any field.</summary>
     public bool HasReadings => IsShared || Own.Length > 0;
 }

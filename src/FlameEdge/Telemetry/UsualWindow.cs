@@ -5,9 +5,9 @@ namespace FlameEdge.Telemetry;
 /// <param name="IsOld">True if it is older than an hour. A younger one may be the beginning of a fault.</param>
 internal readonly record struct UsualWindow(float[] Values, bool IsOld)
 {
-    /// <summary>With fewer of them a device has no scale of its own.</summary>
+    /// <summary>The minimum number of usual windows for a device to have its own scale.</summary>
     public const int Fewest = 25;
 
-    /// <summary>A device needs no more of them.</summary>
+    /// <summary>The maximum number of usual windows that a device needs.</summary>
     public const int MaxCount = 240;
 }

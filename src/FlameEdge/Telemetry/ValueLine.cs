@@ -1,8 +1,8 @@
 namespace FlameEdge.Telemetry;
 
 /// <summary>A time series of the latest measured values of one device.</summary>
-/// <param name="reach">Seconds for which they are remembered.</param>
-/// <param name="hold">Seconds for which a value counts at most, until the next one. Null if it counts only near its own time.</param>
+/// <param name="reach">How long values are kept, in seconds.</param>
+/// <param name="hold">How long a value stays valid if no other follows, in seconds. Null if it is valid only near its own time.</param>
 internal sealed class ValueLine(double reach, double? hold = null)
 {
     // Enough for a median that one gap does not move.
@@ -16,19 +16,21 @@ internal sealed class ValueLine(double reach, double? hold = null)
     /// <summary>Number of windows that are remembered.</summary>
     public int Count => _known.Count;
 
-    /// <summary>When the first of them was measured, forgotten or not.</summary>
+    /// <summary>The time of the first window, even if that window has been removed.</summary>
     public double Since { get; private set; }
 
-    /// <summary>Seconds from then to the newest.</summary>
+    /// <summary>The seconds from the first window to the newest.</summary>
     public double Span => _known.Count == 0 ? 0 : _known[^1].Seconds - Since;
 
-    /// <summary>Seconds by which a value may be earlier or later than asked for: half of the usual distance between two.</summary>
+    /// <summary>
+    /// How many seconds a value may be earlier or later than requested. It is half of the median time between two values.
+    /// </summary>
     public double Tolerance { get; private set; }
 
-    /// <summary>Adds the newest values. False if time goes back: what came before is then forgotten.</summary>
+    /// <summary>Adds the newest values. If time goes back, discards all earlier values and returns false.</summary>
     /// <param name="seconds">When they were measured.</param>
     /// <param name="values">[labels]</param>
-    /// <param name="most">How many are remembered, at least 2.</param>
+    /// <param name="most">The maximum number of windows to keep, at least 2.</param>
     public bool Add(double seconds, double[] values, int most)
     {
         var isBack = _known.Count > 0 && seconds < _known[^1].Seconds;
@@ -65,7 +67,7 @@ internal sealed class ValueLine(double reach, double? hold = null)
         _known.RemoveRange(0, Math.Max(0, _known.Count - most));
     }
 
-    /// <summary>True if values that are so many seconds apart are those of different windows, or may be held.</summary>
+    /// <summary>True if values at this distance in time belong to different windows, or if values are held.</summary>
     public bool Separates(TimeSpan distance) => hold is not null || distance.TotalSeconds > Tolerance;
 
     /// <summary>The values at a time: the held ones, or the nearest. Null if there are none.</summary>
@@ -82,7 +84,7 @@ internal sealed class ValueLine(double reach, double? hold = null)
         return at >= 0 && Math.Abs(_known[at].Seconds - seconds) <= Tolerance ? _known[at].Values : null;
     }
 
-    // The place of the first values that are not older.
+    // The index of the first entry at or after the given time.
     private int From(double seconds)
     {
         var low = 0;

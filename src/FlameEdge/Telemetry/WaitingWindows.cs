@@ -9,13 +9,13 @@ namespace FlameEdge.Telemetry;
 /// </summary>
 internal sealed class WaitingWindows
 {
-    /// <summary>Windows of one device that are remembered.</summary>
+    /// <summary>The maximum number of windows kept per device.</summary>
     public const int MaxPerDevice = 4096;
 
     /// <summary>Memory for the windows of all devices.</summary>
     public const long MaxBytes = 16L << 20;
 
-    // What lists and objects take beside the numbers.
+    // The bytes that lists and objects need in addition to the numbers.
     private const int Overhead = 96;
 
     // The minimum number of windows for judging the share that finds no matching value.
@@ -31,11 +31,12 @@ internal sealed class WaitingWindows
     private long _unmatched;
     private long _arrived;
 
-    /// <param name="settings">Of a dataset whose labels are measured values.</param>
-    /// <param name="drop">Takes what becomes no row: the reason, what to do, and how many windows.</param>
+    /// <param name="settings">The settings of a dataset whose labels are measured values.</param>
+    /// <param name="drop">Reports windows that give no row, with the reason, advice and their number.</param>
     public WaitingWindows(TelemetrySettings settings, Action<DropReason, string, long> drop)
     {
-        (_terms, _columns, _drop) = (NumberLabelRules.Of(settings)!, LearnedColumns.Of(settings), drop); // The caller knows the labels.
+        // The caller has checked that the labels are measured values.
+        (_terms, _columns, _drop) = (NumberLabelRules.Of(settings)!, LearnedColumns.Of(settings), drop);
         _rowBytes = BytesOf(settings);
         _valueBytes = Overhead + (_terms.Labels.Count * sizeof(double));
     }
@@ -72,12 +73,14 @@ internal sealed class WaitingWindows
     /// <summary>Memory that one waiting window takes.</summary>
     public static int BytesOf(TelemetrySettings settings) => Overhead + (LearnedColumns.Of(settings).All.Count * sizeof(float));
 
-    /// <summary>Takes a window in.</summary>
-    /// <param name="name">Its device.</param>
-    /// <param name="seconds">When it ended, by one clock for all windows of the device.</param>
-    /// <param name="values">What was measured in it: [labels], NaN if a value is missing.</param>
-    /// <param name="features">All that it shows.</param>
-    /// <param name="isLate">True if newer windows of the device were taken before it. Else an earlier time starts afresh.</param>
+    /// <summary>Adds a window.</summary>
+    /// <param name="name">The device's name.</param>
+    /// <param name="seconds">When the window ended. All windows of a device use the same clock.</param>
+    /// <param name="values">The window's measured values: [labels], NaN if a value is missing.</param>
+    /// <param name="features">All features of the window.</param>
+    /// <param name="isLate">
+    /// True if newer windows of the device arrived first. If false, an earlier time restarts the device's series.
+    /// </param>
     public NumberWindow Take(string name, double seconds, double[] values, float[] features, bool isLate = false)
     {
         if (!_devices.TryGetValue(name, out var device))
@@ -106,7 +109,7 @@ internal sealed class WaitingWindows
         return new(values, inputs, rows);
     }
 
-    /// <summary>Frees what is kept of a device.</summary>
+    /// <summary>Removes a device's values and waiting windows.</summary>
     public void Forget(string name)
     {
         if (_devices.Remove(name, out var device))
@@ -179,10 +182,10 @@ internal sealed class WaitingWindows
         double[]?[] older = [.. _terms.Lags.Select(lag => device.Line.Separates(lag) ? device.Line.At(seconds - lag.TotalSeconds) : null)];
         if (Array.TrueForAll(older, static lag => lag is not null && !Array.Exists(lag, double.IsNaN)))
         {
-            return _columns.Join(features, values, older!); // All are there.
+            return _columns.Join(features, values, older!); // The condition above ensures that no older value is null.
         }
 
-        // A device that has just begun lacks nothing.
+        // A device that has just started cannot have older values yet, so this does not count as a drop.
         if (seconds - device.Line.Since > _terms.Lags[^1].TotalSeconds + device.Line.Tolerance)
         {
             _unmatched++;
@@ -238,7 +241,7 @@ internal sealed class WaitingWindows
 
     private sealed record Device(ValueLine Line, PriorityQueue<Waiting, (double Due, long Arrival)> Waiting);
 
-    /// <param name="Inputs">What is learned from.</param>
+    /// <param name="Inputs">The model's inputs.</param>
     /// <param name="Due">When its label is measured.</param>
     /// <param name="Last">The newest values that are known.</param>
     /// <param name="Before">How many rows had their label when it came.</param>

@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>The features of samples that count for different times. Missing values are left out.</summary>
+/// <summary>Computes the features of samples that are weighted by their duration. Missing values are left out.</summary>
 internal sealed class WeightedShape
 {
     private const double LeastVariance = 1e-12;
@@ -8,12 +8,12 @@ internal sealed class WeightedShape
     private readonly double _total;
 
     /// <param name="samples">NaN for a missing value.</param>
-    /// <param name="weights">The seconds of each.</param>
+    /// <param name="weights">The duration of each sample, in seconds.</param>
     public WeightedShape(double[] samples, double[] weights)
     {
         _samples = [.. samples.Zip(weights).Where(static sample => !double.IsNaN(sample.First))];
 
-        // Values that all came at one moment count alike.
+        // Values that all arrived at the same moment get equal weights.
         if (Array.TrueForAll(_samples, static sample => sample.Weight <= 0))
         {
             _samples = Array.ConvertAll(_samples, static sample => (sample.Value, 1.0));

@@ -11,10 +11,10 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     private readonly List<double>[] _fields = [.. Enumerable.Range(0, fieldCount).Select(_ => new List<double>())];
     private double? _expectedSeconds;
 
-    /// <summary>Windows that were begun and given up at a gap.</summary>
+    /// <summary>The number of incomplete windows that were discarded at a gap.</summary>
     public long GapCount { get; private set; }
 
-    /// <summary>Samples that have come after the window that was given last.</summary>
+    /// <summary>The number of samples that follow the window returned last.</summary>
     public int Later => _fields[0].Count - _lengths.Samples;
 
     /// <summary>Samples of the open window.</summary>
@@ -29,14 +29,14 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
             ? FormattableString.Invariant($"{settings.Window.Seconds}s")
             : FormattableString.Invariant($"{LengthsOf(settings).Samples}");
 
-    /// <summary>The window as a description has it; null for windows by time.</summary>
+    /// <summary>The window for a data description; null for windows by time.</summary>
     public static DescribedWindow? Described(TelemetrySettings settings) =>
         IsByTime(settings) ? null : new(LengthsOf(settings).Samples, settings.RateHz);
 
-    /// <summary>Samples of a window, and from one window's start to the next's.</summary>
+    /// <summary>The length of a window and the step between two windows, both in samples.</summary>
     public static (int Samples, int Step) LengthsOf(TelemetrySettings settings)
     {
-        // Bounded before it is an integer: what is absurd is refused as too long.
+        // Lengths are capped before the conversion to int, so that the checks reject a huge value as too long.
         var scale = settings.Window.Samples is null ? settings.RateHz ?? 1 : 1;
         var samples = Rounded((settings.Window.Samples ?? settings.Window.Seconds ?? 0) * scale);
         return (samples, settings.Window.Step is { } step ? Rounded(step * scale) : samples);
@@ -60,7 +60,9 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
         return Complete();
     }
 
-    /// <summary>Puts a late message before so many samples, or first, and returns the windows it completes.</summary>
+    /// <summary>
+    /// Inserts a late message before the given number of newer samples, or at the start. Returns the windows that it completes.
+    /// </summary>
     public IEnumerable<double[][]> Insert(TelemetrySamples message, int newer)
     {
         var at = Math.Max(0, Count - newer);
@@ -72,7 +74,7 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
         return Complete();
     }
 
-    /// <summary>Forgets what is not a window yet.</summary>
+    /// <summary>Discards the incomplete window.</summary>
     public void Clear()
     {
         foreach (var samples in _fields)
@@ -84,7 +86,7 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     }
 
     /// <summary>True if a message of this time does not continue the open window.</summary>
-    /// <remarks>Two samples of slack: sensors round their stamps.</remarks>
+    /// <remarks>The tolerance is two samples, because sensors round their time stamps.</remarks>
     public bool IsGap(double? time) =>
         _fields[0].Count > 0
         && time is { } found

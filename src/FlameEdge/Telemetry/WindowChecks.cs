@@ -6,7 +6,7 @@ namespace FlameEdge.Telemetry;
 /// <summary>Checks the settings that make windows of samples.</summary>
 internal static class WindowChecks
 {
-    /// <summary>Samples of one window.</summary>
+    /// <summary>The maximum number of samples in a window.</summary>
     public const int MaximumSamples = WindowSpec.MaxSamples;
 
     private const double LongestSeconds = 7 * 86_400;
@@ -15,11 +15,11 @@ internal static class WindowChecks
     // Each window by time is computed from all its samples.
     private const int MaxOverlapping = 100;
 
-    /// <summary>Each check: the key below the item, whether it is right, and what it must be.</summary>
+    /// <summary>Returns each check with its key relative to the dataset, whether it passed, and the requirement.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> Of(TelemetrySettings settings) =>
         OfLength(settings).Concat(OfFeatures(settings)).Concat(OfReadings(settings));
 
-    /// <summary>The checks without which no window can be made.</summary>
+    /// <summary>Checks the length and the step, which every window needs.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> OfLength(TelemetrySettings settings)
     {
         var window = settings.Window;

@@ -9,8 +9,8 @@ namespace FlameEdge.Models.Telemetry;
 public static class WindowFeatures
 {
     /// <summary>
-    /// The features that any window can have; from 32 samples on there are also <c>spectrum</c> and <c>envelope</c>.
-    /// <c>std</c> is the population's; <c>rms</c> of the values themselves; <c>kurtosis</c> is 3 for noise and 1.5 for a sine.
+    /// The features that any window can have. Windows of at least 32 samples can also have <c>spectrum</c> and <c>envelope</c>. <c>std</c>
+    /// is the population standard deviation, and <c>rms</c> includes the mean. <c>kurtosis</c> is 3 for noise and 1.5 for a sine.
     /// </summary>
     public static readonly IReadOnlyList<string> Known = WindowSpec.Statistics;
 
@@ -24,10 +24,9 @@ public static class WindowFeatures
             .SelectMany(field => WindowNames.Of(field, settings.Features, settings.Bands));
 
     /// <summary>A row: all features of the first field, then of the next.</summary>
-    /// <param name="settings">Which features.</param>
-    /// <param name="window">[fields][samples], NaN if a value is missing; what follows the settings' fields is left out.</param>
-    /// <param name="weights">The seconds for which each sample counts; null if all count alike.</param>
-    /// <returns>The features of the values that are there; NaN for all of a field that has none.</returns>
+    /// <param name="window">[fields][samples], NaN if a value is missing. Fields beyond those of the settings are ignored.</param>
+    /// <param name="weights">The duration of each sample in seconds; null for equal weights.</param>
+    /// <returns>The features of the values that are present. All features of a field without values are NaN.</returns>
     internal static float[] Of(TelemetrySettings settings, double[][] window, double[]? weights = null)
     {
         var recipe = RecipeOf(settings);

@@ -6,7 +6,7 @@ internal static class DiscoveryPrefix
     // With the four levels that follow, a topic stays within the 256 bytes that hosted brokers allow.
     private const int Longest = 64;
 
-    /// <summary>Why a text cannot be one; null if it can.</summary>
+    /// <summary>Returns why a text is not a valid prefix; null if it is valid.</summary>
     public static string? Problem(string prefix) =>
         prefix.Length <= Longest && prefix.Split('/').All(IsLevel)
             ? null

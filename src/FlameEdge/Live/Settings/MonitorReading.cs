@@ -86,12 +86,13 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
                 problems.Length == 0
                 && JobModelOf(settings!) is { } model
                 && monitors.Select(JobModelOf).OfType<string>().Append(model).Distinct().Count() > LearnedModelName.Most
-            ) // not null: that is a problem
+            ) // Null settings count as a problem, so these are not null.
             {
                 problems = [new($"{key}.model", $"an agent uses models of at most {LearnedModelName.Most} jobs")];
             }
 
-            if (problems.Length == 0 && monitors.Exists(other => other.Dataset == settings!.Dataset)) // not null: that is a problem
+            // Null settings count as a problem, so these are not null.
+            if (problems.Length == 0 && monitors.Exists(other => other.Dataset == settings!.Dataset))
             {
                 problems = [new($"{key}.dataset", $"'{settings!.Dataset}' has a monitor already")];
             }
@@ -99,7 +100,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
             refused.AddRange(problems);
             if (problems.Length == 0)
             {
-                settings!.Key = key; // not null: that is a problem
+                settings!.Key = key; // Null settings count as a problem, so these are not null.
                 monitors.Add(settings);
             }
         }

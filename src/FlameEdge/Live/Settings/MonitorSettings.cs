@@ -19,8 +19,8 @@ public sealed class MonitorSettings
     public string? Model { get; set; }
 
     /// <summary>
-    /// A device that sends no value for so long is silent, such as <c>30s</c>; <c>never</c> turns this off.
-    /// By default twice its longest pause of the last 7 days, at least 10 s, and 1 h on the first day.
+    /// How long a device may send no value before it counts as silent, such as <c>30s</c>; <c>never</c> turns this off. The default is
+    /// twice its longest pause of the last 7 days, at least 10 s, and 1 h on the first day.
     /// </summary>
     public string? SilentAfter { get; set; }
 
@@ -43,7 +43,7 @@ public sealed class MonitorSettings
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Unknown { get; set; }
 
-    /// <summary>Its key in the configuration.</summary>
+    /// <summary>The monitor's path in the configuration, such as <c>monitors[0]</c>.</summary>
     [JsonIgnore]
     internal string Key { get; set; } = string.Empty;
 }
@@ -64,13 +64,14 @@ public sealed class AlarmSettings
     public double FalseAlarmsPerWeek { get; set; } = 1;
 
     /// <summary>
-    /// How long a class or unusual behaviour must last before there is an alarm. For a machine with several modes, longer than a window.
+    /// How long a class or unusual behaviour must last before it raises an alarm. For a machine with several modes, set it longer than a
+    /// window.
     /// </summary>
     public string RaiseAfter { get; set; } = "30s";
 
     /// <summary>
-    /// How long the cause must be over before the alarm ends.
-    /// If it is not written, unusual behaviour must be over for 12 windows, at least 60 s and at most 1 h.
+    /// How long the cause must be over before the alarm ends. If this is not set, unusual behaviour must be over for 12 windows, at least
+    /// 60 s and at most 1 h.
     /// </summary>
     public string ClearAfter
     {
@@ -82,14 +83,14 @@ public sealed class AlarmSettings
         }
     } = "60s";
 
-    /// <summary>Unusual behaviour that lasts so long becomes usual by itself.</summary>
+    /// <summary>How long unusual behaviour must last before the monitor accepts it as usual.</summary>
     public string AcceptAfter { get; set; } = MonitorSettings.Never;
 
     /// <summary>Unknown keys; they are refused.</summary>
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Unknown { get; set; }
 
-    /// <summary>True if <see cref="ClearAfter"/> was written.</summary>
+    /// <summary>True if <see cref="ClearAfter"/> was set.</summary>
     [JsonIgnore]
     internal bool HasClearAfter { get; private set; }
 }

@@ -10,13 +10,13 @@ namespace FlameEdge.Models.Declared;
 /// </summary>
 public sealed class DeclaredModel
 {
-    /// <summary>Most parameters of one model: they are in one buffer.</summary>
+    /// <summary>The maximum number of parameters in a model. They must fit one buffer.</summary>
     internal const int MaxValues = int.MaxValue;
 
     // Counts are capped at this value, so that sums of their bytes fit a long.
     private const long MaxCounted = 1L << 44;
 
-    // Frozen layers are the same on every device without ever being sent.
+    // With a fixed seed, frozen layers are the same on every worker and are never sent.
     private const ulong FrozenSeed = 0;
     private static readonly string[] s_activations = ["relu", "tanh", "sigmoid"];
 
@@ -50,7 +50,7 @@ public sealed class DeclaredModel
     /// <summary>True if <paramref name="spec"/> is declared by kind rather than read from a file or a program.</summary>
     public static bool IsDeclared(ModelSpec spec) => spec.Kind is "softmax" or "mlp" or "lenet";
 
-    /// <summary>The model that <paramref name="spec"/> declares for such samples and so many classes.</summary>
+    /// <summary>Builds the model that <paramref name="spec"/> declares, for the given sample shape and number of classes.</summary>
     /// <exception cref="ModelMismatchException">There is no such model, or it cannot take such samples.</exception>
     public static DeclaredModel Of(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
     {
@@ -60,7 +60,7 @@ public sealed class DeclaredModel
             : throw new ModelMismatchException($"the model has {count} parameters, and at most {MaxValues} are possible; make it smaller");
     }
 
-    /// <summary>The number of its parameters, also of a model that is too large to build.</summary>
+    /// <summary>Counts a model's parameters, even if the model is too large to build.</summary>
     /// <exception cref="ModelMismatchException">There is no such model, or it cannot take such samples.</exception>
     internal static long CountOf(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
     {
@@ -71,7 +71,7 @@ public sealed class DeclaredModel
         }
         catch (OverflowException)
         {
-            return MaxValues + 1L; // One sample alone has more values.
+            return MaxValues + 1L; // A single sample already exceeds the limit.
         }
     }
 
@@ -101,7 +101,7 @@ public sealed class DeclaredModel
         var generator = new PortableRandom(seed);
         foreach (var entry in layout.Entries.Where(entry => entry.Shape.Count > 1))
         {
-            // Weights are [outputs, inputs…]: all but the first dimension meet one output.
+            // Weights are [outputs, inputs…], so the fan-in is the product of all dimensions but the first.
             var deviation = Math.Sqrt(2.0 / (entry.Length / entry.Shape[0]));
             foreach (ref var value in values.Slice(entry.Offset, entry.Length))
             {

@@ -5,7 +5,7 @@ namespace FlameEdge.Models.Declared;
 public abstract record Layer(IReadOnlyList<int> Shape);
 
 /// <summary>y = x Wᵀ + b, with <c>{Name}.weight</c> [outputs, inputs] and <c>{Name}.bias</c> [outputs].</summary>
-/// <param name="Name">What its tensors' names begin with.</param>
+/// <param name="Name">The prefix of the layer's tensor names.</param>
 /// <param name="Inputs">Features in.</param>
 /// <param name="Outputs">Features out.</param>
 public sealed record LinearLayer(string Name, int Inputs, int Outputs) : Layer([Outputs]);
@@ -14,22 +14,22 @@ public sealed record LinearLayer(string Name, int Inputs, int Outputs) : Layer([
 /// A convolution over [channels, height, width] with square windows and stride 1, with <c>{Name}.weight</c> [channels, inputs, window,
 /// window] and <c>{Name}.bias</c> [channels].
 /// </summary>
-/// <param name="Name">What its tensors' names begin with.</param>
+/// <param name="Name">The prefix of the layer's tensor names.</param>
 /// <param name="Inputs">Channels in.</param>
 /// <param name="Window">Height and width of the window.</param>
 /// <param name="Padding">Zeros added at every edge.</param>
-/// <param name="Shape">[channels, height, width] behind the layer.</param>
+/// <param name="Shape">The output shape: [channels, height, width].</param>
 public sealed record ConvolutionLayer(string Name, int Inputs, int Window, int Padding, IReadOnlyList<int> Shape) : Layer(Shape);
 
-/// <summary>The largest of every 2 × 2 values; an odd row or column at the end is left out.</summary>
-/// <param name="Shape">[channels, height, width] behind the layer.</param>
+/// <summary>Takes the largest value of each 2 × 2 block. An odd row or column at the end is left out.</summary>
+/// <param name="Shape">The output shape: [channels, height, width].</param>
 public sealed record MaxPoolLayer(IReadOnlyList<int> Shape) : Layer(Shape);
 
-/// <summary>All values of a sample in one row.</summary>
+/// <summary>Flattens all values of a sample into one row.</summary>
 /// <param name="Shape">[features].</param>
 public sealed record FlattenLayer(IReadOnlyList<int> Shape) : Layer(Shape);
 
-/// <summary>A function of every single value.</summary>
+/// <summary>Applies an activation function to each value.</summary>
 /// <param name="Function"><c>relu</c>, <c>tanh</c> or <c>sigmoid</c>.</param>
 /// <param name="Shape">Dimensions of a sample, unchanged.</param>
 public sealed record ActivationLayer(string Function, IReadOnlyList<int> Shape) : Layer(Shape);

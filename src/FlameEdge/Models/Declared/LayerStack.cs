@@ -1,6 +1,6 @@
 namespace FlameEdge.Models.Declared;
 
-/// <summary>Puts layers on top of each other and keeps count of the shape.</summary>
+/// <summary>Builds a sequence of layers and tracks the output shape.</summary>
 internal sealed class LayerStack(IReadOnlyList<int> sampleShape)
 {
     private readonly List<Layer> _layers = [];
@@ -8,7 +8,7 @@ internal sealed class LayerStack(IReadOnlyList<int> sampleShape)
 
     public IReadOnlyList<Layer> Layers => _layers;
 
-    /// <summary>A fully connected layer; flattens what it gets.</summary>
+    /// <summary>Adds a fully connected layer, and flattens its input if necessary.</summary>
     public LayerStack Linear(string name, int width)
     {
         if (_shape.Count > 1)

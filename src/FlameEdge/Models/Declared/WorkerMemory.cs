@@ -9,15 +9,14 @@ namespace FlameEdge.Models.Declared;
 /// </summary>
 internal static class WorkerMemory
 {
-    // Copies of the model's values that a worker holds as long as it runs, whichever engine trains.
-    // A trainer: parameters, gradients, the model it received, its update. An aggregator: the model, the one that is scored, and a sum of
-    // twice the width.
+    // The copies of the model's values that a worker always holds, with any engine. A trainer holds the parameters, the gradients, the
+    // received model and its update. An aggregator holds the model, the model being scored, and a sum of twice the width.
     private const int TrainerCopies = 4;
     private const int AggregatorCopies = 4;
     private const int SumCopies = 2;
     private const long Megabyte = 1_000_000;
 
-    // Each job's text is read once, and asked about for every agent and every second.
+    // Sizes are cached, because a job is parsed once but its size is needed for every agent, every second.
     private static readonly ConditionalWeakTable<ModelSpec, ModelSize> s_sizes = [];
 
     /// <summary>The minimum number of bytes that a role's worker needs; 0 if the job file does not determine it.</summary>
@@ -29,10 +28,8 @@ internal static class WorkerMemory
 
     /// <summary>Refuses a model that a role's worker cannot hold, before anything is allocated.</summary>
     /// <param name="model">The model. Its <c>Input</c> and <c>Classes</c> count if they are set.</param>
-    /// <param name="role">The role.</param>
-    /// <param name="training">How it trains.</param>
     /// <param name="availableBytes">Memory of this process; null if the worker runs on another machine.</param>
-    /// <exception cref="TopologyException">It is too large.</exception>
+    /// <exception cref="TopologyException">The model is too large.</exception>
     public static void Require(ModelSpec model, RoleSpec role, TrainingSpec training, long? availableBytes)
     {
         var size = SizeOf(model);
@@ -65,7 +62,7 @@ internal static class WorkerMemory
             _ => 0,
         };
 
-    // What the optimizer remembers of each value.
+    // The number of state values that the optimizer keeps per parameter.
     private static int SlotsOf(TrainingSpec training) =>
         training.Optimizer != OptimizerKind.Sgd ? 2
         : training.Momentum > 0 ? 1

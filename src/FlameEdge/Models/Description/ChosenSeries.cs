@@ -2,7 +2,7 @@ namespace FlameEdge.Models.Description;
 
 /// <summary>A condition of <c>rows.where</c> that chooses one of several series in a file.</summary>
 /// <param name="Column">The column that identifies the series, such as <c>tag</c>.</param>
-/// <param name="Value">What it holds in the rows of the series, such as <c>power</c>.</param>
+/// <param name="Value">The column's value in the rows of the series, such as <c>power</c>.</param>
 internal sealed record ChosenSeries(string Column, string Value)
 {
     // Such a column names where a value was measured, not what it is. A model of one machine is also used for others.

@@ -4,10 +4,10 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Models.Description;
 
 /// <summary>The common classes of several reports.</summary>
-/// <param name="Kind">What the labels are.</param>
+/// <param name="Kind">The kind of labels.</param>
 /// <param name="Names">Names of the classes, in the model's order.</param>
-/// <param name="Bands">Limits of the bands; otherwise null.</param>
-/// <param name="Warnings">What a person should look at.</param>
+/// <param name="Bands">The limits of the bands; null without bands.</param>
+/// <param name="Warnings">Warnings for the user.</param>
 internal sealed record ClassMerge(LabelKind Kind, IReadOnlyList<string> Names, IReadOnlyList<double>? Bands, IReadOnlyList<string> Warnings)
 {
     /// <summary>Merges reports whose labels are all of one kind.</summary>

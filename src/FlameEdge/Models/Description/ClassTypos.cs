@@ -11,7 +11,7 @@ internal static class ClassTypos
     // In shorter names, one letter distinguishes real classes: hot and hit, type A and type B.
     private const int ShortestName = 5;
 
-    /// <summary>A line for each pair.</summary>
+    /// <summary>Returns one warning for each such pair of names.</summary>
     public static IReadOnlyList<string> Of(IReadOnlyList<SourceReport> reports, IReadOnlyList<string> classes)
     {
         if (classes.Count > MaxClasses)

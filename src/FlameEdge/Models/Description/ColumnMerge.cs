@@ -1,12 +1,13 @@
 namespace FlameEdge.Models.Description;
 
 /// <summary>The common features of several reports.</summary>
-/// <param name="Features">In the model's order.</param>
-/// <param name="Warnings">What a person should look at.</param>
+/// <param name="Features">The features in the model's order.</param>
+/// <param name="Warnings">Warnings for the user.</param>
 internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IReadOnlyList<string> Warnings)
 {
     /// <summary>
-    /// Takes the columns that the job names, else those that more than half of the reports have, in the order of the first that has them.
+    /// Takes the columns that the job names. Otherwise, takes those that more than half of the reports have, in the order of their first
+    /// appearance.
     /// </summary>
     public static ColumnMerge Of(IReadOnlyList<SourceReport> reports)
     {

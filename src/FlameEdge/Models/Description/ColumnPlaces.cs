@@ -2,11 +2,11 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>Finds the columns of a job or a model among those of a device, which may spell them in another way.</summary>
+/// <summary>Finds the columns of a job or a model among those of a dataset, which may spell them differently.</summary>
 internal static class ColumnPlaces
 {
-    /// <summary>The place of each wanted column; -1 if the device lacks it.</summary>
-    /// <remarks>Another Unicode form or other capitals count if only one name fits, and that name is not wanted itself.</remarks>
+    /// <summary>The index of each wanted column; -1 if the dataset lacks it.</summary>
+    /// <remarks>A name in another Unicode form or letter case matches if it is the only such name and is not wanted itself.</remarks>
     public static int[] Of(IReadOnlyList<string> wanted, IReadOnlyList<string> names)
     {
         var exact = names.Index().ToLookup(static name => name.Item, static name => name.Index, StringComparer.Ordinal);

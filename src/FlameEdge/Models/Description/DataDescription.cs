@@ -94,7 +94,7 @@ public sealed record DataDescription
 
     /// <summary>Merges the reports of a job's datasets into one description of their classes and features.</summary>
     /// <param name="reports">One for each dataset, at least one.</param>
-    /// <exception cref="Diagnostics.DatasetException">All contradict each other, or no column can be learned from.</exception>
+    /// <exception cref="Diagnostics.DatasetException">All reports contradict each other, or no column can be learned from.</exception>
     public static DataDescription Of(IReadOnlyList<DataReport> reports) =>
         DescriptionMerge.Of([.. reports.Select((report, index) => new SourceReport($"{index}", report))]).Description;
 

@@ -70,7 +70,7 @@ public sealed record DataReport
     /// </summary>
     public IReadOnlyDictionary<string, string> LeftOut { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Names under <c>ignore</c> that none of its files has; null for none.</summary>
+    /// <summary>The names under <c>ignore</c> that none of the dataset's files has; null if there are none.</summary>
     [JsonInclude]
     internal IReadOnlyList<string>? AbsentIgnored { get; init; }
 

@@ -1,6 +1,9 @@
 namespace FlameEdge.Models.Description;
 
-/// <summary>How files become rows. A run keeps the rules that it began with, and a job uses those that all its agents know.</summary>
+/// <summary>
+/// The versions of the rules that turn files into rows. A run keeps the rules that it began with. A job uses rules that all its agents
+/// support.
+/// </summary>
 internal static class DataRules
 {
     /// <summary>Version 59fe7813: yes and no are texts, names are compared as written, and rows are not sorted.</summary>

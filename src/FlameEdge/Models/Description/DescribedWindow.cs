@@ -14,6 +14,6 @@ public sealed record DescribedWindow(int Samples, double? RateHz = null)
     /// <summary>The features of each of these columns, such as <c>rms</c> and <c>spectrum</c>; null for telemetry.</summary>
     public IReadOnlyList<string>? Features { get; init; }
 
-    /// <summary>True if files are cut.</summary>
+    /// <summary>True if the window is cut from files, not from telemetry.</summary>
     internal bool IsOfFiles => Step is not null;
 }

@@ -162,7 +162,7 @@ internal static class DescriptionLimits
         foreach (var label in labels ?? [])
         {
             Name(label?.Column, "label");
-            Name(label!.Unit ?? string.Empty, "unit"); // Name refuses an empty one.
+            Name(label!.Unit ?? string.Empty, "unit"); // The call of Name above rejects a null label.
             Figures(
                 label.Mean is { } mean ? [mean] : null,
                 label.Deviation is { } deviation ? [deviation] : null,

@@ -55,9 +55,8 @@ internal readonly record struct Dyadic
     }
 
     /// <summary>Reads what <see cref="ToString"/> wrote.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="largest">The number must be below two to this power, and a multiple of two to its opposite.</param>
-    /// <exception cref="FormatException">It is no such number.</exception>
+    /// <param name="largest">The number must be below 2^largest, and a multiple of 2^-largest.</param>
+    /// <exception cref="FormatException">The text is not such a number.</exception>
     public static Dyadic Parse(ReadOnlySpan<char> text, int largest)
     {
         var isNegative = text.StartsWith('-');
@@ -69,7 +68,7 @@ internal readonly record struct Dyadic
             && int.TryParse(digits[(end + 1)..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var exponent)
             && exponent >= -largest
             && exponent <= largest - (4 * (end - 1))
-            // Without the 0 the first digit carries the sign.
+            // Without the leading 0, the first digit would be read as the sign.
             && BigInteger.TryParse($"0{digits[..end]}", NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var mantissa)
             ? Of(isNegative ? -mantissa : mantissa, exponent)
             : throw new FormatException("a sum is no whole number times a power of two");

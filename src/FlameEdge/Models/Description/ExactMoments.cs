@@ -45,7 +45,7 @@ public sealed record ExactMoments
         }
     }
 
-    /// <summary>The root of the mean of the values' squares, rounded once; 0 of no values.</summary>
+    /// <summary>The root mean square of the values, rounded once; 0 without values.</summary>
     internal double RootMeanSquare => Squares.Mantissa.IsZero ? 0 : Root(Squares * Count, Count);
 
     internal Dyadic Sum { get; }
@@ -56,7 +56,7 @@ public sealed record ExactMoments
     public ExactMoments Plus(ExactMoments other) => new(checked(Count + other.Count), Sum + other.Sum, Squares + other.Squares);
 
     /// <summary>The explained share of the variance, 1 − n Σe² / (n Σy² − (Σy)²), rounded once; null if all values are equal.</summary>
-    /// <param name="errors">As many as there are values.</param>
+    /// <param name="errors">The moments of the errors, with one error per value.</param>
     internal double? ExplainedBut(ExactMoments errors)
     {
         var spread = (Squares * Count) - (Sum * Sum);
@@ -99,7 +99,7 @@ public sealed record ExactMoments
         return Round(root, isCut || root * root != whole, exponent / 2);
     }
 
-    // The quotient to at least that many bits, whether something is missing from it, and its power of two.
+    // Returns the quotient with at least the given number of bits, whether there is a remainder, and the quotient's power of two.
     private static (BigInteger Whole, bool IsCut, int Exponent) Divide(BigInteger dividend, int exponent, BigInteger divisor, int bits)
     {
         var shift = (int)(bits + 1 + divisor.GetBitLength() - dividend.GetBitLength());
@@ -119,7 +119,7 @@ public sealed record ExactMoments
         return root;
     }
 
-    // To the nearest double, to the even one on ties.
+    // Rounds to the nearest double, ties to even.
     private static double Round(BigInteger whole, bool isCut, int exponent)
     {
         var exact = (whole << 1) | (isCut ? 1 : 0);

@@ -19,7 +19,7 @@ internal sealed class ExactMomentsJson : JsonConverter<ExactMoments>
             reader.TokenType != JsonTokenType.String
             || reader.ValueSpan.Length > LongestText
             || reader.GetString()?.Split(' ') is not [var count, var sum, var squares]
-        ) // a text is never null
+        ) // GetString never returns null for a string token.
         {
             throw new JsonException("moments are a text of three numbers.");
         }

@@ -17,7 +17,7 @@ internal static class FaultText
     private static string Listed(IReadOnlyCollection<string> known) =>
         string.Join(", ", known.Take(12).Select(name => $"'{Short(name)}'")) + (known.Count > 12 ? $" and {known.Count - 12} more" : "");
 
-    /// <summary>A text from a file as a message may show it: one short line.</summary>
+    /// <summary>Shortens a text from a file to one printable line for a message.</summary>
     public static string Short(ReadOnlySpan<char> text)
     {
         var shown = text[..Math.Min(text.Length, 40)].ToArray();

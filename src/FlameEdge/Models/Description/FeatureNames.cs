@@ -3,7 +3,9 @@ namespace FlameEdge.Models.Description;
 /// <summary>Names of the features that a model takes, one for each of its inputs.</summary>
 internal static class FeatureNames
 {
-    /// <summary>In the model's order, such as <c>temperature</c>, <c>hour (sine)</c>, <c>product = steel</c>; empty for images.</summary>
+    /// <summary>
+    /// The names in the model's order, such as <c>temperature</c>, <c>hour (sine)</c>, <c>product = steel</c>; empty for images.
+    /// </summary>
     public static IReadOnlyList<string> Of(DataDescription description) => [.. description.Features.SelectMany(Of)];
 
     private static IEnumerable<string> Of(DescribedFeature feature) =>

@@ -3,7 +3,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>Finds names under <c>ignore</c> that no file of a job has. The column that was meant would be learned from.</summary>
+/// <summary>
+/// Finds names under <c>ignore</c> that no file of a job has. With such a typo, the model would learn from the column that should be
+/// ignored.
+/// </summary>
 internal static class IgnoredColumns
 {
     /// <summary>The reason under <see cref="DataReport.LeftOut"/>.</summary>
@@ -15,11 +18,10 @@ internal static class IgnoredColumns
             report.Report.LeftOut.Any(other => other.Value == Reason && other.Key.Equals(column, StringComparison.OrdinalIgnoreCase))
         );
 
-    /// <summary>Checks the names.</summary>
-    /// <param name="reports">What the datasets hold.</param>
+    /// <summary>Checks that each ignored name occurs in some file.</summary>
     /// <param name="areAll">False if some dataset has not reported. Its file may have the column.</param>
-    /// <returns>A warning in that case; null if each name is found.</returns>
-    /// <exception cref="DatasetException">All have reported, and none has the column.</exception>
+    /// <returns>A warning if a name is not found and some reports are missing; null if each name is found.</returns>
+    /// <exception cref="DatasetException">All datasets have reported, and none has the column.</exception>
     public static string? Check(IReadOnlyList<DataReport> reports, bool areAll)
     {
         string[] absent = [.. reports.SelectMany(static report => report.AbsentIgnored ?? [])];

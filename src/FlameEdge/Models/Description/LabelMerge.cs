@@ -13,11 +13,11 @@ internal static class LabelMerge
             return null;
         }
 
-        // Evaluation data have no part in a scale, unless the devices keep theirs secret.
+        // Evaluation data contribute to the scale only if the trainers keep their sums secret.
         List<DataReport> summed =
         [
             .. reports.Where(static report => !report.IsScored && report.Measured!.All(static label => label.Moments is not null)),
-        ]; // All reports are of one form.
+        ]; // All reports have the same kind of label, so Measured is not null.
         if (!(summed.Count > 0))
         {
             summed = [.. reports.Where(static report => report.IsScored)];
@@ -64,7 +64,8 @@ internal static class LabelMerge
         return
             sums.Length == 0
             || Array.Exists(sums, static sum => sum is null)
-            || sums.Aggregate(ExactMoments.None, static (total, sum) => total.Plus(sum!)) is not { Count: > 0 } moments // None is null.
+            // The previous line checked that no sum is null.
+            || sums.Aggregate(ExactMoments.None, static (total, sum) => total.Plus(sum!)) is not { Count: > 0 } moments
             ? label with
             {
                 Moments = null,

@@ -9,7 +9,7 @@ namespace FlameEdge.Models.Description;
 internal static class Lookalikes
 {
     /// <summary>A warning for each group of such names. <see cref="Spellings"/> handles names that differ only in case.</summary>
-    /// <param name="what">What the names are of, for messages: <c>class</c>, <c>column</c>.</param>
+    /// <param name="what">The kind of name, for messages: <c>class</c> or <c>column</c>.</param>
     /// <param name="names">Each name with a file that has it.</param>
     public static IEnumerable<string> Of(string what, IReadOnlyList<(string File, string Name)> names)
     {
@@ -29,8 +29,8 @@ internal static class Lookalikes
         }
     }
 
-    // Letters and digits in their plain form. What separates digits stays, since 1-2 and 12 are two names, and so does a sign at either
-    // end, as in A-.
+    // Reduces a name to plain letters and digits. Separators after digits stay, because 1-2 and 12 are different names. A sign at either
+    // end also stays, as in A-.
     private static string Core(string name)
     {
         var text = name.TrimEnd('.', ',', ';', ':', '!');

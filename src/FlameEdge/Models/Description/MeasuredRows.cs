@@ -5,7 +5,5 @@ namespace FlameEdge.Models.Description;
 /// <param name="Numbers">
 /// [rows, <see cref="MeasuredColumns.Numbers"/>], or [rows, …] of images; row-major, NaN if a value is missing.
 /// </param>
-/// <param name="Texts">
-/// For each of <see cref="MeasuredColumns.Texts"/> its texts, [rows], without blanks around them; empty if one is missing.
-/// </param>
+/// <param name="Texts">One array of [rows] trimmed texts for each of <see cref="MeasuredColumns.Texts"/>. A missing text is empty.</param>
 public sealed record MeasuredRows(int Count, float[] Numbers, IReadOnlyList<string[]> Texts);

@@ -5,7 +5,7 @@ namespace FlameEdge.Models.Description;
 /// <summary>The result of merging a job's reports.</summary>
 /// <param name="Description">The common description.</param>
 /// <param name="Refused">Datasets that cannot take part, with the reason.</param>
-/// <param name="Warnings">What a person should look at, a line each.</param>
+/// <param name="Warnings">Warnings for the user, one line each.</param>
 internal sealed record MergedData(DataDescription Description, IReadOnlyDictionary<string, string> Refused, IReadOnlyList<string> Warnings)
 {
     /// <summary>The warnings, with their quotes shortened.</summary>

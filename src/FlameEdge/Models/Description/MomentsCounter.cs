@@ -10,13 +10,13 @@ internal sealed class MomentsCounter
     // The square of a mantissa has 106 bits: 2^20 of them fit an Int128.
     private const int MaxBeforeFolding = 1 << 20;
 
-    // By the power of two of the mantissas; data has a few dozen.
+    // The sums of the mantissas for each exponent. Real data has a few dozen exponents.
     private readonly Dictionary<int, (Int128 Sum, Int128 Squares)> _byExponent = [];
     private ExactMoments _folded = ExactMoments.None;
     private int _added;
 
     /// <summary>Adds a value; a missing one (NaN) does not count.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">It is infinite.</exception>
+    /// <exception cref="ArgumentOutOfRangeException">The value is infinite.</exception>
     public void Add(double value)
     {
         if (double.IsNaN(value))

@@ -13,7 +13,7 @@ internal static class NumberText
 
     private const int MaxUnitLength = 12;
 
-    // Digits that a long holds whatever they are, and that a double holds exactly below 2^53.
+    // Any number with this many digits fits a long. It is also below 2^53, so a double holds it exactly.
     private const int MaxPlainDigits = 15;
 
     // The full-width forms of the characters '!' to '~'.
@@ -21,7 +21,7 @@ internal static class NumberText
         LastWide = '\uFF5E';
 
     /// <summary>
-    /// The common case, without groups, exponent or unit: the value is <paramref name="digits"/> / 10^<paramref name="decimals"/>.
+    /// Reads the common form, without groups, exponent or unit. The value is <paramref name="digits"/> / 10^<paramref name="decimals"/>.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool TryReadPlain(ReadOnlySpan<char> text, char mark, out long digits, out int decimals)
@@ -58,7 +58,7 @@ internal static class NumberText
             decimals = text.Length - markAt - 1;
             if (text.Length - at == 1)
             {
-                return false; // The mark alone.
+                return false; // The text is only a decimal mark.
             }
         }
 
@@ -71,11 +71,11 @@ internal static class NumberText
         return true;
     }
 
-    /// <summary>Any other form.</summary>
-    /// <param name="text">Without blanks around it.</param>
+    /// <summary>Reads a number that may have groups, an exponent or a unit.</summary>
+    /// <param name="text">The trimmed text.</param>
     /// <param name="mark">The decimal mark, <c>.</c> or <c>,</c>; the other one groups thousands.</param>
-    /// <param name="value">Finite.</param>
-    /// <param name="unit">What follows the number.</param>
+    /// <param name="value">The number, which is always finite.</param>
+    /// <param name="unit">The text after the number.</param>
     public static bool TryRead(ReadOnlySpan<char> text, char mark, out double value, out ReadOnlySpan<char> unit)
     {
         value = 0;
@@ -90,7 +90,7 @@ internal static class NumberText
         var length = 0;
         if (text is ['(', >= '0' and <= '9', .., ')'] || (text is [>= '0' and <= '9', .., '-'] && text.Contains(mark)))
         {
-            // As accounting programs write it: (12.5) or 12.5-. Without decimals it may be a grade or a list's number.
+            // Accounting programs write negative numbers as (12.5) or 12.5-. Without decimals, the text may be a grade or a list number.
             plain[length++] = '-';
             text = text.Trim("(-)");
         }
@@ -191,7 +191,7 @@ internal static class NumberText
         return end > start ? end : 0;
     }
 
-    // A k or an M would be a factor and no unit; a digit makes it a name, a date or a time; 1/min is a unit itself.
+    // A k or an M is a factor, not a unit. A digit indicates a name, a date or a time. The text 1/min is a unit as a whole.
     private static bool IsUnit(ReadOnlySpan<char> unit)
     {
         if (unit.Length > MaxUnitLength || unit[0] is '/' or '^' or '*' || unit is "k" or "M" or "AM" or "PM" or "am" or "pm")

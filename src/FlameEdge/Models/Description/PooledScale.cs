@@ -75,7 +75,8 @@ internal static class PooledScale
         var sums = new ExactMoments[width];
         for (var feature = 0; feature < width; feature++)
         {
-            sums[feature] = all.Aggregate(ExactMoments.None, (sum, one) => sum.Plus(one![feature])); // None is null: just looked at.
+            // The check above ensures that no item is null.
+            sums[feature] = all.Aggregate(ExactMoments.None, (sum, one) => sum.Plus(one![feature]));
         }
 
         return sums;

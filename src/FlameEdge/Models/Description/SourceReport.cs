@@ -4,7 +4,9 @@ namespace FlameEdge.Models.Description;
 
 /// <summary>A report with the name of its dataset.</summary>
 /// <param name="From">The dataset, as the job names it.</param>
-/// <param name="Report">What its source holds. If the rules matter, by <see cref="DataRules.Former"/>: released agents read it.</param>
+/// <param name="Report">
+/// The report. If the rules matter, it follows <see cref="DataRules.Former"/>, because agents of released versions read it.
+/// </param>
 internal sealed record SourceReport(string From, DataReport Report)
 {
     /// <summary>The report under <see cref="DataRules.Current"/>; null if the rules make no difference.</summary>

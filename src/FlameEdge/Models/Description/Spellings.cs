@@ -7,13 +7,13 @@ internal sealed class Spellings
 
     private Spellings() { }
 
-    /// <summary>Names to look at, a line each.</summary>
+    /// <summary>Warnings about similar names, one line each.</summary>
     public List<string> Warnings { get; } = [];
 
     /// <summary>Compares the names of all files.</summary>
-    /// <param name="what">What the names are of, for messages: <c>class</c>, <c>column</c>.</param>
-    /// <param name="files">Each file's names, with the rows behind them.</param>
-    /// <param name="fixedNames">Spellings that the job itself has; they win.</param>
+    /// <param name="what">The kind of name, for messages: <c>class</c> or <c>column</c>.</param>
+    /// <param name="files">Each file's names, with their row counts.</param>
+    /// <param name="fixedNames">The spellings in the job file, which take precedence.</param>
     public static Spellings Of(
         string what,
         IReadOnlyList<(string File, IReadOnlyList<ReportedClass> Names)> files,
@@ -46,7 +46,7 @@ internal sealed class Spellings
             }
 
             var name =
-                // There is at least one; of equals MaxBy takes the first.
+                // There is at least one spelling. On a tie, MaxBy takes the first.
                 stated.Count > 0
                     ? stated[0]
                     : spellings.MaxBy(spelling => alike.Where(use => use.Name == spelling).Sum(use => use.Rows))!;
@@ -59,7 +59,7 @@ internal sealed class Spellings
         return found;
     }
 
-    /// <summary>The name that counts for a spelling.</summary>
+    /// <summary>The chosen name for a spelling.</summary>
     public string this[string name] => _chosen.GetValueOrDefault(name, name);
 
     private static bool Keep(Spellings found, string what, string file, string[] spellings)

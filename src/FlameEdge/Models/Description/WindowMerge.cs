@@ -1,6 +1,6 @@
 namespace FlameEdge.Models.Description;
 
-/// <summary>The common window of reports of which some are of files with a window. Others may be of telemetry.</summary>
+/// <summary>Finds the common window of reports if some come from files with a window. The other reports may come from telemetry.</summary>
 internal static class WindowMerge
 {
     /// <summary>The first window of a file; null if no report has one.</summary>
@@ -22,7 +22,7 @@ internal static class WindowMerge
         return $"windows of {window.Samples} samples with the features [{string.Join(", ", features)}]";
     }
 
-    /// <summary>Merges the columns that are cut, so that a column which a device lacks gives one warning.</summary>
+    /// <summary>Merges the columns that are cut into windows, so that a column that a dataset lacks gives only one warning.</summary>
     public static (DescribedWindow Window, ColumnMerge Columns) Of(DescribedWindow window, IReadOnlyList<SourceReport> reports)
     {
         var cut = ColumnMerge.Of([.. reports.Select(static report => report with { Report = WithFields(report.Report) })]);
@@ -30,7 +30,7 @@ internal static class WindowMerge
         return (window with { Columns = columns }, cut with { Features = FeaturesOf(columns, window.Features ?? []) });
     }
 
-    /// <summary>All values that windows make of some columns.</summary>
+    /// <summary>The features that windows produce from the given columns.</summary>
     public static DescribedFeature[] FeaturesOf(IEnumerable<string> columns, IReadOnlyList<string> features) =>
         [.. columns.SelectMany(column => WindowNames.Of(column, features, [])).Select(Named)];
 

@@ -7,7 +7,7 @@ internal static class WindowNames
 {
     private const string Hertz = " Hz";
 
-    // What follows the field, and the feature that makes this value.
+    // Maps the part of a name after the field to the feature that produces the value.
     private static readonly Dictionary<string, string> s_features = WindowSpec
         .Known.SelectMany(static feature => EndsOf(feature).Select(end => KeyValuePair.Create(end, feature)))
         .ToDictionary(StringComparer.Ordinal);
@@ -22,7 +22,7 @@ internal static class WindowNames
             .Concat(bands.Zip(bands.Skip(1), static (from, to) => $"{from}-{to}{Hertz}"))
             .Select(end => $"{field} {end}");
 
-    /// <summary>The field of a name and its feature, or its band such as <c>4-32</c>; null if no window has such a value.</summary>
+    /// <summary>Splits a name into its field and its feature or band, such as <c>4-32</c>; null if no window has such a value.</summary>
     public static (string Field, string? Feature, string? Band)? Split(string name)
     {
         var last = name.LastIndexOf(' ');
@@ -38,11 +38,11 @@ internal static class WindowNames
         return before > 0 && name.EndsWith(Hertz, StringComparison.Ordinal) ? (name[..before], null, name[(before + 1)..last]) : null;
     }
 
-    /// <summary>The fields behind some names, each once.</summary>
+    /// <summary>The distinct fields in the given names.</summary>
     public static string[] FieldsOf(IEnumerable<string> names) =>
         [.. names.Select(static name => Split(name)?.Field).OfType<string>().Distinct(StringComparer.Ordinal)];
 
-    /// <summary>The features behind some names, each once.</summary>
+    /// <summary>The distinct features in the given names.</summary>
     public static string[] FeaturesOf(IEnumerable<string> names) =>
         [.. names.Select(static name => Split(name)?.Feature).OfType<string>().Distinct(StringComparer.Ordinal)];
 

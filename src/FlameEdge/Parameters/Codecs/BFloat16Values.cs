@@ -68,8 +68,8 @@ public sealed class BFloat16Values : ValueFormat
         return buffer;
     }
 
-    // Adding just under half of the last kept bit, and one more where that bit is odd, carries exactly when round-half-even does. A NaN
-    // must not carry into an infinity.
+    // Rounds half to even by adding just under half of the last kept bit, plus one if that bit is odd. A NaN must not carry into an
+    // infinity.
     private static Vector<uint> Rounded(Vector<uint> bits)
     {
         var rounded = (bits + new Vector<uint>(0x7FFF) + ((bits >> 16) & Vector<uint>.One)) >> 16;

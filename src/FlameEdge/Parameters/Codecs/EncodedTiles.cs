@@ -12,11 +12,11 @@ internal sealed class EncodedTiles(ReadOnlySequence<byte> body, ValueFormat form
 
     public int TileLength { get; } = LengthFor(format);
 
-    /// <summary>A tile's length: whole blocks.</summary>
+    /// <summary>The length of a tile, which is a whole number of blocks.</summary>
     public static int LengthFor(ValueFormat format) => Math.Max(format.Block, UsualLength / format.Block * format.Block);
 
     /// <summary>
-    /// Adds the values from <paramref name="start"/> on to as many in <paramref name="target"/> and returns the largest magnitude of the
+    /// Adds the values from <paramref name="start"/> on to <paramref name="target"/>, one per element. Returns the largest magnitude of the
     /// sums.
     /// </summary>
     public float AddTo(int start, Span<float> target, Span<float> buffer)

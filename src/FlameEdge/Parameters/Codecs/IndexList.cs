@@ -31,9 +31,11 @@ internal static class IndexList
     }
 
     /// <summary>
-    /// Reads as many indices as <paramref name="indices"/> holds, all below <paramref name="limit"/>; they must fill the bytes.
+    /// Fills <paramref name="indices"/>. All indices must be below <paramref name="limit"/>, and they must use all bytes.
     /// </summary>
-    /// <exception cref="PayloadException">They do not, or a gap is not written in its shortest form.</exception>
+    /// <exception cref="PayloadException">
+    /// An index is too large, the number of bytes is wrong, or a gap is not in its shortest form.
+    /// </exception>
     public static void Read(ReadOnlySpan<byte> bytes, Span<int> indices, int limit)
     {
         var at = 0;

@@ -58,7 +58,7 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
     }
 
     /// <inheritdoc/>
-    /// <remarks>In one pass: what is decoded never leaves the registers.</remarks>
+    /// <remarks>Decodes and adds in one pass, so the decoded values stay in registers.</remarks>
     public override float AddTo(ReadOnlySpan<byte> bytes, Span<float> target, Span<float> buffer)
     {
         var largest = Vector<int>.Zero;

@@ -15,7 +15,7 @@ public static class LargestValues
     /// Indices of the <paramref name="count"/> largest magnitudes, ascending; of equal magnitudes the lower index wins. NaN counts as
     /// larger than any number.
     /// </summary>
-    /// <remarks>One pass over the values; the guess that speeds it up never changes the answer.</remarks>
+    /// <remarks>Makes one pass over the values. A sample speeds up the search, but never changes the result.</remarks>
     public static int[] Find(ReadOnlySpan<float> values, int count)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(count, values.Length);
@@ -94,7 +94,7 @@ public static class LargestValues
         var found = new List<int>(bits.Length / 64);
         ref var source = ref MemoryMarshal.GetReference(bits);
 
-        // Without their sign bits magnitudes order like signed numbers, which every instruction set compares.
+        // Without their sign bits, magnitudes sort like signed integers, which every instruction set can compare.
         var mask = Vector256.Create(Magnitude);
         var below = Vector256.Create((int)least - 1);
         var i = 0;

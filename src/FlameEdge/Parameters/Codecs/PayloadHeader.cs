@@ -8,18 +8,18 @@ namespace FlameEdge.Parameters.Codecs;
 /// The first 48 bytes of every parameter payload: magic <c>FEPV</c>, format version (u16), codec (u16), model signature (32 bytes), count
 /// (u64); little-endian.
 /// </summary>
-/// <param name="Codec">Low byte: the value format; then one bit for each step before and after it.</param>
+/// <param name="Codec">The low byte is the value format. Each higher bit marks a further step of the codec.</param>
 /// <param name="Signature">The signature of the model that the values belong to.</param>
-/// <param name="Count">Values of the whole model, whatever part of them the payload carries.</param>
+/// <param name="Count">The number of values in the whole model, even if the payload carries only some of them.</param>
 public readonly record struct PayloadHeader(ushort Codec, ModelSignature Signature, ulong Count)
 {
     /// <summary>The length of the header in bytes.</summary>
     public const int Bytes = 48;
 
-    /// <summary>Set where only the largest values travel.</summary>
+    /// <summary>Set if the payload carries only the largest values.</summary>
     internal const ushort Sparse = 0x0100;
 
-    /// <summary>Set where the values are to be added to a model both sides hold.</summary>
+    /// <summary>Set if the values must be added to a model that both sides hold.</summary>
     internal const ushort Delta = 0x0200;
 
     private const ushort Version = 1;
@@ -39,7 +39,7 @@ public readonly record struct PayloadHeader(ushort Codec, ModelSignature Signatu
     }
 
     /// <summary>Reads the start of a payload.</summary>
-    /// <exception cref="PayloadException">It is too short, or of another kind or version.</exception>
+    /// <exception cref="PayloadException">The payload is too short, or of another kind or version.</exception>
     public static PayloadHeader Read(ReadOnlySequence<byte> input)
     {
         if (input.Length < Bytes)

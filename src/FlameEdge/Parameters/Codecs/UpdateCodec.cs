@@ -10,9 +10,9 @@ namespace FlameEdge.Parameters.Codecs;
 /// Encodes and decodes parameters for transfer. It can select the largest values before it applies a value format. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A payload: <see cref="PayloadHeader"/>; block length (u32) where values share a scale; for top-k the number of values and of index bytes
-/// (u32 each) and the indices; then the values. Its length follows from these, and a payload of any other length is refused before anything
-/// is allocated.
+/// A payload starts with a <see cref="PayloadHeader"/>. If values share a scale, the block length (u32) follows. For top-k, the number of
+/// values and of index bytes (u32 each) and the indices follow. The values come last. A payload whose length does not fit these fields is
+/// rejected before anything is allocated.
 /// </remarks>
 /// <param name="format">How a value is written.</param>
 /// <param name="topShare">
@@ -55,7 +55,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
     public int KeptOf(int length) =>
         topShare is { } share ? Math.Clamp((int)Math.Ceiling((decimal)share * length), Math.Min(1, length), length) : length;
 
-    /// <summary>Bytes of a payload; for top-k the most it can have.</summary>
+    /// <summary>The size of a payload in bytes; for top-k, its maximum size.</summary>
     public long LargestBytesOf(int length) => Prefix + format.BytesOf(KeptOf(length)) + (topShare is null ? 0 : 5L * KeptOf(length));
 
     /// <summary>Appends a payload of <paramref name="values"/>.</summary>
@@ -128,7 +128,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         ArrayPool<float>.Shared.Return(change);
     }
 
-    /// <summary>SHA-256, in lower-case hex, of the values a reader of a whole model's payload will hold.</summary>
+    /// <summary>The SHA-256 of the decoded values of a whole model's payload, in lower-case hex.</summary>
     /// <exception cref="PayloadException">As for <see cref="Decode"/>.</exception>
     public string HashOfDecoded(ReadOnlySequence<byte> input, ParameterLayout layout)
     {
@@ -152,7 +152,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
     }
 
     /// <summary>Reads the layout of a whole model's payload. Only the signature and the length are known.</summary>
-    /// <exception cref="PayloadException">It is no payload of this codec, or claims more values than it holds.</exception>
+    /// <exception cref="PayloadException">The payload is not of this codec, or claims more values than it holds.</exception>
     public ParameterLayout LayoutOf(ReadOnlySequence<byte> input)
     {
         var header = PayloadHeader.Read(input);
@@ -173,9 +173,9 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
 
     /// <summary>Decodes one set of values. Values that were not sent are zero, and all values are finite.</summary>
     /// <exception cref="PayloadException">
-    /// The bytes are not such a set: foreign, truncated, too long, or not finite. What <paramref name="values"/> hold then is undefined.
+    /// The payload is of another kind, truncated or too long, or a value is not finite. <paramref name="values"/> is then undefined.
     /// </exception>
-    /// <exception cref="ModelMismatchException">They belong to a model of another layout.</exception>
+    /// <exception cref="ModelMismatchException">The payload belongs to a model of another layout.</exception>
     public void Decode(ReadOnlySequence<byte> input, ParameterLayout layout, Span<float> values)
     {
         layout.RequireLength(values);
@@ -206,9 +206,9 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         DecodeTiles(tiles, values, isAdded: true);
     }
 
-    /// <summary>Adds weight · values to a sum, straight from the payload; all of them, or none.</summary>
-    /// <exception cref="PayloadException">As for <see cref="Decode"/>; the sum is as it was.</exception>
-    /// <exception cref="ModelMismatchException">As for <see cref="Decode"/>; the sum is as it was.</exception>
+    /// <summary>Adds weight · values to a sum, directly from the payload. It adds all values or none.</summary>
+    /// <exception cref="PayloadException">As for <see cref="Decode"/>. The sum is unchanged.</exception>
+    /// <exception cref="ModelMismatchException">As for <see cref="Decode"/>. The sum is unchanged.</exception>
     public SumRefusal Fold(ReadOnlySequence<byte> input, ParameterLayout layout, long weight, ExactSum sum)
     {
         var (indices, tiles) = Open(input, layout);

@@ -18,21 +18,24 @@ public abstract class ValueFormat
     /// <summary>The number of values that share a scale and must be read together; 1 if each value is independent.</summary>
     public virtual int Block => 1;
 
-    /// <summary>Bytes of <paramref name="count"/> values.</summary>
+    /// <summary>The encoded size of <paramref name="count"/> values, in bytes.</summary>
     public abstract long BytesOf(int count);
 
     /// <summary>
-    /// Writes values; <paramref name="bytes"/> has exactly their size. All but the last call of a run write whole blocks.
+    /// Writes values to <paramref name="bytes"/>, which has exactly their size. Only the last part of a payload may end with an incomplete
+    /// block.
     /// </summary>
     public abstract void Write(ReadOnlySpan<float> values, Span<byte> bytes);
 
-    /// <summary>Reads as many values as <paramref name="buffer"/> holds, into it or, where the bytes are the values, in place.</summary>
+    /// <summary>
+    /// Reads as many values as <paramref name="buffer"/> holds. Returns the buffer, or the bytes themselves if they need no decoding.
+    /// </summary>
     /// <exception cref="PayloadException">The bytes are not what <see cref="Write"/> writes.</exception>
     public abstract ReadOnlySpan<float> Read(ReadOnlySpan<byte> bytes, Span<float> buffer);
 
     /// <summary>
-    /// Adds values to as many in <paramref name="target"/>, each sum rounded once, and returns the largest magnitude of the sums;
-    /// <paramref name="buffer"/> has room for them.
+    /// Adds the decoded values to <paramref name="target"/>, rounding each sum once, and returns the largest magnitude of the sums.
+    /// <paramref name="buffer"/> has room for the decoded values.
     /// </summary>
     /// <exception cref="PayloadException">The bytes are not what <see cref="Write"/> writes.</exception>
     public virtual float AddTo(ReadOnlySpan<byte> bytes, Span<float> target, Span<float> buffer) =>

@@ -12,12 +12,10 @@ namespace FlameEdge.Telemetry.Collecting;
 /// Every fifth answer of a class is held out with all its rows. Neighbouring windows are near copies, so they must not be split between
 /// training and scoring.
 /// </remarks>
-/// <param name="state">Where they are kept.</param>
-/// <param name="dataset">The telemetry dataset.</param>
 /// <param name="form">The present meaning of a row's values. Rows of other settings are read by the names of their values.</param>
 internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form)
 {
-    /// <summary>Rows of a class; fewer where rows are very long.</summary>
+    /// <summary>The maximum number of rows per class. The limit is lower if rows are very long.</summary>
     public const int MaxPerClass = 200;
 
     /// <summary>The collection of answers, by dataset. Each document is also a file beside the database.</summary>
@@ -49,11 +47,11 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
     public async Task<IReadOnlyList<StoredAnswer>> OfDeviceAsync(string level, CancellationToken cancellationToken) =>
         [.. (await LoadAsync(cancellationToken)).Answers.Where(answer => answer.Device == level)];
 
-    /// <summary>Keeps an answer in the place of earlier ones for the same time; durable on completion.</summary>
-    /// <param name="answer">The answer. Without a class it only takes the place of others.</param>
-    /// <param name="rows">What the device showed at that time.</param>
+    /// <summary>Stores an answer durably. It replaces earlier answers for the same time.</summary>
+    /// <param name="answer">The answer. Without a class, it only removes earlier answers.</param>
+    /// <param name="rows">The device's windows of that time.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
-    /// <returns>How many of the rows are kept: the answers of a class share its room.</returns>
+    /// <returns>The number of rows kept. All answers of a class share one limit.</returns>
     public async Task<int> PutAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> rows, CancellationToken cancellationToken)
     {
         var stored = await LoadAsync(cancellationToken);
@@ -101,7 +99,7 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
         bool IsMeant(long time) => time >= from && time <= to;
     }
 
-    /// <summary>The windows of a device without those in the time of an answer with another class.</summary>
+    /// <summary>Returns a device's windows, except those in the period of an answer with another class.</summary>
     public async Task<IReadOnlyList<HistoryRow>> FreeForAsync(
         string name,
         string level,
@@ -170,7 +168,7 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
                 .OfType<float[]>(),
         ];
 
-    // What is damaged is left out: it must not stop a monitor.
+    // Damaged answers are left out, because they must not stop a monitor.
     private async Task<StoredAnswers> LoadAsync(CancellationToken cancellationToken)
     {
         try
@@ -197,7 +195,7 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
     }
 }
 
-/// <summary>A row that people have given a class.</summary>
+/// <summary>A row that people have labelled.</summary>
 /// <param name="Values">Its features; NaN if a value is missing.</param>
 /// <param name="Class">The class by name.</param>
 internal sealed record LabelledRow(float[] Values, string Class);

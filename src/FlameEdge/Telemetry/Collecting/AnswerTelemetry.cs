@@ -6,9 +6,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Puts the rows that people have given a class beside those of a reservoir. Not thread-safe.</summary>
-/// <param name="state">Where they are kept.</param>
-/// <param name="settings">The dataset.</param>
+/// <summary>Combines the rows that people have labelled with those of a reservoir. Not thread-safe.</summary>
 internal sealed class AnswerTelemetry(IStateStore state, TelemetrySettings settings)
 {
     private readonly AnswerRows _people = new(state, settings.Name, RowForm.Of(settings));

@@ -24,7 +24,9 @@ internal sealed class ArrivalClock(TimeProvider time)
     }
 
     /// <summary>Continues from a stored moment.</summary>
-    /// <returns>The seconds since then. They are not sure after a reboot: a computer without a battery starts with an old date.</returns>
+    /// <returns>
+    /// The seconds since that moment. They are uncertain after a reboot, because a computer without a battery starts with an old date.
+    /// </returns>
     public (double Seconds, bool IsSure) Restore(BinaryReader reader)
     {
         var then = reader.ReadDouble();

@@ -1,12 +1,14 @@
 namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>The devices of a dataset. Times are seconds on the clock of arrivals.</summary>
-/// <param name="most">Further devices are dropped.</param>
-/// <param name="create">Makes a device of its name.</param>
-/// <param name="removed">Takes a device that has lost its place.</param>
+/// <param name="most">The maximum number of devices. Further devices are dropped.</param>
+/// <param name="create">Creates a device from its name.</param>
+/// <param name="removed">Called when a device loses its place.</param>
 internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> create, Action<TelemetryDevice> removed)
 {
-    /// <summary>Longer than the pause of a sensor that reports once a day.</summary>
+    /// <summary>
+    /// The seconds of silence after which a device counts as gone. This is longer than the pause of a sensor that reports once a day.
+    /// </summary>
     public const double GoneAfter = 25 * 3600;
 
     // A message from a device without a place checks at most this many places. The next such message continues the search.
@@ -37,7 +39,9 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
     /// <summary>True for a device that has had the fields, also before a restart.</summary>
     public bool Knows(string name) => _devices.ContainsKey(name) || Observer?.Knows(name) == true;
 
-    /// <summary>The devices that a topic with this name is about: the device of that name, and those that messages name under it.</summary>
+    /// <summary>
+    /// The devices that belong to a name from a topic: the device of that name, and those that the topic's messages name.
+    /// </summary>
     public IEnumerable<TelemetryDevice> Under(string name)
     {
         IEnumerable<TelemetryDevice> named = _byTopic.GetValueOrDefault(name) ?? [];
@@ -74,7 +78,7 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
         return device;
     }
 
-    /// <summary>Gives a device from before the agent's start its place again, if one is free.</summary>
+    /// <summary>Restores a device from an earlier run of the agent, if a place is free.</summary>
     public void Restore(TelemetryDevice device)
     {
         if (_devices.Count < most && _devices.TryAdd(device.Name, device))
@@ -83,7 +87,7 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
         }
     }
 
-    /// <summary>Notes a device that has no place here, or none in the monitor.</summary>
+    /// <summary>Records a device that was refused because the dataset or the monitor is full.</summary>
     public void Refuse(string name, double now)
     {
         if (_devices.TryGetValue(name, out var device))

@@ -4,11 +4,10 @@ using FlameEdge.Telemetry.Readings;
 namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Makes windows of each device's ordered readings, and passes them on. Not thread-safe.</summary>
-/// <param name="settings">The dataset.</param>
 /// <param name="fields">The fields of a sample.</param>
 /// <param name="rows">Takes the windows.</param>
 /// <param name="drops">Counts what is not used.</param>
-/// <param name="recent">Counts readings that are lost after they were taken in.</param>
+/// <param name="recent">Counts readings that are lost after they were accepted.</param>
 internal sealed class DeviceReadings(
     TelemetrySettings settings,
     IReadOnlyList<string> fields,
@@ -17,17 +16,17 @@ internal sealed class DeviceReadings(
     RecentLosses recent
 )
 {
-    // Late readings belong to one backlog while they are at most this many steps apart, and arrive within so many seconds.
+    // Late readings form one backlog if they are at most BacklogSteps steps apart and arrive within BacklogSeconds.
     private const int BacklogSteps = 4;
     private const double BacklogSeconds = 60;
 
     private readonly bool[] _isOwn = [.. fields.Select(settings.Topics.ContainsKey)];
     private readonly List<SampleWindow> _complete = [];
 
-    /// <summary>Windows that were given up because messages were missing.</summary>
+    /// <summary>The number of windows that were discarded because messages were missing.</summary>
     public long Gaps { get; private set; }
 
-    /// <summary>A device that has sent nothing yet.</summary>
+    /// <summary>Creates the state of a new device.</summary>
     public TelemetryDevice Create(string name) =>
         new(name)
         {
@@ -46,7 +45,7 @@ internal sealed class DeviceReadings(
     {
         NoteRise(device, field, value, message.Arrival);
 
-        // The arrival of a retained value is not its time.
+        // The arrival time of a retained value is not the time of its measurement.
         value = device.Counters[field]?.Of(message.IsRetained ? double.NaN : value, message.Arrival, isArrival: true) ?? value;
         if (device.Latest.Take(field, value, isReading: true) is { } sample && settings.Filter.Length == 0)
         {
@@ -169,7 +168,7 @@ internal sealed class DeviceReadings(
 
     private void CountGap(TelemetryDevice device, int lost, TimedReading reading)
     {
-        // The agent was away. That is no fault of the sensor, and those readings are not among the recent ones.
+        // The agent was not running. The gap is not the sensor's fault, and the lost readings do not count as recent.
         if (device.IsRestored)
         {
             drops.Count(DropReason.Gap, lost);

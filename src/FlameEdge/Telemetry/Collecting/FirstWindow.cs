@@ -2,11 +2,10 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Words for a dataset that has no window yet.</summary>
+/// <summary>Builds the status text of a dataset that has no complete window yet.</summary>
 internal static class FirstWindow
 {
-    /// <summary>How far the first window is; null if none has begun.</summary>
-    /// <param name="settings">The dataset.</param>
+    /// <summary>Describes the progress of the first window; null if none has begun.</summary>
     /// <param name="filled">How full the fullest open window is, from 0 to 1.</param>
     public static string? Progress(TelemetrySettings settings, double filled)
     {

@@ -1,7 +1,7 @@
 namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Detects that a dataset as a whole is impaired. It logs one line when this begins and one when it ends.</summary>
-/// <param name="drops">Takes the lines.</param>
+/// <param name="drops">Logs the lines.</param>
 /// <param name="places">The dataset's devices.</param>
 internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
 {
@@ -12,7 +12,7 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
     /// <summary>The counts of recent readings that were used or lost.</summary>
     public RecentLosses Recent { get; } = new();
 
-    /// <summary>Why the dataset is not seen; null while it is. The text stays the same while its cause lasts.</summary>
+    /// <summary>Why the dataset is impaired; null if it is not. The text stays the same while its cause lasts.</summary>
     public string? Impairment { get; private set; }
 
     /// <summary>Why devices are dropped; null while all have a place.</summary>
@@ -30,10 +30,11 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
     /// <summary>Counts a message of a sender that has never had any of the fields.</summary>
     public void CountForeignMessage() => _foreignMessages++;
 
-    /// <summary>Judges the present counts. True if <see cref="Impairment"/> has changed.</summary>
+    /// <summary>Evaluates the current counts. True if <see cref="Impairment"/> has changed.</summary>
     public bool Update()
     {
-        // It begins above a half and ends below a quarter, so a share near one limit does not switch it on and off.
+        // The impairment begins when more than half of the readings are lost, and ends below a quarter. A share near one limit then does
+        // not switch it on and off.
         if (_dropping is null && Recent.Count >= RecentLosses.Enough && 2 * Recent.Lost > Recent.Count)
         {
             _dropping = $"most recent messages are dropped, the last as '{Recent.Reason.Name}'";

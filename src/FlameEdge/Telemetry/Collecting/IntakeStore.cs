@@ -12,7 +12,7 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
     private readonly PacedDocument _readings = new(state, $"{settings.Name}.readings", time);
     private readonly PacedDocument _births = new(state, $"{settings.Name}.births", time);
 
-    // Open windows mean the same with any number of places.
+    // The hash omits maxDevices, because that limit does not change the meaning of open windows.
     private readonly ulong _settings = XxHash3.HashToUInt64(
         JsonSerializer.SerializeToUtf8Bytes(settings.WithMaxDevices(null), TelemetryJson.Default.TelemetrySettings)
     );
@@ -51,9 +51,9 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
         }
     }
 
-    /// <summary>Writes what has changed and is due.</summary>
+    /// <summary>Saves the documents that have changed and are due.</summary>
     /// <param name="rows">How many rows were made so far.</param>
-    /// <param name="isEnding">True for the last save, which is always due and holds more.</param>
+    /// <param name="isEnding">True for the last save, which is always due and stores more details.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task SaveAsync(long rows, bool isEnding, CancellationToken cancellationToken)
     {
@@ -106,7 +106,7 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
         var away = intake.Clock.Restore(reader);
         var taken = reader.ReadBytes(reader.ReadCount());
 
-        // Rows that were stored later have brought a newer list.
+        // If rows were stored after this document, a newer list of taken readings was stored with them.
         if (rows >= storedRows)
         {
             intake.Taken.Restore(taken);

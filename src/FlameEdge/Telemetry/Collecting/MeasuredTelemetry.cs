@@ -4,15 +4,14 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Rows whose labels are measured values, as datasets and reports have them.</summary>
+/// <summary>Converts rows whose labels are measured values to datasets and reports.</summary>
 internal static class MeasuredTelemetry
 {
     /// <summary>The rows as they were measured, without a scale.</summary>
-    /// <param name="settings">Their dataset.</param>
-    /// <param name="rows">In the order in which they got their labels.</param>
+    /// <param name="rows">The rows, in the order in which they got their labels.</param>
     public static Dataset DatasetOf(TelemetrySettings settings, IReadOnlyList<TelemetryRow> rows)
     {
-        var terms = NumberLabelRules.Of(settings)!; // The labels are measured values.
+        var terms = NumberLabelRules.Of(settings)!; // The labels are measured values, so the rules are not null.
         var labels = terms.Labels;
         return new(
             settings.Name,
@@ -22,7 +21,7 @@ internal static class MeasuredTelemetry
             new int[rows.Count]
         )
         {
-            Measured = new(rows.SelectMany(static row => row.Values!).ToArray(), []) // Rows of such datasets have them.
+            Measured = new(rows.SelectMany(static row => row.Values!).ToArray(), []) // Every row of such a dataset has values.
             {
                 Labels =
                 [
@@ -37,17 +36,16 @@ internal static class MeasuredTelemetry
         };
     }
 
-    /// <summary>The labels of a report, with the sums that make their common scale where none is given.</summary>
-    /// <param name="settings">The dataset.</param>
-    /// <param name="measured">The values of its rows.</param>
-    /// <param name="rows">Which of them.</param>
+    /// <summary>The labels for a report. A label without a given scale includes the sums for the common scale.</summary>
+    /// <param name="measured">The measured values of all rows.</param>
+    /// <param name="rows">The indices of the rows to sum.</param>
     public static DescribedLabel[] LabelsOf(TelemetrySettings settings, MeasuredLabels measured, int[] rows) =>
         [
             .. NumberLabelRules
                 .Of(settings)!
                 .Labels.Select(
                     (label, at) =>
-                        new DescribedLabel // As above.
+                        new DescribedLabel // The labels are measured values, so the rules are not null.
                         {
                             Column = label.Column,
                             Unit = label.Unit,

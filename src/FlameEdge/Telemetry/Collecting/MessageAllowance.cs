@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>A token bucket that holds one minute of messages. It lets a gateway send its backlog after an outage.</summary>
+/// <summary>A token bucket that holds one minute of messages. It lets a sender deliver its backlog after an outage.</summary>
 /// <param name="perSecond">Messages a second.</param>
 internal sealed class MessageAllowance(double perSecond)
 {
@@ -9,7 +9,7 @@ internal sealed class MessageAllowance(double perSecond)
     private double _left = double.PositiveInfinity;
     private double _filledAt;
 
-    /// <summary>Takes one message out; false if none is left.</summary>
+    /// <summary>Takes the token for one message; false if none is left.</summary>
     /// <param name="now">Seconds on a monotonic clock.</param>
     public bool TryTake(double now)
     {

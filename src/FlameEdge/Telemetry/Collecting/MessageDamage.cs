@@ -3,7 +3,7 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <summary>A defect of a message that does not concern its fields.</summary>
 internal enum MessageDamage
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>The message has no such defect.</summary>
     None,
 
     /// <summary>The message is not in the dataset's format, or is too large.</summary>

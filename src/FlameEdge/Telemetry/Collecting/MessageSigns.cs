@@ -2,8 +2,7 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Finds what a message brought of each field. Fields that only labels need have no sign.</summary>
-/// <param name="settings">The dataset.</param>
+/// <summary>Finds which fields a message contained, with or without a value. Fields that only labels need are ignored.</summary>
 internal sealed class MessageSigns(TelemetrySettings settings)
 {
     private readonly bool[] _isShared = [.. settings.Fields.Select(field => !settings.Topics.ContainsKey(field))];

@@ -2,10 +2,12 @@ namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Passes the reports on <c>offlineTopic</c> to the monitor. Names are those that the topics give.</summary>
 /// <param name="places">The dataset's devices, and their monitor.</param>
-/// <param name="mostNames">Reports that are remembered. The topic also brings those of devices that are not in this dataset.</param>
+/// <param name="mostNames">
+/// The maximum number of reports kept. The topic also carries reports of devices that are not in this dataset.
+/// </param>
 internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
 {
-    // True while the device is offline; false once it has sent again without taking its report back.
+    // True while the device is offline; false once it has sent readings again without reporting that it is online.
     private readonly Dictionary<string, bool> _reported = new(StringComparer.Ordinal);
 
     /// <summary>Takes a report.</summary>
@@ -17,7 +19,7 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
             return;
         }
 
-        // The broker repeats a retained report at each connection, also one that the device's readings have disproved.
+        // The broker repeats a retained report at each connection, even if the device has sent readings since.
         var isKnown = _reported.TryGetValue(name, out var isStillOffline);
         if (isRetained && isKnown && !isStillOffline)
         {

@@ -4,7 +4,7 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <remarks>A period lasts a minute and has 20 readings at least, so that neither a short burst nor a single reading decides.</remarks>
 internal sealed class RecentLosses
 {
-    /// <summary>Readings from which a share means something.</summary>
+    /// <summary>The minimum number of readings for a meaningful share.</summary>
     public const int Enough = 20;
 
     private const double LeastPeriodSeconds = 60;
@@ -39,10 +39,10 @@ internal sealed class RecentLosses
         }
     }
 
-    /// <summary>Counts readings that were taken in.</summary>
+    /// <summary>Counts readings that were accepted.</summary>
     public void Use(long count) => _used += count;
 
-    /// <summary>Counts readings that were not taken in.</summary>
+    /// <summary>Counts readings that were rejected.</summary>
     public void Lose(DropReason reason, long count = 1)
     {
         _lost += count;

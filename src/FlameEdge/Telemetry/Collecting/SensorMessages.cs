@@ -3,9 +3,7 @@ using FlameEdge.Telemetry.Readings;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Passes what was read of a message to its devices and to the monitor, and counts what is not used. Not thread-safe.</summary>
-/// <param name="settings">The dataset.</param>
-/// <param name="places">Its devices.</param>
+/// <summary>Passes the content of a message to its devices and to the monitor, and counts what is not used. Not thread-safe.</summary>
 /// <param name="readings">Takes the ordered readings.</param>
 /// <param name="offline">The devices' reports that they are offline.</param>
 /// <param name="drops">Counts what is not used.</param>
@@ -58,11 +56,10 @@ internal sealed class SensorMessages(
         }
     }
 
-    /// <summary>Takes a device that a message names without a sample. False for another kind of device.</summary>
-    /// <param name="message">The message.</param>
-    /// <param name="name">The device.</param>
-    /// <param name="signs">What the message had of its fields.</param>
-    /// <param name="damage">What else is wrong with the message.</param>
+    /// <summary>Handles a message that names a device but has no sample. Returns false if the sender is another kind of device.</summary>
+    /// <param name="name">The device's name.</param>
+    /// <param name="signs">The fields that the message contained.</param>
+    /// <param name="damage">Any other defect of the message.</param>
     /// <param name="reason">Why the message is lost, if it is.</param>
     public bool TakeWithoutSample(ArrivedMessage message, string name, FieldSigns signs, MessageDamage damage, DropReason reason)
     {
@@ -116,7 +113,7 @@ internal sealed class SensorMessages(
             }
             else if (!device.Order.TryAdd(reading, _due))
             {
-                // It is no sign of life either: a gateway may repeat the last reading of a dead sensor.
+                // A repeated reading does not show that the device is alive: a sender may repeat the last reading of a dead sensor.
                 drops.Count(DropReason.Repeated);
                 continue;
             }

@@ -22,7 +22,7 @@ internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnl
             .DefaultIfEmpty()
             .Max();
 
-    /// <summary>Other answers in the place of these.</summary>
+    /// <summary>A copy with other forms and answers. It keeps the highest number of each class.</summary>
     public StoredAnswers With(Dictionary<string, RowForm> forms, IReadOnlyList<StoredAnswer> answers)
     {
         var all = this with { Answers = [.. Answers, .. answers] };

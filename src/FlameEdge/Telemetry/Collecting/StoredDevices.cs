@@ -1,17 +1,16 @@
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Writes and reads what a dataset knows of its devices: open windows, last values, and the times of the last readings.</summary>
-/// <param name="places">The devices.</param>
-/// <param name="create">Makes a device of its name.</param>
+/// <summary>Writes and reads the state of a dataset's devices: open windows, last values, and the times of the last readings.</summary>
+/// <param name="create">Creates a device from its name.</param>
 /// <param name="labels">The class that each device shows.</param>
 internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryDevice> create, WindowLabels labels)
 {
-    // A stop happens once, so it may write much more than a save that recurs. The sizes are for all devices together.
+    // The save at a stop happens once, so it may write much more than a periodic save. The sizes are for all devices together.
     private const long WindowBytesAtStop = 4 << 20;
     private const long WindowBytesMeanwhile = 256 << 10;
     private const int TimesAtStop = 65_536;
 
-    // For each device: enough for its rhythm, and for the repeats after a reconnect.
+    // The number of times stored per device. It is enough to find the usual interval, and to detect repeats after a reconnect.
     private const int TimesMeanwhile = 16;
 
     /// <summary>Readings that are in no window yet.</summary>
@@ -45,9 +44,8 @@ internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryD
         }
     }
 
-    /// <summary>Gives all stored devices their places, or none if the bytes end early.</summary>
-    /// <param name="reader">The bytes.</param>
-    /// <param name="isTimeSure">False if the clock of arrivals may have missed some of the time since they were written.</param>
+    /// <summary>Restores all stored devices, or none if the bytes end early.</summary>
+    /// <param name="isTimeSure">False if the clock of arrivals may have missed some time since the devices were stored.</param>
     public void Restore(BinaryReader reader, bool isTimeSure)
     {
         var devices = Enumerable.Range(0, reader.ReadCount()).Select(_ => Read(reader, isTimeSure)).ToList();

@@ -8,7 +8,7 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <summary>
 /// Remembers a hash of each topic's last message. A broker repeats retained messages at every connection, but a reading must count once.
 /// </summary>
-/// <param name="mostTopics">Topics that are remembered; retained messages of further ones are not counted at all.</param>
+/// <param name="mostTopics">The maximum number of topics remembered. Retained messages of further topics are ignored.</param>
 internal sealed class TakenReadings(int mostTopics)
 {
     private const int EntryBytes = 2 * sizeof(ulong);
@@ -33,7 +33,7 @@ internal sealed class TakenReadings(int mostTopics)
         return false;
     }
 
-    /// <summary>All of them, 16 bytes each.</summary>
+    /// <summary>Serializes all hashes, with 16 bytes per topic.</summary>
     public byte[] ToBytes()
     {
         var bytes = new byte[_last.Count * EntryBytes];

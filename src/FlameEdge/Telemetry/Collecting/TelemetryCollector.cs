@@ -19,12 +19,13 @@ namespace FlameEdge.Hosting.Telemetry;
 /// counts.
 /// </remarks>
 /// <param name="feed">The sensors' messages.</param>
-/// <param name="state">Where rows are kept.</param>
-/// <param name="time">The clock.</param>
-/// <param name="tell">Receives a line for each kind of thing that is refused or lost, for logs and events.</param>
+/// <param name="state">The store for the rows.</param>
+/// <param name="tell">Receives one line for each kind of rejected or lost data, for logs and events.</param>
 public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeProvider time, Action<string> tell) : IAsyncDisposable
 {
-    /// <summary>Windows that a live site needs for the common scale. Fewer would give the scale of a moment.</summary>
+    /// <summary>
+    /// The number of windows that a live site needs for the common scale. Fewer windows would describe only a short moment.
+    /// </summary>
     internal const int EnoughForScale = 30;
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
@@ -87,7 +88,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         }
     }
 
-    /// <summary>Sets the learner of a dataset's later windows, through all changes of its settings. Null removes it.</summary>
+    /// <summary>
+    /// Sets the learner that receives a dataset's later windows, even after its settings change. Null removes the learner.
+    /// </summary>
     internal async Task FollowAsync(DatasetId dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
     {
         using (await _gate.EnterAsync(cancellationToken))
@@ -135,7 +138,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         }
     }
 
-    /// <summary>Hands the dataset's learner what people have answered.</summary>
+    /// <summary>Passes people's answers to the dataset's learner.</summary>
     internal Task PassAnswersAsync(DatasetId dataset, CancellationToken cancellationToken) =>
         Find(dataset)?.PassAnswersAsync(cancellationToken) ?? Task.CompletedTask;
 
@@ -160,10 +163,10 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <summary>False while a dataset's subscription has failed. Missing messages then do not mean that its devices are silent.</summary>
     internal bool IsReading(string dataset) => Array.Find(_running, one => one.Source.Settings.Name == dataset)?.Source.IsReading != false;
 
-    /// <summary>Whether a dataset of this name is collected here.</summary>
+    /// <summary>True if a dataset of this name is collected here.</summary>
     public bool Has(DatasetId dataset) => Find(dataset) is not null;
 
-    /// <summary>The figures of all datasets.</summary>
+    /// <summary>Returns the collection statistics of all datasets.</summary>
     public async Task<IReadOnlyList<TelemetryStatus>> StatusAsync(CancellationToken cancellationToken) =>
         await Task.WhenAll(_running.Select(one => one.Source.StatusAsync(cancellationToken)));
 
@@ -254,7 +257,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                     + $"({string.Join(", ", NumberLabelRules.Of(source.Settings)!.Labels.Select(static label => label.Column))})"
                     + (dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")
                     + " give the dataset 'classes' in the section telemetry of the agent's configuration"
-        ); // They are measured.
+        ); // The labels are measured values in this branch, so the rules are not null.
     }
 
     private static DatasetException Unknown(DatasetSpec dataset) =>

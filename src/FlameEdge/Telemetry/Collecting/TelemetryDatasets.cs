@@ -45,7 +45,8 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
 
         // People may have added a class after the job's classes were agreed.
         Predicate<string>? isOfJob = description is { Classes: var agreed } ? name => IndexOf(agreed, name) >= 0 : null;
-        var (settings, rows) = await collector!.RowsAsync(dataset, patience, isOfJob, cancellationToken); // As above.
+        // The collector is not null, because it collects this dataset.
+        var (settings, rows) = await collector!.RowsAsync(dataset, patience, isOfJob, cancellationToken);
         description ??= settings.LearnsNumbers ? TelemetryReports.DescriptionOf(dataset, settings, rows) : null;
         return new(
             description is null ? _loader.Load(dataset, rows) : _loader.Load(dataset, Arrange(rows, settings, description), description),

@@ -11,13 +11,13 @@ internal sealed class TelemetryDevice(string name)
     /// <summary>Its name as a topic level, for datasets without a monitor.</summary>
     public string Level { get; } = DeviceName.LevelOf(name);
 
-    /// <summary>The name that its topic gives. It differs if messages name their devices.</summary>
+    /// <summary>The device name from the topic. It differs from the full name if messages name their devices.</summary>
     public string TopicName { get; set; } = name;
 
     /// <summary>When its last message came, in seconds on the clock of arrivals.</summary>
     public double LastMessageAt { get; set; }
 
-    /// <summary>Its last messages in a row that had none of the fields.</summary>
+    /// <summary>The number of consecutive recent messages that had none of the fields.</summary>
     public long WithoutFields { get; set; }
 
     /// <summary>True while its open window has only readings from before the agent's start.</summary>
@@ -29,18 +29,18 @@ internal sealed class TelemetryDevice(string name)
     /// <summary>The last value of each field.</summary>
     public required LatestValues Latest { get; init; }
 
-    /// <summary>The observer that needs none of its single readings any more.</summary>
+    /// <summary>The observer that needs no more single readings of this device.</summary>
     public IWindowObserver? Previewed { get; set; }
 
-    /// <summary>[fields], null for a field that is no counter.</summary>
+    /// <summary>The rate of each counter: [fields]. Null for a field that is not a counter.</summary>
     public required CounterRate?[] Counters { get; init; }
 
-    /// <summary>[fields], null for a counter and for a field that only labels need.</summary>
+    /// <summary>Detects fields that only rise: [fields]. Null for a counter, and for a field that only labels need.</summary>
     public required RisingField?[] Rising { get; init; }
 
     /// <summary>Its open window.</summary>
     public required IWindowCutter Windows { get; init; }
 
-    /// <summary>The open window of readings that are too late for the other, and the last of them; null for none.</summary>
+    /// <summary>A second open window, for readings that are too late for the main one, with its last reading; null for none.</summary>
     public (IWindowCutter Windows, TimedReading Last)? Backlog { get; set; }
 }

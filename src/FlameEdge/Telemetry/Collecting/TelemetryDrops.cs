@@ -4,10 +4,10 @@ namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Counts what is dropped by reason and field, and reports the first of each kind.</summary>
 /// <param name="dataset">The dataset's name, for the reports.</param>
-/// <param name="report">Takes the reports.</param>
+/// <param name="report">Receives the reports.</param>
 internal sealed class TelemetryDrops(string dataset, Action<string> report)
 {
-    // Kinds of warnings may be named by what devices send.
+    // The number of warnings is limited, because their keys may contain text from devices.
     private const int MaxWarnings = 1024;
     private readonly Dictionary<string, long> _byReason = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _byField = new(StringComparer.Ordinal);
@@ -19,10 +19,9 @@ internal sealed class TelemetryDrops(string dataset, Action<string> report)
     /// <summary>Counts by reason and field, such as <c>malformed temperature</c>.</summary>
     public IReadOnlyDictionary<string, long> ByField => new Dictionary<string, long>(_byField, StringComparer.Ordinal);
 
-    /// <summary>Counts something that is dropped, and reports the first.</summary>
-    /// <param name="reason">Why.</param>
-    /// <param name="field">The field it is about; empty for none.</param>
-    /// <param name="why">What came, where, and the remedy: a sentence without its full stop.</param>
+    /// <summary>Counts a drop, and reports the first drop of each reason and field.</summary>
+    /// <param name="field">The affected field; empty for none.</param>
+    /// <param name="why">A sentence without a full stop that describes what arrived, where, and the remedy.</param>
     /// <param name="count">How often it happened.</param>
     public void Add(DropReason reason, string field, string why, long count = 1)
     {
@@ -34,10 +33,10 @@ internal sealed class TelemetryDrops(string dataset, Action<string> report)
         }
     }
 
-    /// <summary>Counts something that is dropped in the usual course of things, without a report.</summary>
+    /// <summary>Counts an expected drop, without a report.</summary>
     public void Count(DropReason reason, long count = 1) => Count(reason, reason.Name, count);
 
-    /// <summary>Reports something once.</summary>
+    /// <summary>Reports a warning once for each kind.</summary>
     public void Warn(string kind, string text)
     {
         if (_warned.Count < MaxWarnings && _warned.Add(kind))
@@ -46,7 +45,7 @@ internal sealed class TelemetryDrops(string dataset, Action<string> report)
         }
     }
 
-    /// <summary>Reports something.</summary>
+    /// <summary>Reports a text with the dataset's name.</summary>
     public void Report(string text) => report($"telemetry '{dataset}': {text}.");
 
     private void Count(DropReason reason, string key, long count)

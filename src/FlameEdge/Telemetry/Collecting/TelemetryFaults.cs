@@ -2,13 +2,12 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Why a dataset's messages are not read, or its rows not stored. Each change is one line of the log.</summary>
+/// <summary>Tracks failures to read a dataset's messages or to store its rows. It logs one line for each change.</summary>
 /// <remarks>Reading and storing may be reported on different threads.</remarks>
-/// <param name="dataset">The dataset's name.</param>
-/// <param name="report">Takes the lines.</param>
+/// <param name="report">Receives the log lines.</param>
 internal sealed class TelemetryFaults(string dataset, Action<string> report)
 {
-    // The text is a part of the agent's birth, which is limited.
+    // The text is part of the agent's birth message, whose size is limited.
     private const int LongestText = 200;
     private volatile string? _reading;
     private volatile string? _storing;
@@ -19,13 +18,13 @@ internal sealed class TelemetryFaults(string dataset, Action<string> report)
     /// <summary>False from a failed write until the next good one.</summary>
     public bool IsStoring => _storing is null;
 
-    /// <summary>The fault for the fleet; null for none.</summary>
+    /// <summary>The fault text that is published to the fleet; null for none.</summary>
     public string? Text => _reading ?? _storing;
 
     /// <summary>The subscription has failed.</summary>
     public void ReadingFailed(Exception error)
     {
-        // Only our own messages are written for others to read.
+        // Only the messages of FlameEdge's own exceptions are suitable for publishing.
         var isOurs = error is FlameEdgeException;
         var text = Short($"not collected: {(isOurs ? error.Message : error.GetType().Name)}");
         if (_reading != text)

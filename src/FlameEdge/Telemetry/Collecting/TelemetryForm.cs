@@ -19,7 +19,7 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
             )
         );
 
-    /// <summary>True if a row means the same in both, value by value.</summary>
+    /// <summary>True if each value of a row has the same meaning in both forms.</summary>
     public bool Matches(TelemetryForm other) =>
         Sampling == other.Sampling && Features.SequenceEqual(other.Features) && Classes.SequenceEqual(other.Classes);
 
@@ -44,7 +44,7 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
             select (entry.Place, entry.Row with { Features = features, Label = labels[entry.Row.Label] });
     }
 
-    /// <summary>Counts by class in the order of the other form; a count for all classes together stays.</summary>
+    /// <summary>Reorders the counts per class for the other form. A single count for all classes stays unchanged.</summary>
     public long[] Convert(long[] seen, TelemetryForm other) =>
         seen.Length != Classes.Length || seen.Length == 1
             ? seen
@@ -56,11 +56,11 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
             ? exact
             : Array.FindIndex(names, other => ComposedText.Of(other) == ComposedText.Of(name));
 
-    // The increase of a counter is another label than its value.
+    // A counter's increase and its value are different labels.
     private static string CountersOf(NumberLabelRules numbers, TelemetrySettings settings) =>
         string.Concat(numbers.Labels.Where(one => settings.Counters.Contains(one.Column)).Select(static one => $"\n{one.Column}/h"));
 
-    // No class can have such a name.
+    // This text contains a line break, so it cannot equal a class name.
     private static string TextOf(NumberLabelRules numbers) =>
         $"{string.Join('\n', numbers.Labels.Select(static label => $"{label.Column}\t{label.Unit}"))}\n"
         + $"{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";

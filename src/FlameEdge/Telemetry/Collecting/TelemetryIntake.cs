@@ -76,10 +76,10 @@ internal sealed class TelemetryIntake
     /// <summary>The counts of dropped messages and windows, by reason.</summary>
     public TelemetryDrops Drops { get; }
 
-    /// <summary>Whether most of it is used.</summary>
+    /// <summary>Tracks whether most readings are used.</summary>
     public IntakeHealth Health { get; }
 
-    /// <summary>Readings that a broker may repeat.</summary>
+    /// <summary>Detects retained readings that the broker repeats.</summary>
     public TakenReadings Taken { get; }
 
     /// <summary>Reads the payloads.</summary>
@@ -100,13 +100,13 @@ internal sealed class TelemetryIntake
     /// <summary>Windows so far, with a class or without.</summary>
     public long Windows => _rows.Count;
 
-    /// <summary>Windows that were given up because messages were missing.</summary>
+    /// <summary>The number of windows that were discarded because messages were missing.</summary>
     public long Gaps => _readings.Gaps;
 
     /// <summary>True while readings may wait for a missing one. <see cref="Tick"/> is then due each second.</summary>
     public bool IsHolding => _messages.IsHolding;
 
-    /// <summary>How far the dataset is on the way to its first window or row; null if it does not wait for time or samples.</summary>
+    /// <summary>Describes the progress towards the first window or row; null if the dataset is not waiting for time or samples.</summary>
     public string? Waiting =>
         Windows > 0
             ? _rows.Numbers?.Waiting
@@ -115,7 +115,7 @@ internal sealed class TelemetryIntake
     /// <inheritdoc cref="WindowRows.Latest"/>
     public IReadOnlyCollection<float[]> Latest() => _rows.Latest();
 
-    /// <summary>Takes a message in, and returns the rows that it completes. An error costs only this message.</summary>
+    /// <summary>Processes a message and returns the rows that it completes. An error drops only this message.</summary>
     public IReadOnlyList<TelemetryRow> Take(TopicMessage message)
     {
         var now = Clock.Now;
@@ -138,8 +138,8 @@ internal sealed class TelemetryIntake
         return Finish();
     }
 
-    /// <summary>Does what is due by time alone, and returns the rows that this completes.</summary>
-    /// <param name="isEnding">Uses all readings that wait for a missing one.</param>
+    /// <summary>Handles timeouts, and returns the rows that they complete.</summary>
+    /// <param name="isEnding">True to use all readings that wait for a missing one.</param>
     public IReadOnlyList<TelemetryRow> Tick(bool isEnding = false)
     {
         _places.Expire(Clock.Now);
@@ -195,7 +195,7 @@ internal sealed class TelemetryIntake
     {
         var text = payload.Length <= LongestLabel ? Encoding.UTF8.GetString(payload) : string.Empty;
 
-        // An empty message takes back the retained one: from here on the class is not known.
+        // An empty message clears the retained label, so the class becomes unknown.
         var label = payload.IsEmpty ? null : _rows.Labels.Read(text, string.Empty, message.Topic);
         if ((payload.IsEmpty || label is not null) && _rows.Labels.Set(message.Name, label))
         {
@@ -221,7 +221,7 @@ internal sealed class TelemetryIntake
         );
     }
 
-    // Nothing has been measured, but the last value of a field with its own topic is known from here on.
+    // A repeated message is not a new measurement. It still supplies the last value of a field that has its own topic.
     private void TakeRepeated(ArrivedMessage message, TopicRoute route, ReadOnlySpan<byte> payload)
     {
         Drops.Count(DropReason.Repeated);
@@ -341,7 +341,7 @@ internal sealed class TelemetryIntake
         Drops.Count(DropReason.NoValues, !isUsed && found.Count == 0 && faults.Offline.Count == 0 ? 1 : 0);
     }
 
-    // Three values without a rate may as well be the phases or axes of one moment.
+    // Without a rate, three values may be the phases or axes of one moment instead of three samples.
     private void NotePhases(IReadOnlyList<TelemetrySamples> samples, string topic)
     {
         if (

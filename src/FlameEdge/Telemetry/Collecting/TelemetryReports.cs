@@ -11,14 +11,14 @@ namespace FlameEdge.Telemetry.Collecting;
 internal static class TelemetryReports
 {
     /// <summary>The report of a dataset.</summary>
-    /// <param name="dataset">What the job asks of it.</param>
-    /// <param name="settings">What made the rows.</param>
-    /// <param name="rows">All that are there.</param>
+    /// <param name="dataset">The job's settings for the dataset.</param>
+    /// <param name="settings">The telemetry settings that produced the rows.</param>
+    /// <param name="rows">All collected rows.</param>
     public static DataReport Of(DatasetSpec dataset, TelemetrySettings settings, Dataset rows)
     {
         var chosen = ChosenRows.Of(dataset, HeldRows.Of(rows));
         var counts = new long[settings.Classes.Count];
-        foreach (var row in dataset.IsLive || settings.LearnsNumbers ? [] : chosen.Rows) // Windows that come have no class yet.
+        foreach (var row in dataset.IsLive || settings.LearnsNumbers ? [] : chosen.Rows) // The windows of a live job have no class yet.
         {
             counts[rows.Labels.Span[row]]++;
         }
@@ -46,7 +46,8 @@ internal static class TelemetryReports
             {
                 Labels = LabelKind.Measured,
                 Measured = Array.ConvertAll(
-                    MeasuredTelemetry.LabelsOf(settings, rows.Measured!, chosen.Rows), // Such rows have values.
+                    // Rows with measured labels always have measured values.
+                    MeasuredTelemetry.LabelsOf(settings, rows.Measured!, chosen.Rows),
                     label => label with { Column = NameOf(label.Column) }
                 ),
                 Ahead = NumberLabelRules.Of(settings)?.Ahead?.TotalSeconds,
@@ -56,7 +57,7 @@ internal static class TelemetryReports
         string NameOf(string column) => composes ? ComposedText.Of(column) : column;
     }
 
-    /// <summary>The description of a dataset that is learned from alone.</summary>
+    /// <summary>Builds a description from this dataset alone.</summary>
     public static DataDescription DescriptionOf(DatasetSpec dataset, TelemetrySettings settings, Dataset rows) =>
         DataDescription.Of([Of(dataset with { IsScored = false, ReportsSums = true }, settings, rows)]);
 

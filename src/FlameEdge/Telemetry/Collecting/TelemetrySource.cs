@@ -48,7 +48,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         _savedAt = time.GetTimestamp();
     }
 
-    /// <summary>The settings it was made of.</summary>
+    /// <summary>The settings that the source was opened with.</summary>
     public TelemetrySettings Settings => _settings;
 
     /// <summary>False while its subscription has failed.</summary>
@@ -103,7 +103,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         );
     }
 
-    /// <summary>Hands the learner the answers that it lacks.</summary>
+    /// <summary>Passes new answers to the learner.</summary>
     public async Task PassAnswersAsync(CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
@@ -158,8 +158,8 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
     }
 
-    /// <summary>The rows as they are now.</summary>
-    /// <param name="classes">Those of the settings, and after them added ones.</param>
+    /// <summary>Returns a snapshot of the current rows.</summary>
+    /// <param name="classes">The classes of the settings, followed by the added ones.</param>
     /// <param name="isComplete">True to leave out rows that lack a value. Without standardization, no mean can replace it.</param>
     /// <param name="isInOrder">
     /// True to order the rows by arrival, so that the newest can be held out; false for the reservoir's order.
@@ -202,7 +202,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         return new(_settings.Name, [WindowFeatures.CountOf(_settings)], classes.Count, features, Array.ConvertAll(rows, row => row.Label));
     }
 
-    /// <summary>Its figures.</summary>
+    /// <summary>Returns the dataset's collection statistics.</summary>
     public async Task<TelemetryStatus> StatusAsync(CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
@@ -231,7 +231,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         };
     }
 
-    // One stream for labels and readings: a label counts for what comes after it.
+    // Labels and readings share one stream, because a label applies to the readings after it.
     private async Task CollectAsync(ITopicFeed feed, CancellationToken cancellationToken)
     {
         await foreach (var message in feed.WatchAsync(_intake.Filters, cancellationToken))
@@ -263,7 +263,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
     }
 
-    // A reading that waits for a missing one is used in time, also if no further message comes.
+    // Releases readings that wait for a missing one after their timeout, even if no further message arrives.
     private async Task ReleaseAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -280,7 +280,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
     }
 
-    // Rows that trickle in are written by time, and so are those of a failed write.
+    // A timer saves rows that arrive slowly, and retries a failed write.
     private async Task SaveAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -288,7 +288,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
             await Task.Delay(s_unsavedFor, _time, cancellationToken);
             using var held = await _gate.EnterAsync(cancellationToken);
 
-            // A subscription that has lasted so long works, also if no device sends.
+            // A subscription that has lasted this long counts as working, even if no device sends.
             _faults.ReadingWorks();
             Keep(_intake.Tick());
             if (_time.GetElapsedTime(_savedAt) >= s_unsavedFor || !_faults.IsStoring)
@@ -298,7 +298,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
     }
 
-    // Unsaved rows are places of the reservoir, so they need no more memory than it has.
+    // Each unsaved row occupies a place in the reservoir, so the reservoir's capacity also limits their memory.
     private async Task WriteAsync(CancellationToken cancellationToken)
     {
         try

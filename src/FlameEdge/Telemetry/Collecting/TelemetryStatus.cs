@@ -3,11 +3,11 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <summary>The collection statistics of a dataset.</summary>
 /// <param name="Name">The dataset.</param>
 /// <param name="Rows">The number of rows that the agent holds.</param>
-/// <param name="RowsByClass">The same by class, or under the names of the measured values.</param>
+/// <param name="RowsByClass">The number of rows by class, or under the names of the measured values.</param>
 /// <param name="Windows">Windows since the start, whether labelled and kept or not.</param>
 /// <param name="Messages">Messages since the start.</param>
 /// <param name="Dropped">Messages and windows since the start that were not used, by reason, such as <c>malformed</c>.</param>
-/// <param name="Gaps">Windows given up because messages were missing.</param>
+/// <param name="Gaps">Windows that were discarded because messages were missing.</param>
 public sealed record TelemetryStatus(
     string Name,
     int Rows,
@@ -30,7 +30,7 @@ public sealed record TelemetryStatus(
     /// <summary>The share of its recent messages that were lost, from 0 to 100.</summary>
     internal int DroppedPercent { get; init; }
 
-    /// <summary>How far it is on the way to its first window or row; null if it does not wait for time or samples.</summary>
+    /// <summary>Describes the progress towards the first window or row; null if the dataset is not waiting for time or samples.</summary>
     internal string? Waiting { get; init; }
 
     /// <summary>The counts of <see cref="Dropped"/> by reason and field, such as <c>malformed temperature</c>.</summary>

@@ -17,18 +17,18 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     private readonly Dictionary<int, TelemetryRow> _changed = [];
     private readonly TelemetryForm _form = TelemetryForm.Of(settings);
 
-    // 0 where labels are classes.
+    // The number of measured labels; 0 if labels are classes.
     private readonly int _labels = NumberLabelRules.Of(settings)?.Labels.Count ?? 0;
 
     /// <summary>Rows that are not on disk yet.</summary>
     public int UnsavedCount => _changed.Count;
 
     /// <summary>
-    /// Fills a reservoir with what an earlier run kept, and notes the readings it had taken. Rows are read by the names of their features
-    /// and classes.
+    /// Restores the reservoir and the hashes of received readings from an earlier run. Rows are read by the names of their features and
+    /// classes.
     /// </summary>
     /// <returns>How many rows were deleted, because their windows, features or classes are of other settings.</returns>
-    /// <exception cref="Diagnostics.StateException">What is stored is damaged.</exception>
+    /// <exception cref="Diagnostics.StateException">The stored state is damaged.</exception>
     public async Task<int> LoadAsync(TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
     {
         if (await state.ReadAsync(Collection, HeadKey, cancellationToken) is not { } json)
@@ -78,7 +78,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
             )
         );
 
-    // All rows change their form together: a kill leaves the old ones or the new ones.
+    // All rows are rewritten in one commit, so a kill leaves either the old rows or the new ones.
     private List<StateChange> Rewritten(
         IReadOnlyList<KeyValuePair<string, byte[]>> documents,
         TelemetryReservoir reservoir,
@@ -94,7 +94,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
         ];
     }
 
-    // Returns the changes that bring the store to today's settings, and how many rows they delete.
+    // Returns the changes that adapt the store to the current settings, and how many rows they delete.
     private (List<StateChange> All, int Deleted) Restore(
         byte[] json,
         IReadOnlyList<KeyValuePair<string, byte[]>> documents,
@@ -194,12 +194,12 @@ internal sealed record TelemetryHead(string Meaning, long[] Seen, byte[]? Taken 
 internal sealed record TelemetryDocument(int Label, byte[] Features, long Number = 0)
 {
     /// <summary>
-    /// The measured values that are its labels, and the last known ones behind them, as little-endian doubles; null if labels are classes.
+    /// The row's measured labels, followed by the last known values, as little-endian doubles; null if labels are classes.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public byte[]? Values { get; init; }
 
-    /// <summary>How many rows got their label while it waited for its own.</summary>
+    /// <summary>The number of rows that got their label while this row waited for its own.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Waited { get; init; }
 }

@@ -10,17 +10,15 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
     private readonly ClassNames _names = new(settings.Classes);
     private readonly Dictionary<string, int> _present = new(StringComparer.Ordinal);
 
-    // The classes of stored open windows. They label nothing, because the class may have changed while the agent was away.
+    // The classes of stored open windows. They are not used as labels, because the class may have changed while the agent was not running.
     private readonly Dictionary<string, int> _restored = new(StringComparer.Ordinal);
     private readonly int[] _ruleFields =
     [
         .. settings.Label.Rules.Select(rule => Enumerable.Range(0, fields.Count).First(index => fields[index] == rule.Field)),
     ];
 
-    /// <summary>The class that a text means; null for none, which is counted and reported.</summary>
-    /// <param name="text">What came.</param>
+    /// <summary>Finds the class that a text names. An unknown text is counted and reported, and gives null.</summary>
     /// <param name="field">The label's field; empty for the label topic.</param>
-    /// <param name="topic">Where it came.</param>
     public int? Read(string text, string field, string topic)
     {
         if (_names.Find(text) is not { } label)
@@ -79,14 +77,14 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
         return ShownBy(device) != former;
     }
 
-    /// <summary>The class of a window; null for none, which is counted and reported.</summary>
-    /// <param name="window">The window.</param>
-    /// <param name="device">Whose it is.</param>
+    /// <summary>
+    /// Finds the class of a window. A window without a class gives null; it is counted and reported if the dataset should have one.
+    /// </summary>
     public int? Of(SampleWindow window, TelemetryDevice device)
     {
         if (!settings.Label.IsGiven || settings.LearnsNumbers)
         {
-            return null; // It is watched, or learned from without classes.
+            return null; // The dataset is only watched, or its labels are measured values.
         }
 
         if ((ShownBy(device.Name) ?? (settings.Label.Topic is null ? null : ShownBy(device.TopicName))) is { } shown)

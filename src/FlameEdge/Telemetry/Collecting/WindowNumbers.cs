@@ -2,7 +2,7 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Finds the measured values of each window, for datasets whose labels they are.</summary>
+/// <summary>Finds the measured values of each window, for datasets that use them as labels.</summary>
 internal sealed class WindowNumbers
 {
     private readonly string[] _labels;
@@ -10,13 +10,13 @@ internal sealed class WindowNumbers
     private readonly WaitingWindows _windows;
     private readonly TelemetryDrops _drops;
 
-    /// <param name="settings">The dataset.</param>
-    /// <param name="fields">What a window has, in its order.</param>
+    /// <param name="fields">The fields of a window, in order.</param>
     /// <param name="drops">Counts windows that become no row.</param>
     public WindowNumbers(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
     {
         _drops = drops;
-        _labels = [.. NumberLabelRules.Of(settings)!.Labels.Select(static label => label.Column)]; // The caller knows the labels.
+        // The caller has checked that the labels are measured values.
+        _labels = [.. NumberLabelRules.Of(settings)!.Labels.Select(static label => label.Column)];
         _fields = [.. _labels.Select(label => fields.Index().First(field => field.Item == label).Index)];
         _windows = new(settings, (reason, why, count) => drops.Add(reason, string.Empty, why, count));
     }
@@ -24,10 +24,8 @@ internal sealed class WindowNumbers
     /// <inheritdoc cref="WaitingWindows.Progress"/>
     public string? Waiting => _windows.Progress;
 
-    /// <summary>Takes a window in, and gives those that have their label by it.</summary>
-    /// <param name="device">Whose window it is.</param>
-    /// <param name="window">Its samples.</param>
-    /// <param name="features">All that it shows.</param>
+    /// <summary>Adds a window. The result includes the rows that now have their label.</summary>
+    /// <param name="features">All features of the window.</param>
     public NumberWindow Take(TelemetryDevice device, SampleWindow window, float[] features)
     {
         var taken = _windows.Take(device.Name, window.EndSeconds, Array.ConvertAll(_fields, window.MeanOf), features, window.IsLate);
@@ -43,7 +41,7 @@ internal sealed class WindowNumbers
         return taken;
     }
 
-    /// <summary>Frees what is kept of a device.</summary>
+    /// <summary>Removes a device's values and waiting windows.</summary>
     public void Forget(TelemetryDevice device) => _windows.Forget(device.Name);
 
     /// <summary>Further advice for a field that cannot be read.</summary>

@@ -3,7 +3,6 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>Makes labelled rows of windows, and shows each window to the monitor and the learner. Not thread-safe.</summary>
-/// <param name="settings">The dataset.</param>
 /// <param name="fields">The fields of a window.</param>
 /// <param name="drops">Counts windows that become no row.</param>
 internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
@@ -25,13 +24,13 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
     /// <summary>False if the caller reports missing values itself.</summary>
     public bool WarnsOfEmptyFields { get; init; } = true;
 
-    /// <summary>Learns from them while they come; null for none.</summary>
+    /// <summary>The learner that receives each window as it arrives; null for none.</summary>
     public IWindowLearner? Learner { get; set; }
 
     /// <summary>Windows so far, with a class or without.</summary>
     public long Count { get; private set; }
 
-    /// <summary>The latest windows, whatever they show. Without a monitor they are remembered from the first call on.</summary>
+    /// <summary>The latest windows, labelled or not. Without a monitor, they are kept only from the first call on.</summary>
     public IReadOnlyCollection<float[]> Latest()
     {
         _remembersLatest = true;
@@ -66,7 +65,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         var measured = Numbers?.Take(device, window, features);
         var level = Learner is null ? device.Level : Observer?.LevelOf(device.Name) ?? device.Level;
 
-        // A monitor judges the present, and a late window shows the past.
+        // A monitor evaluates the current state, so it does not receive late windows.
         if (!window.IsLate)
         {
             Remember(features);
@@ -85,7 +84,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         _rows.AddRange(measured?.Labelled ?? []);
     }
 
-    /// <summary>Frees what is kept of a device.</summary>
+    /// <summary>Removes a device's class and waiting windows.</summary>
     public void Forget(TelemetryDevice device)
     {
         if (settings.ClassField is not null)
@@ -96,7 +95,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         Numbers?.Forget(device);
     }
 
-    // A live job then finds the windows for its scale at once.
+    // Keeps the latest windows, so that a new live job can compute its scale at once.
     private void Remember(float[] features)
     {
         if (_remembersLatest || (Observer is not null && settings.Classes.Count > 0))

@@ -110,7 +110,7 @@ internal sealed class DatasetDraft(JsonObject json)
         var changed = json.DeepClone().AsObject();
         foreach (var node in FilterNodes(changed).Append(changed["offlineTopic"]).OfType<JsonNode>().ToList())
         {
-            node.Parent![node.GetPropertyName()] = change($"{node}"); // not null: it is a member
+            node.Parent![node.GetPropertyName()] = change($"{node}"); // The node is a member of an object, so it has a parent.
         }
 
         return changed;

@@ -23,7 +23,7 @@ internal sealed record DatasetForm(string Agent, IReadOnlyList<string> Fields, I
             agent,
             [.. fields.Select(static name => $"{name}").Distinct(StringComparer.Ordinal)],
             [.. given.Select(static key => (key.Key, key.Value!.ToJsonString()))]
-        ); // not null: chosen above
+        ); // The filter above keeps only keys that have a value.
     }
 
     /// <summary>

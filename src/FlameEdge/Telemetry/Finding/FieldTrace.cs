@@ -3,7 +3,7 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Statistics of the values of one field on one topic.</summary>
 internal sealed class FieldTrace(string name)
 {
-    // The agent reads numbers in this range as seconds since 1970. From the third limit on, it reads them as smaller units.
+    // The agent reads numbers from MinSeconds to MaxSeconds as seconds since 1970. From MinMilliseconds on, it reads them as smaller units.
     private const double MinSeconds = 9e8;
     private const double MaxSeconds = 2.6e9;
     private const double MinMilliseconds = 9e11;

@@ -22,7 +22,6 @@ internal static class JsonValues
 
     /// <summary>Reads a message that starts with a brace or a bracket.</summary>
     /// <param name="levels">The levels of its topic.</param>
-    /// <param name="payload">The message.</param>
     public static SeenMessage Of(string[] levels, ReadOnlySpan<byte> payload)
     {
         List<List<SeenValue>> readings = [];

@@ -19,7 +19,6 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
 
     /// <summary>Reads a payload in any format except Sparkplug B.</summary>
     /// <param name="levels">The levels of its topic.</param>
-    /// <param name="payload">The message.</param>
     public static SeenMessage Of(string[] levels, ReadOnlySpan<byte> payload)
     {
         if (!PayloadReader.TryFit(ref payload, new()))

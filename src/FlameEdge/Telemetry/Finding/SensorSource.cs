@@ -12,7 +12,6 @@ internal sealed class SensorSource
     /// <summary>The levels of its topic. One may be <see cref="FieldPlace"/>, or <c>+</c> for Sparkplug's kinds of messages.</summary>
     public required string[] Levels { get; init; }
 
-    /// <summary>Its topics.</summary>
     public required List<SurveyedTopic> Topics { get; init; }
 
     /// <summary>Its measurements and counters, in the order of the messages.</summary>

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>Reads one message that is a list of named items, as SenML and gateways send it. Each item has some of the fields.</summary>
+/// <summary>Reads one message that is a list of named items, such as SenML or a list of tags. Each item has some of the fields.</summary>
 internal sealed class JsonTagList(string topic, JsonElement list, JsonFields fields, SampleMaker maker, PayloadFaults faults)
 {
     private readonly SenmlRecords? _senml = SenmlRecords.Are(list) ? new() : null;

@@ -3,7 +3,6 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Warns if values of several sensors are read as one field of one device. Each cause is reported once.</summary>
-/// <param name="settings">The dataset.</param>
 /// <param name="fields">The fields in order; null for one that has a topic of its own.</param>
 internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
 {

@@ -40,7 +40,7 @@ internal sealed class PayloadReader
         _only = _format is JsonPayload && _maker.Fields is [{ } field] && !needsNames ? new(field, isAlone: true) : null;
     }
 
-    /// <summary>The fields that are read: first the channels, then those that only labels and rules need.</summary>
+    /// <summary>The fields that are read: first those for features, then those that only labels and rules need.</summary>
     public IReadOnlyList<string> Fields { get; }
 
     /// <inheritdoc cref="SampleMaker.Units"/>

@@ -5,7 +5,7 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <summary>Turns the readings of one dataset into samples, by the same rules for every format. Not thread-safe.</summary>
 internal sealed class SampleMaker
 {
-    // Values that a gateway reads in one pass carry times that differ by milliseconds.
+    // Values that a sender reads in one pass carry times that differ by milliseconds.
     private const double SameMomentSeconds = 0.5;
 
     // A sensor may send its battery level only in every sixth message.
@@ -19,7 +19,6 @@ internal sealed class SampleMaker
     private readonly int _first;
     private bool _hasFirstCome;
 
-    /// <param name="settings">The dataset.</param>
     /// <param name="fields">The fields in order; null for one that has a topic of its own.</param>
     public SampleMaker(TelemetrySettings settings, IReadOnlyList<string?> fields)
     {
@@ -151,7 +150,7 @@ internal sealed class SampleMaker
             }
         }
 
-        return new(seconds, fields!, reading.Label) { Device = reading.Device, Absent = absent }; // not null: filled above
+        return new(seconds, fields!, reading.Label) { Device = reading.Device, Absent = absent }; // The loop above has filled every field.
     }
 
     private List<Reading> Joined(List<Reading> parts)

@@ -3,7 +3,6 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Telemetry.Readings;
 
 /// <summary>Windows with a fixed number of samples.</summary>
-/// <param name="settings">The dataset.</param>
 /// <param name="fieldCount">The number of fields in a sample.</param>
 internal sealed class CountedWindows(TelemetrySettings settings, int fieldCount) : IWindowCutter
 {

@@ -46,7 +46,7 @@ internal sealed class CounterRate
 
     /// <summary>Replaces the counter's samples in a reading by their rates.</summary>
     /// <param name="samples">The samples of this counter.</param>
-    /// <param name="reading">Their reading.</param>
+    /// <param name="reading">The reading that holds the samples.</param>
     /// <param name="rateHz">Samples a second. Without it, all samples get the rate up to the last one.</param>
     public void Convert(double[] samples, TimedReading reading, double? rateHz)
     {

@@ -167,7 +167,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
             && (reading.Seconds <= _times.Newest || (IsAnHourBack(_doubted[0]) && Math.Abs(after - Step) <= Step / 4));
     }
 
-    // The device's clock was not changed. Each doubted reading was either late or has a wrong time.
+    // Runs when the device's clock turns out to be unchanged. Each doubted reading then was either late or has a wrong time.
     private void DismissDoubted(List<TimedReading> due)
     {
         foreach (var reading in _doubted)

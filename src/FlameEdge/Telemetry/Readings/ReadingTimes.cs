@@ -14,7 +14,7 @@ internal sealed class ReadingTimes(double? rateHz)
     private const int StepsOfRhythm = 9;
     private const int MinSteps = 3;
 
-    // More readings with the same time mean that the clock is coarse or has stopped. Equal values then do not prove a repeat.
+    // This many readings with the same time mean that the clock is coarse or has stopped. Equal values then do not prove a repeat.
     private const int MaxOfOneTime = 4;
 
     private readonly List<(double Seconds, ulong Hash, double Arrival)> _known = [];
