@@ -56,7 +56,7 @@ public enum BulletinKind
     /// <summary>A single event.</summary>
     Event,
 
-    /// <summary>The description of an agent: device class, programs and hardware.</summary>
+    /// <summary>The description of an agent: its gateway's class, programs and hardware.</summary>
     Birth,
 
     /// <summary>The metrics of an agent.</summary>

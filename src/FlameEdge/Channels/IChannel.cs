@@ -94,7 +94,8 @@ public sealed record ChannelEndpoint
     public bool IsLeaf { get; init; }
 
     /// <summary>
-    /// The number of this run of the worker: max(stored, seen) + 1 at every start of its process. Older runs are refused.
+    /// The number of this run of the worker. Each start takes the higher of the stored and the last published number, plus 1. Older runs
+    /// are refused.
     /// </summary>
     public required long Incarnation { get; init; }
 }
@@ -174,7 +175,7 @@ public enum MessageKind : byte
     /// <summary>A step of secure aggregation, both ways, in JSON.</summary>
     Secure = 15,
 
-    /// <summary>What a site knows, class by class.</summary>
+    /// <summary>A site's record of its knowledge of each class.</summary>
     Record = 16,
 
     /// <summary>A directory asks a site to advance to a batch and then report its knowledge. Used only in lockstep.</summary>
@@ -201,7 +202,7 @@ public enum MessageKind : byte
     /// <summary>A site's stream is over.</summary>
     Done = 24,
 
-    /// <summary>It is another site's turn to learn a batch; only in lockstep.</summary>
+    /// <summary>Gives a site its turn to learn a batch. Used only in lockstep.</summary>
     Turn = 25,
 
     /// <summary>A live site asks a neighbour for the model that the neighbour had under similar conditions.</summary>

@@ -8,6 +8,5 @@ public interface IIncarnationMemory
     /// none, or after the backend's timeout.
     /// </summary>
     /// <param name="ends">One or more endpoints of the same worker, all on this backend.</param>
-    /// <param name="cancellationToken">Cancels the lookup.</param>
     ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken);
 }

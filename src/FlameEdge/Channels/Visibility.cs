@@ -5,7 +5,7 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("FlameEdge.Mqtt")]
 [assembly: InternalsVisibleTo("FlameEdge.Mqtt.Tests")]
 
-// They open files that jobs and remote configuration name, by the same rules.
+// These assemblies use the same rules to open the files that jobs and remote configuration name.
 [assembly: InternalsVisibleTo("FlameEdge.Onnx")]
 [assembly: InternalsVisibleTo("FlameEdge.Onnx.Tests")]
 [assembly: InternalsVisibleTo("FlameEdge.Sdk")]

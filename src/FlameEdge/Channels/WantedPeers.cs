@@ -4,7 +4,9 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Channels;
 
 /// <summary>Lets a channel's end watch only the workers that it writes to, or that have written to it. Thread-safe.</summary>
-/// <remarks>If all of many equals watch each other, their presence notes grow with the square of their number.</remarks>
+/// <remarks>
+/// If all workers of a role watched each other, the presence messages would grow with the square of the number of workers.
+/// </remarks>
 internal sealed class WantedPeers(Action<Exception> onFailure) : IAsyncDisposable
 {
     private readonly Lock _gate = new();

@@ -53,7 +53,9 @@ public sealed record CanoeSettings
     /// </summary>
     public bool KeepsTwin { get; init; } = true;
 
-    /// <summary>True to ask also for known classes whose recall has fallen below one half, while a new class is open.</summary>
+    /// <summary>
+    /// True to ask also for known classes whose recall has fallen below one half, shortly after a new class has appeared.
+    /// </summary>
     public bool AsksForDipped { get; init; }
 
     /// <summary>
@@ -65,7 +67,9 @@ public sealed record CanoeSettings
     /// <summary>The rise of the error on known classes at which the site asks for a helper's whole model; 0 for never.</summary>
     public double BorrowAtRise { get; init; }
 
-    /// <summary>Batches for which a new class is kept out of the own network's loss while help is on its way; 0 for none.</summary>
+    /// <summary>
+    /// The number of batches in which the site's own network does not learn a new class, because help is expected; 0 for none.
+    /// </summary>
     public int FreezeBatches { get; init; } = 5;
 
     /// <summary>Batches after which an unanswered request is given up and the next helper asked.</summary>

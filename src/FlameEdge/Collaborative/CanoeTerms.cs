@@ -16,7 +16,7 @@ public static class CanoeTerms
         var basis = Preset(spec.Preset);
         if (spec.IsLive)
         {
-            // One answer may be the only batch with its class. Frozen, the class would never be learned.
+            // A class may occur in only one batch, from a person's answer. If new classes were frozen, it would never be learned.
             basis = basis with { IsLive = true, ReplayAmong = LiveReplayAmong, FreezeBatches = 0 };
         }
 
@@ -53,7 +53,7 @@ public static class CanoeTerms
         };
     }
 
-    /// <summary>True if the sites cut and use relative specialists.</summary>
+    /// <summary>True if the sites extract and use relative specialists.</summary>
     internal static bool IsRelative(CanoeSpec spec) => spec.IsLive && Number(spec, "relative", 1) != 0;
 
     /// <summary>Returns the directory's rules for which site may help which.</summary>

@@ -73,7 +73,7 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
         }
     }
 
-    /// <summary>Classes to ask for now; they are pending from here on.</summary>
+    /// <summary>Returns the classes to ask for now, and marks them as pending.</summary>
     /// <param name="recent">The last batches.</param>
     /// <param name="isServed">True for a class that has a specialist already.</param>
     public IReadOnlyList<int> Ask(RecentBatches recent, Func<int, bool> isServed)
@@ -124,8 +124,8 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     }
 
     /// <summary>
-    /// Classes whose specialist should be brought up to date: close to an alarm, recall below one half, and not asked for in the last fifty
-    /// batches.
+    /// Returns the classes whose specialist needs a refresh soon after an alarm. Their recall is below one half, and they were not
+    /// requested in the last fifty batches.
     /// </summary>
     public IReadOnlyList<int> AskRefresh(RecentBatches recent, Func<int, bool> isServed)
     {
@@ -197,7 +197,7 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
         _again.Add(label);
     }
 
-    /// <summary>A helper may be asked for every class again.</summary>
+    /// <summary>Allows a helper to be asked for every class again.</summary>
     internal void Forget(string helper)
     {
         for (var label = 0; label < classCount; label++)

@@ -11,13 +11,13 @@ internal interface ISite : ITarget, IRevoking, IRemembered
     /// <summary>The site's name.</summary>
     string Name { get; }
 
-    /// <summary>Batches learned.</summary>
+    /// <summary>The number of batches learned.</summary>
     long Batches { get; }
 
     /// <summary>False while the site must not ask for help.</summary>
     bool IsAsking { set; }
 
-    /// <summary>Predicts, judges, installs, asks and learns.</summary>
+    /// <summary>Processes one batch: predicts its rows, rates and installs specialists, requests help, and learns.</summary>
     SiteStep Learn(Batch batch);
 
     /// <summary>Scores the site on held-out rows.</summary>
@@ -33,7 +33,7 @@ internal interface ISite : ITarget, IRevoking, IRemembered
 /// <summary>The part of a site that receives help.</summary>
 internal interface ITarget
 {
-    /// <summary>Specialists at work, by label or region.</summary>
+    /// <summary>The active specialists, by label or region.</summary>
     IEnumerable<(int Label, PacketOrigin Origin)> Specialists { get; }
 
     /// <summary>Queues a packet for the next batch.</summary>

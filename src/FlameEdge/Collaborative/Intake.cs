@@ -97,7 +97,7 @@ public sealed class Intake(
                 _waiting.Remove(arrival);
                 if (refusal == Refusal.DoesNotSeparate)
                 {
-                    // With more rows of the class the same packet may be judged otherwise.
+                    // The same packet may pass the gate later, with more rows of the class.
                     _known.Remove((arrival.Origin.Content, arrival.Knowledge.LabelId));
                 }
 
@@ -153,9 +153,7 @@ public sealed class Intake(
             .Concat(_waiting.Select(arrival => arrival.Origin))
             .Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
 
-    /// <summary>
-    /// Retires and returns the stages that the site's own network no longer needs. Measured results decide this, never age.
-    /// </summary>
+    /// <summary>Retires and returns the stages that the site's network no longer needs, judged by results and not by age.</summary>
     public IReadOnlyList<Stage> Retire()
     {
         List<Stage> retired = [];
@@ -273,7 +271,8 @@ public sealed class Intake(
         LineSearch.Fit(stages, Scores(stages, positives), Scores(stages, negatives));
         if (stages.Length > MaxPerClass)
         {
-            ensemble.Remove(stages.MinBy(other => other.Slope * Spread(other, negatives))!); // There are several.
+            // The array has several stages, so this is not null.
+            ensemble.Remove(stages.MinBy(other => other.Slope * Spread(other, negatives))!);
         }
 
         if (arrival.Knowledge.Aligned is { } aligned && lineage.Id == arrival.Packet.Lineage)
@@ -313,7 +312,7 @@ public sealed class Intake(
                 System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(row * classes, classes)) == label ? 1.0 : 0
             );
 
-    // At a young live site all classes are new.
+    // At a live site that has just started, all classes are new. All other classes then serve as the base.
     private List<float[]> Base(int label)
     {
         List<float[]> older = [.. replay.Classes.Where(other => other != label && isBase(other)).SelectMany(replay.Rows)];

@@ -6,8 +6,8 @@ using FlameEdge.Collaborative.Significance;
 namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>
-/// The initial parameters of a site's network. If a helper began with the same ones, their hidden units correspond and its deltas can be
-/// applied (§4.7, our design).
+/// The initial parameters of a site's network. If a helper began with the same ones, the hidden units of both networks correspond. The
+/// helper's deltas can then be applied (§4.7, our design).
 /// </summary>
 public sealed class Lineage
 {

@@ -6,23 +6,22 @@ using FlameEdge.Collaborative.Packets;
 namespace FlameEdge.Collaborative;
 
 /// <summary>Tests helpers' whole models on the last batches, and loads one that passes in place of the site's own.</summary>
-/// <param name="setup">The site.</param>
-/// <param name="ensemble">Its model and specialists.</param>
+/// <param name="ensemble">The site's model and specialists.</param>
 /// <param name="recent">The rows for the test.</param>
 /// <param name="isRevoked">True for the hash of a model that must not be used.</param>
 /// <param name="hasTwin">True if an <see cref="UnaidedLearner"/> keeps what the site has learned alone.</param>
 internal sealed class ModelIntake(SiteSetup setup, Ensemble ensemble, RecentBatches recent, Func<ulong, bool> isRevoked, bool hasTwin)
 {
-    // In nats per row.
+    // The minimum fall in loss, in nats per row.
     private const float LeastGain = 0.05f;
 
     private readonly ISiteModel _model = ensemble.Model;
     private readonly List<ModelPacket> _waiting = [];
 
-    /// <summary>Takes a model; it is tested in the next batch.</summary>
+    /// <summary>Queues a model, which is tested in the next batch.</summary>
     public void Deliver(ModelPacket packet) => _waiting.Add(packet);
 
-    /// <summary>Tests what has arrived.</summary>
+    /// <summary>Tests the queued models, and loads those that pass.</summary>
     public void Install()
     {
         foreach (var packet in _waiting)
@@ -44,7 +43,8 @@ internal sealed class ModelIntake(SiteSetup setup, Ensemble ensemble, RecentBatc
             .Layers.Select(layer => (layer.Inputs, layer.Units))
             .SequenceEqual(_model.Layers.Select(layer => (layer.Inputs, layer.Outputs)));
 
-    // With a twin nothing is lost, so the model only has to beat a guess. Without one it must beat the site's own model.
+    // A twin keeps what the site has learned, so the model only has to beat a random guess. Without a twin, it must beat the site's own
+    // model.
     private void LoadIfGood(ModelPacket packet)
     {
         var (samples, labels) = recent.Rows();

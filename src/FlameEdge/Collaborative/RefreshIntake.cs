@@ -34,7 +34,7 @@ internal sealed class RefreshIntake(
     /// <summary>Returns the hash of a class's specialist as it was received, or 0 if there is none.</summary>
     public ulong Held(int label) => ensemble.Of(label).FirstOrDefault() is { } stage ? SentKnowledge.HashOf(stage.Arrived.Parameters) : 0;
 
-    /// <summary>Judges what has arrived.</summary>
+    /// <summary>Tests the queued refreshes, applies those that pass, and returns the verdicts.</summary>
     public IReadOnlyList<Verdict> Install()
     {
         List<Verdict> verdicts = [];

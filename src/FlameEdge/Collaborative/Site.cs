@@ -74,7 +74,7 @@ public sealed class Site : ISite
     /// <summary>False while the site must not ask for help, for example before other sites have joined.</summary>
     public bool IsAsking { get; set; } = true;
 
-    /// <summary>The additive model.</summary>
+    /// <summary>The additive model: the site's own network and its active specialists.</summary>
     public Ensemble Ensemble => _ensemble;
 
     /// <summary>
@@ -82,7 +82,7 @@ public sealed class Site : ISite
     /// </summary>
     public double HelpedShare => _twin is null || (_demand.IsSettled && _ensemble.Stages.Count == 0) ? 1 : _twin.HelpedShare;
 
-    /// <summary>Batches learned.</summary>
+    /// <summary>The number of batches learned.</summary>
     public long Batches { get; private set; }
 
     private bool MayAsk => IsAsking && _settings.Collaborates;
@@ -140,13 +140,13 @@ public sealed class Site : ISite
     /// <summary>Trains on stored rows only, for the given number of steps.</summary>
     internal void Repeat(int steps) => _training.Repeat(steps);
 
-    /// <summary>Helpers whose specialists were of no use here.</summary>
+    /// <summary>The helpers whose specialists this site has rejected.</summary>
     internal IEnumerable<string> Tried => _demand.AllTried;
 
-    /// <summary>Gives a helper another chance.</summary>
+    /// <summary>Allows a rejected helper to be asked again.</summary>
     internal void Forget(string helper) => _demand.Forget(helper);
 
-    /// <summary>A request of this site for classes.</summary>
+    /// <summary>Creates this site's request for the given classes.</summary>
     internal KnowledgeRequest Request(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) =>
         _requests.For(classes, excluded);
 

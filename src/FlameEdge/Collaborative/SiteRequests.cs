@@ -19,9 +19,9 @@ internal sealed class SiteRequests(
 {
     private readonly ulong[] _labelIds = setup.LabelIds;
 
-    /// <summary>The requests after a batch with labels: for missing classes, for refreshes, and for a whole model.</summary>
+    /// <summary>Returns the requests after a labelled batch: for missing classes, for refreshes, and for a whole model.</summary>
     /// <param name="isBroad">True if errors have risen in the known classes.</param>
-    /// <param name="recalled">Gets the classes that need no request, because their specialist came back from the cold store.</param>
+    /// <param name="recalled">Receives the classes that need no request, because their retired specialist was reactivated.</param>
     public List<KnowledgeRequest> Ask(bool isBroad, List<int> recalled)
     {
         List<KnowledgeRequest> requests = [];
@@ -50,14 +50,14 @@ internal sealed class SiteRequests(
         return requests;
     }
 
-    /// <summary>The request after an alarm without labels: for the classes of which the site has almost no rows.</summary>
+    /// <summary>Returns the request after an alarm without labels. It asks for the classes of which the site has almost no rows.</summary>
     public IReadOnlyList<KnowledgeRequest> AskUnseen()
     {
         var unseen = demand.AskUnseen(replay.Seen);
         return unseen.Count == 0 ? [] : [For([.. unseen.Select(label => new ClassDemand(_labelIds[label], 1))], [])];
     }
 
-    /// <summary>A request of this site for classes.</summary>
+    /// <summary>Creates this site's request for the given classes.</summary>
     public KnowledgeRequest For(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) =>
         new()
         {
@@ -96,7 +96,7 @@ internal sealed class SiteRequests(
         }
         else if (settings.IsLive && verdict.Refusal is Refusal.Expired)
         {
-            // The packet has waited for a label, which is not its helper's fault.
+            // The packet expired while it waited for a label, so its helper is not excluded.
             if (replay.Seen(label) > 0)
             {
                 demand.Repeat(label);

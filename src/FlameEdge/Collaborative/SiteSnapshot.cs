@@ -55,7 +55,7 @@ internal sealed class SiteSnapshot(
         training.HeldBack = (float)reader.Number();
         if (reader.IsAtEnd)
         {
-            twin?.Begin(model.Parameters); // Stored before there were twins.
+            twin?.Begin(model.Parameters); // The snapshot has no twin, as in older versions.
         }
         else
         {
@@ -65,7 +65,7 @@ internal sealed class SiteSnapshot(
         return batches;
     }
 
-    // An engine's optimizer starts anew after a restart; a network of our own keeps its momentum.
+    // The optimizer of an external engine is reset by a restart. The built-in network keeps its momentum.
     private void WriteModel(SnapshotWriter writer)
     {
         if (model is IRemembered whole)

@@ -6,15 +6,15 @@ namespace FlameEdge.Collaborative;
 
 /// <summary>Trains a site's model on new and stored rows, and chooses the learning rate. Not thread-safe.</summary>
 /// <remarks>
-/// A site learns slowly while it expects help or has young specialists, because a quick network would leave them behind.
-/// Otherwise, after a change of its data, it learns at its best rate and makes up for the slow steps.
+/// A site learns slowly while it expects help or has new specialists, because a fast network would outpace the specialists. Otherwise,
+/// after its data change, it learns at its best rate and adds steps to make up for the slow ones.
 /// </remarks>
 internal sealed class SiteTraining(CanoeSettings settings, Ensemble ensemble, ExampleStore replay, DemandBook demand, ulong seed)
 {
     private const int YoungBatches = 10;
     private const int CatchUpSteps = 2;
 
-    /// <summary>Draws the stored rows.</summary>
+    /// <summary>The random numbers that choose the rows to replay.</summary>
     public PortableRandom Random { get; } = new(seed, 1);
 
     /// <summary>The sum of the learning rate that slow steps have left unused.</summary>

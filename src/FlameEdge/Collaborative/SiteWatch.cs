@@ -12,7 +12,7 @@ namespace FlameEdge.Collaborative;
 /// <param name="demand">Gets the start of each batch, and its alarm.</param>
 internal sealed class SiteWatch(int classes, CanoeSettings settings, IDriftDetector trigger, ExampleStore replay, DemandBook demand)
 {
-    // A class's recall is a running mean over about so many of its rows.
+    // A class's recall is a running mean over about this many of its rows.
     private const int RecallRows = 50;
 
     private readonly BroadDrift _broad = new(settings.BorrowAtRise);
@@ -24,7 +24,7 @@ internal sealed class SiteWatch(int classes, CanoeSettings settings, IDriftDetec
     /// <summary>The recent recall of each class, in [0, 1].</summary>
     public double[] Recall { get; } = new double[classes];
 
-    /// <summary>Its parts that a snapshot stores, in the stored order.</summary>
+    /// <summary>The parts that a snapshot stores, in the stored order.</summary>
     public IEnumerable<IRemembered> Stored => new object[] { Recent, trigger, _broad }.OfType<IRemembered>();
 
     /// <summary>Compares the logits [rows, classes] of a batch with its labels. Call it before the rows are stored.</summary>

@@ -22,7 +22,7 @@ internal sealed class UnaidedLearner : IRemembered
 {
     private const double Forgetting = 0.9;
 
-    // Rows of a batch resemble each other: as evidence they count for a tenth of what independent ones would.
+    // The rows of a batch are similar, so each counts as a tenth of an independent row.
     private const double Temper = 0.1;
 
     // The initial lead, in nats, for a specialist that has just passed the gate.
@@ -63,7 +63,7 @@ internal sealed class UnaidedLearner : IRemembered
         return new UnaidedLearner(network, settings, seed);
     }
 
-    /// <summary>Begins anew from these parameters.</summary>
+    /// <summary>Restarts the twin from these parameters.</summary>
     public void Begin(ReadOnlySpan<float> parameters) => _network.Load(parameters);
 
     /// <summary>The weight of the helped model in the site's predictions, in (0, 1).</summary>

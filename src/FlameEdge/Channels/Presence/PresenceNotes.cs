@@ -43,13 +43,13 @@ public sealed record HereNote(string Session, long Incarnation, long Samples)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PeerAddress? Peer { get; init; }
 
-    /// <summary>Which of several aggregators it works with.</summary>
+    /// <summary>The worker's choice among several aggregators.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReplicaChoice? Replica { get; init; }
 
     /// <summary>
-    /// Part in the comparison of classes and columns: <c>open</c> (it asks), <c>settled</c> (it has nothing to ask) or <c>agrees</c> (it
-    /// answers).
+    /// The worker's part in the agreement on classes and columns: <c>open</c> (it asks), <c>settled</c> (it has nothing to ask) or
+    /// <c>agrees</c> (it answers).
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Data { get; init; }

@@ -17,7 +17,8 @@ internal static class ChunkRequest
     private const int FixedBytes = 8;
 
     /// <summary>
-    /// Writes a request for everything below <paramref name="credit"/> that is in <paramref name="missing"/>; null lists nothing.
+    /// Writes a request with the given <paramref name="credit"/>. It lists the chunks in <paramref name="missing"/>, or none if that is
+    /// null.
     /// </summary>
     public static byte[] Write(int credit, ChunkMap? missing)
     {
@@ -30,7 +31,7 @@ internal static class ChunkRequest
         }
 
         first &= ~63;
-        var span = Math.Min(missing!.Size - first, MaximumBits); // not null: it had a first element
+        var span = Math.Min(missing!.Size - first, MaximumBits); // The map has a first element, so it is not null.
         var bytes = new byte[FixedBytes + (span + 63) / 64 * 8];
         BinaryPrimitives.WriteInt32LittleEndian(bytes, credit);
         BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(4), first);

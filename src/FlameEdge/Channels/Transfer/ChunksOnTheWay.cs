@@ -17,7 +17,7 @@ internal sealed class ChunksOnTheWay(TimeSpan stallAfter, TimeProvider time)
     /// <summary>Records that a chunk is being sent to one worker or, if the worker is null, to all.</summary>
     public void Add(int index, WorkerId? to) => _leaving.Add((index, to, time.GetTimestamp()));
 
-    /// <summary>A chunk has left this process.</summary>
+    /// <summary>Records that a chunk has left this process.</summary>
     public void Sent(int index, WorkerId? to)
     {
         var at = _leaving.FindIndex(chunk => chunk.Index == index && chunk.To == to);
@@ -35,7 +35,7 @@ internal sealed class ChunksOnTheWay(TimeSpan stallAfter, TimeProvider time)
         }
     }
 
-    /// <summary>True if the worker may have received the chunk after it reported it.</summary>
+    /// <summary>True if the chunk may have reached the worker after the worker reported it lost.</summary>
     public bool Has(int index, WorkerId worker)
     {
         ForgetOld();

@@ -257,7 +257,7 @@ public sealed partial class Exchange : IAsyncDisposable
     {
         if (!Endpoint.Placement.TryGetValue(from, out var placed) || placed != agent)
         {
-            // Its sender repeats the packet, and is watched by then.
+            // The sender will repeat the packet. By then, this end watches the sender's presence.
             if (Endpoint.Wanted?.Add(from, agent) == true)
             {
                 return;
@@ -456,7 +456,7 @@ public sealed partial class Exchange : IAsyncDisposable
 
     private void Post(Outbound packet) => _pump.Post(packet);
 
-    // Waking the senders of chunks for each receipt would cost a tenth of a round with small messages.
+    // Wakes the pump only if there are chunks. With small messages, waking it for each receipt would cost a tenth of a round's time.
     private void Wake()
     {
         if (_outbox.HasChunks)

@@ -6,13 +6,13 @@ namespace FlameEdge.Channels.Transfer;
 /// <summary>Carries packets for an <see cref="Exchange"/>. It may lose, repeat and reorder them.</summary>
 public interface IPacketPort
 {
-    /// <summary>The largest packet it carries now, in bytes.</summary>
+    /// <summary>The largest packet that the port currently carries, in bytes.</summary>
     int MaximumPacketBytes { get; }
 
     /// <summary>The smallest packet that was refused as too large, in bytes. <see cref="MaximumPacketBytes"/> is lower then.</summary>
     int RefusedPacketBytes => int.MaxValue;
 
-    /// <summary>The largest packet that it carries within a few seconds at its present speed.</summary>
+    /// <summary>The largest packet that the port carries within a few seconds at its current speed, in bytes.</summary>
     int QuickPacketBytes => int.MaxValue;
 
     /// <summary>The usual time from requesting a packet to receiving all of it on this link. Zero if unknown.</summary>

@@ -18,7 +18,7 @@ internal sealed class Incoming : IDisposable
     private const int MinWindow = 2;
     private const int MaximumStallFactor = 10;
 
-    // A line that loses packets pauses for several times as long as it usually needs for a chunk.
+    // Chunks count as lost only after a pause that is several times the link's usual time for a chunk.
     private const int UsualPauses = 4;
 
     // A chunk of 256 KiB takes 21 s at 12 KB/s.
@@ -100,9 +100,8 @@ internal sealed class Incoming : IDisposable
 
     /// <summary>
     /// True if no chunk has arrived for so long that the requested ones count as lost. The timeout is longer while other bytes arrive and
-    /// no later chunk has overtaken, because the chunks are then probably queued.
+    /// no chunk was skipped, because the chunks are then probably queued.
     /// </summary>
-    /// <param name="port">The port on which the chunks arrive.</param>
     public bool IsStalled(IPacketPort port)
     {
         var isInLine = (port.IsReceiving || port.Silence < _options.StallAfter) && !IsOvertaken;
@@ -158,7 +157,7 @@ internal sealed class Incoming : IDisposable
         return true;
     }
 
-    /// <summary>Widens the request if half the window has arrived; true if there is something to ask for.</summary>
+    /// <summary>Adds chunks to the request once half of the window has arrived. Returns true if there is more to request.</summary>
     public bool Refill()
     {
         if (_nextToAsk >= Offer.ChunkCount || _awaited.Count > _window / 2)
@@ -217,7 +216,7 @@ internal sealed class Incoming : IDisposable
     /// <summary>Whether the complete content is what was offered.</summary>
     public bool IsVerified() => _hash.GetCurrentHashAsUInt128() == Offer.ContentHash;
 
-    /// <summary>Throws the content away to have it sent again; false when that was tried too often.</summary>
+    /// <summary>Discards the content so that it is sent again. Returns false if the limit of tries is reached.</summary>
     public bool StartOver()
     {
         _here.Clear();

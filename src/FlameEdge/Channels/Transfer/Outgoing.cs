@@ -75,7 +75,7 @@ internal sealed class Outgoing
     public long PacketBytes =>
         PacketHeader.Size + (ChunkCount == 0 ? Message.Head.Length + Message.Body.Length : Math.Min(ChunkBytes, Message.Body.Length));
 
-    /// <summary>A newer broadcast of the same kind has begun.</summary>
+    /// <summary>True if a newer broadcast of the same kind has begun.</summary>
     public bool IsSuperseded { get; set; }
 
     /// <summary>True if the last chunk may be sent too.</summary>
@@ -125,7 +125,7 @@ internal sealed class Outgoing
         }
     }
 
-    /// <summary>The next chunk that may be sent now, and to whom (null: to all of the role).</summary>
+    /// <summary>Takes the next chunk that may be sent now. Its receiver is null if the chunk goes to all workers of the role.</summary>
     public bool TryTakeChunk(out int index, out Target? to)
     {
         if (_cursor < ChunkCount && _cursor < Math.Min(Pace(), IsReleased ? ChunkCount : ChunkCount - 1))
@@ -142,7 +142,7 @@ internal sealed class Outgoing
         return true;
     }
 
-    /// <summary>A chunk has left this process.</summary>
+    /// <summary>Records that a chunk has left this process.</summary>
     public void Sent(int index, Target? to) => _onTheWay.Sent(index, to?.Worker);
 
     /// <summary>Returns the bytes of a chunk without copying them.</summary>

@@ -14,7 +14,7 @@ internal sealed class OutgoingTransfers(
     Action wake
 )
 {
-    // A message of one packet above this size travels with the bulk, so that answers never wait behind it.
+    // A single-packet message above this size is sent as a bulk packet, so that answers never wait behind it.
     private const int SmallBytes = 64 * 1024;
 
     // How long a slow answer is remembered: longer than most rounds take.
@@ -106,7 +106,7 @@ internal sealed class OutgoingTransfers(
         }
     }
 
-    /// <summary>A worker has left.</summary>
+    /// <summary>Records that a worker has left.</summary>
     public void Departed(WorkerId worker)
     {
         foreach (var message in _turns.ToArray())
@@ -188,7 +188,7 @@ internal sealed class OutgoingTransfers(
         }
     }
 
-    /// <summary>The next chunk that may go, taking the messages in turn.</summary>
+    /// <summary>Returns the next chunk that may be sent, or null. The messages take turns.</summary>
     public Outbound? TakeChunk()
     {
         for (var tried = 0; tried < _turns.Count; tried++)

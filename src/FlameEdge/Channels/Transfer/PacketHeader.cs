@@ -46,7 +46,9 @@ public readonly record struct PacketHeader
     /// <summary>The type of the message.</summary>
     public MessageKind MessageKind { get; init; }
 
-    /// <summary>Meaning by kind: <see cref="BroadcastFlag"/>, <see cref="RepairFlag"/> or a <see cref="RefusalReason"/>.</summary>
+    /// <summary>
+    /// <see cref="BroadcastFlag"/>, <see cref="RepairFlag"/> or a <see cref="RefusalReason"/>, depending on the type of the packet.
+    /// </summary>
     public byte Flags { get; init; }
 
     /// <summary>The run of the worker that publishes this packet.</summary>

@@ -36,7 +36,7 @@ public enum RefusalReason : byte
     /// <summary>The message exceeds the receiver's limit on assembled bytes.</summary>
     TooLarge = 1,
 
-    /// <summary>It arrived complete with the wrong hash too often.</summary>
+    /// <summary>The complete message had the wrong hash too many times.</summary>
     Corrupt = 2,
 
     /// <summary>The receiver's assembly folder cannot be written.</summary>

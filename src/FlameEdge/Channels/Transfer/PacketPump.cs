@@ -93,7 +93,7 @@ internal sealed class PacketPump : IAsyncDisposable
         }
     }
 
-    // It catches its own errors, because a task of the group for each packet would allocate.
+    // This method catches its own errors, because adding a task to the group for each packet would allocate memory.
     private async Task SendAsync(Outbound packet, CancellationToken stopping)
     {
         try
@@ -106,7 +106,7 @@ internal sealed class PacketPump : IAsyncDisposable
         }
         catch (Exception error) when (!stopping.IsCancellationRequested)
         {
-            // The packet is lost and the protocol repeats it, so a lasting error would fill the log.
+            // The protocol repeats the lost packet. Report an error only if its type changes, or a lasting error would fill the log.
             if (Interlocked.Exchange(ref _lastFailure, error.GetType()) != error.GetType())
             {
                 _onFailure(error);

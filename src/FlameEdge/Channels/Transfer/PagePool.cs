@@ -10,7 +10,7 @@ internal static class PagePool
     /// <summary>Length of a page; a multiple of every element size, so that no number is cut in two.</summary>
     public const int PageBytes = 1024 * 1024;
 
-    // As many as the shared pool keeps of a size with two cores.
+    // The number of arrays of one size that .NET's shared pool keeps on two cores.
     private const int MaxFree = 64;
     private static readonly ConcurrentBag<byte[]> s_free = [];
 

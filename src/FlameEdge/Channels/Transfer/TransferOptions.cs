@@ -16,7 +16,9 @@ public sealed class TransferOptions
     /// <summary>The number of messages that a receiver assembles at once. Further senders must wait.</summary>
     public int MaximumAssemblies { get; set; } = 4;
 
-    /// <summary>Bytes of messages being assembled or waiting for the role, per channel. A message above it is refused.</summary>
+    /// <summary>
+    /// The limit, per channel, on the bytes of messages that are being assembled or waiting for the role. A larger message is refused.
+    /// </summary>
     public long MaximumAssemblyBytes { get; set; } = 1024L * 1024 * 1024;
 
     /// <summary>The folder in which bodies above <see cref="FileAboveBytes"/> are assembled. Null keeps them in pooled memory.</summary>
@@ -43,7 +45,7 @@ public sealed class TransferOptions
     public TimeSpan RepeatAtMost { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Pause in the arrival of chunks after which a receiver asks for the missing ones; doubled each time up to ten times this.
+    /// The time without a chunk after which a receiver requests the missing ones. It doubles each time, up to ten times this value.
     /// </summary>
     public TimeSpan StallAfter { get; set; } = TimeSpan.FromSeconds(1);
 
@@ -53,7 +55,7 @@ public sealed class TransferOptions
     /// <summary>How long a sender waits for a peer that answers "hold".</summary>
     public TimeSpan HoldTimeout { get; set; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>Pause in the arrival of chunks after which a receiver gives a partial message up and frees its room.</summary>
+    /// <summary>The time without a chunk after which a receiver drops a partial message and frees its buffer.</summary>
     public TimeSpan AssemblyTimeout { get; set; } = TimeSpan.FromMinutes(2);
 
     /// <summary>How often a message may arrive complete with the wrong hash before it is refused.</summary>

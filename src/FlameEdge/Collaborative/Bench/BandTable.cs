@@ -19,7 +19,7 @@ public sealed class BandTable : IDisposable
         _results = JsonDocument.Parse(file);
     }
 
-    /// <summary>The rate the reference's isolated learner was tuned to.</summary>
+    /// <summary>Returns the tuned learning rate of the reference's isolated learner.</summary>
     public float IsolatedRate(string dataset) => _results.RootElement.GetProperty(dataset).GetProperty("isolated_lr").GetSingle();
 
     /// <summary>

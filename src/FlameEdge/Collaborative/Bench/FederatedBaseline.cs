@@ -47,7 +47,6 @@ internal sealed class FederatedBaseline
     /// <param name="every">Batches between two averages.</param>
     /// <param name="learningRate">The learning rate of all sites.</param>
     /// <param name="codec">Encodes updates in both directions; its error is added to the next update. Null sends whole models.</param>
-    /// <param name="cancellationToken">Cancels the run.</param>
     public static RunResult Run(
         StreamData data,
         StreamWorkload workload,
@@ -137,7 +136,7 @@ internal sealed class FederatedBaseline
     private float[] Travelled(float[] values, int receivers)
     {
         var payload = new ArrayBufferWriter<byte>();
-        _codec!.EncodeKeepingError(_layout, values, payload); // Called with a codec only.
+        _codec!.EncodeKeepingError(_layout, values, payload); // This method is called only if there is a codec.
         _bytes += (long)payload.WrittenCount * receivers;
         var arrived = new float[values.Length];
         _codec.Decode(new ReadOnlySequence<byte>(payload.WrittenMemory), _layout, arrived);

@@ -3,7 +3,7 @@ using FlameEdge.Collaborative.Stored;
 
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>Streams made from seeds, over a folder of data files.</summary>
+/// <summary>Generates streams from seeds and a folder of data files.</summary>
 internal sealed class FreshStreams(string data, IReadOnlyList<int> seeds) : IStreamSource
 {
     private readonly Dictionary<int, StreamMaker> _makers = [];

@@ -4,8 +4,8 @@ namespace FlameEdge.Collaborative.Bench;
 internal static class Measures
 {
     /// <summary>
-    /// First batch, counted from 1, from which <paramref name="inRow"/> accuracies in a row reach <paramref name="threshold"/>; one more
-    /// than there are batches if never.
+    /// Returns the first batch, counted from 1, from which <paramref name="inRow"/> consecutive accuracies reach
+    /// <paramref name="threshold"/>. Returns the number of batches plus 1 if there is none.
     /// </summary>
     public static int BatchesTo(double threshold, IReadOnlyList<double> accuracies, int inRow = 3)
     {
@@ -21,8 +21,8 @@ internal static class Measures
     }
 
     /// <summary>
-    /// First batch, counted from 1, from which the mean of five accuracies reaches <paramref name="threshold"/>; one more than there are
-    /// batches if never.
+    /// Returns the first batch, counted from 1, from which the mean of five accuracies reaches <paramref name="threshold"/>. Returns the
+    /// number of batches plus 1 if there is none.
     /// </summary>
     public static int SmoothBatchesTo(double threshold, IReadOnlyList<double> accuracies)
     {

@@ -6,11 +6,11 @@ using FlameEdge.Collaborative.Stored;
 namespace FlameEdge.Collaborative.Bench;
 
 /// <summary>
-/// The regression form of beijing-air: PM2.5 itself is predicted, and the band that is new to the target is a region of it.
+/// The regression benchmark on beijing-air. Sites predict the PM2.5 value, and one band of its values is new to the target.
 /// </summary>
 /// <remarks>
-/// Values are ln(1 + µg/m³) − 4, near mean 0 and deviation 1. One batch of delay, packets as bytes. Error: mean over the regions present of
-/// the mean absolute error.
+/// Values are ln(1 + µg/m³) − 4, with a mean near 0 and a deviation near 1. Packets travel as bytes and arrive one batch later. The error
+/// is the mean absolute error, averaged over the regions that are present.
 /// </remarks>
 public sealed class RegressionBench(string streams, string data)
 {
@@ -22,8 +22,8 @@ public sealed class RegressionBench(string streams, string data)
     );
 
     /// <summary>
-    /// Errors after each batch of every seed of a workload: the isolated learner at <paramref name="isolatedRate"/>, and Canoe with these
-    /// settings.
+    /// Runs every seed of a workload and returns the errors after each batch. It compares the isolated learner at
+    /// <paramref name="isolatedRate"/> with Canoe under the given settings.
     /// </summary>
     public IReadOnlyList<RegressionResult> Run(string dataset, string workload, float isolatedRate, CanoeSettings settings) =>
         [
@@ -131,7 +131,7 @@ public sealed class RegressionBench(string streams, string data)
     private static SiteStep Learn(StreamData data, RegionSite site, IReadOnlyList<int> rows) =>
         site.Learn(data.Rows.Features(rows), Values(data, rows));
 
-    // beijing-air has values.
+    // The rows of beijing-air always have values, so Value is not null.
     private static float[] Values(StreamData data, IReadOnlyList<int> rows) => [.. rows.Select(row => Scaled(data.Rows.Value!(row)))];
 
     private static double Error(StreamData data, RegionSite site, int[] present)

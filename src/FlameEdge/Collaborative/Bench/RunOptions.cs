@@ -65,7 +65,7 @@ internal sealed record RunResult(List<double>[] Accuracies)
     /// <summary>The result of each batch, in the order of learning.</summary>
     public List<(int Batch, SiteStep Step)> Steps { get; } = [];
 
-    /// <summary>What targets decided.</summary>
+    /// <summary>The targets' verdicts on the packets that they received.</summary>
     public List<Verdict> Verdicts { get; } = [];
 
     /// <summary>The events of the run, in order.</summary>

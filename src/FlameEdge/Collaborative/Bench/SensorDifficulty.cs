@@ -6,11 +6,12 @@ namespace FlameEdge.Collaborative.Bench;
 /// <summary>Measures the difficulty of the generated sensor data as the final accuracy of the isolated learner on W1.</summary>
 public static class SensorDifficulty
 {
-    /// <summary>Deviation of the noise that the streams have.</summary>
+    /// <summary>The standard deviation of the noise in the generated streams.</summary>
     public static double Noise => SensorRows.Noise;
 
     /// <summary>
-    /// Mean accuracy of the last thirty batches over <paramref name="seeds"/>, at the rate of the grid whose mean accuracy is highest.
+    /// Returns the best learning rate of the grid, and its accuracy in the last thirty batches, averaged over <paramref name="seeds"/>. The
+    /// best rate has the highest mean accuracy over all batches.
     /// </summary>
     public static (double Accuracy, float Rate) Of(double noise, IReadOnlyList<int> seeds)
     {

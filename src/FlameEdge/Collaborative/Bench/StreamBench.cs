@@ -7,8 +7,7 @@ namespace FlameEdge.Collaborative.Bench;
 
 /// <summary>Runs workloads with methods side by side, on stored streams or on fresh ones.</summary>
 /// <remarks>
-/// Deterministic on a machine: the same streams give the same figures, however many jobs there are. Not thread-safe; keeps the rows of one
-/// dataset in memory.
+/// On one machine, the same streams give the same figures for any number of jobs. Not thread-safe. The rows of one dataset stay in memory.
 /// </remarks>
 public sealed class StreamBench
 {
@@ -92,7 +91,9 @@ public sealed class StreamBench
             _ => new CanoeSettings(),
         };
 
-    /// <summary>The rate of a stream's own grid with which the isolated learner's mean accuracy over W1 is highest.</summary>
+    /// <summary>
+    /// Returns the learning rate, from the stream's own grid, that gives the isolated learner its highest mean accuracy on W1.
+    /// </summary>
     /// <exception cref="DatasetException">A stream or a data file is missing or broken.</exception>
     public float TunedRate(string dataset, CancellationToken cancellationToken = default)
     {

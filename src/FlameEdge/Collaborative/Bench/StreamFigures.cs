@@ -27,7 +27,7 @@ public sealed record StreamFigures
     /// <summary>The 95 % intervals of the median ratio and of the ratio of means, over seeds.</summary>
     public required (Interval Median, Interval Means) Intervals { get; init; }
 
-    /// <summary>The single runs.</summary>
+    /// <summary>The results for each seed.</summary>
     public required IReadOnlyList<SeedFigures> Seeds { get; init; }
 
     /// <summary>
@@ -44,7 +44,7 @@ public sealed record StreamFigures
     /// <summary>Mean accuracy of the last thirty batches.</summary>
     public required double Final { get; init; }
 
-    /// <summary>The least mean difference to the isolated learner in batches 1–60 over seeds.</summary>
+    /// <summary>The mean difference in accuracy to the isolated learner in batches 1–60, for the worst seed.</summary>
     public required double WorstSeed { get; init; }
 
     /// <summary>Mean payload per seed, bytes.</summary>

@@ -133,7 +133,7 @@ internal sealed class StreamRun
 
     private IReadOnlyList<int> Rows(SiteStream stream, int batch) => _data.RowsOf(stream, batch);
 
-    // The baseline methods copy a part of the right helper into the network when a class is new, without testing the effect.
+    // When a class is new, the baseline methods copy a part of site 1's network into the target's, without testing the effect.
     private void Write(int site, int batch)
     {
         if (_options.Transfer == Transfer.None)
@@ -341,11 +341,11 @@ internal sealed class StreamRun
             return;
         }
 
-        // A packet has a sender.
+        // A packet exists only if there is a helper, so the helper is not null.
         Send(target, helper!, _options.IsUntrained ? Faults.Apply("random", packet, () => null, (ulong)_data.Base.Seed) : packet, 0, batch);
     }
 
-    // Stored offers come from the right helper, in their order, one class each.
+    // The workload's stored offers are served in order, one class at a time. All come from site 1, which knows the new classes.
     private void Offer(IReadOnlyList<string?> offers, KnowledgeRequest request, int target, int batch)
     {
         var label = request.Classes[0].LabelId;

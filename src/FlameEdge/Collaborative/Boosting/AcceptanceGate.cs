@@ -72,7 +72,7 @@ public static class AcceptanceGate
 
     private static float LargestNorm(DenseNetwork network) => network.Layers.SelectMany(layer => Norms(network, layer)).Max();
 
-    // A network that shows only logits has no units to compare with.
+    // A model that exposes only its logits has no weights to compare with.
     private static float MedianNorm(ISiteModel model)
     {
         float[] norms = [.. model.Layers.SelectMany(layer => Norms(model, layer)).Order()];
@@ -83,42 +83,42 @@ public static class AcceptanceGate
         Enumerable.Range(0, layer.Outputs).Select(unit => PortableSums.Norm(layer.Row(model.Parameters, unit)));
 }
 
-/// <summary>Why a site does not use a borrowed part.</summary>
+/// <summary>The reason why a site does not use a received specialist.</summary>
 public enum Refusal
 {
-    /// <summary>The site has too few rows of the class to test the part. It waits.</summary>
+    /// <summary>The site has too few rows of the class to test the specialist, so the specialist waits.</summary>
     Untested,
 
-    /// <summary>It came too late.</summary>
+    /// <summary>The packet expired before it could be installed.</summary>
     Expired,
 
-    /// <summary>It was made for other features.</summary>
+    /// <summary>The specialist was made for other features.</summary>
     OtherInput,
 
-    /// <summary>It needs another frozen backbone.</summary>
+    /// <summary>The specialist needs another frozen backbone.</summary>
     OtherBackbone,
 
-    /// <summary>It changes a part that the site does not have in that form.</summary>
+    /// <summary>The packet refreshes a specialist that the site does not have in that version.</summary>
     BrokenChain,
 
-    /// <summary>It contains values that are not finite.</summary>
+    /// <summary>The specialist contains values that are not finite.</summary>
     NotFinite,
 
-    /// <summary>Its weights are more than ten times as large as the site's own.</summary>
+    /// <summary>The specialist's weights are more than ten times as large as the site's own.</summary>
     TooLarge,
 
-    /// <summary>It takes more than half of the rows of other classes for its own.</summary>
+    /// <summary>The specialist predicts its class for more than half of the rows of other classes.</summary>
     FiresOnOthers,
 
-    /// <summary>It does not separate its class from the others: the area under the ROC curve is below 0.70.</summary>
+    /// <summary>The specialist does not separate its class from the others: the area under the ROC curve is below 0.70.</summary>
     DoesNotSeparate,
 
-    /// <summary>It was in use and made predictions worse.</summary>
+    /// <summary>The specialist was in use and made predictions worse.</summary>
     Harmful,
 
-    /// <summary>The model that it was cut from was revoked.</summary>
+    /// <summary>The model that the specialist was extracted from is revoked.</summary>
     Revoked,
 
-    /// <summary>Its bytes are not a packet.</summary>
+    /// <summary>The received bytes are not a packet.</summary>
     Unreadable,
 }

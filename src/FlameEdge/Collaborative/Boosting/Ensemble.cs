@@ -4,13 +4,12 @@ using FlameEdge.Collaborative.Networks;
 namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>
-/// The additive model of a target: its own network first, then a stage per accepted specialist, trained together (our design).
+/// The additive model of a target: its own network and one stage for each accepted specialist, all trained together (our design).
 /// </summary>
 /// <remarks>
-/// S are the classes with a stage, L = ln Σ exp(z_j) over the others. F_j = z_j for j ∉ S; F_c = η_c z_c + (1 − η_c) L + Σ φ (κ clip(s) +
-/// δ) for c ∈ S. At arrival η = 0,
-/// so that the class's probability is the specialist's own; with local examples it goes to 1, so that knowledge is handed over to the
-/// network. Not thread-safe.
+/// S is the set of classes with a stage, and L = ln Σ exp(z_j) over the other classes. F_j = z_j for j ∉ S. F_c = η_c z_c + (1 − η_c) L + Σ
+/// φ (κ clip(s) + δ) for c ∈ S. When a specialist arrives, η = 0, so it alone sets the probability of its class. Local examples raise η to
+/// 1, which hands the class over to the network. Not thread-safe.
 /// </remarks>
 public sealed class Ensemble
 {
@@ -90,7 +89,8 @@ public sealed class Ensemble
     }
 
     /// <summary>
-    /// Log-likelihood gained by <paramref name="stage"/> on the rows last combined, each probability held at 0.01 or above (§5.3).
+    /// Returns the log-likelihood that <paramref name="stage"/> gained on the rows last combined. Each probability counts as at least 0.01
+    /// (§5.3).
     /// </summary>
     /// <param name="stage">The stage.</param>
     /// <param name="own">Logits of the network alone, [rows, classes].</param>
@@ -120,10 +120,10 @@ public sealed class Ensemble
         return gain;
     }
 
-    /// <summary>One step of the network and all stages on the residual softmax(F) − onehot(y) of samples [rows, features] (§5.4).</summary>
+    /// <summary>Trains the network and all stages for one step on the residual softmax(F) − onehot(y) (§5.4).</summary>
     /// <param name="samples">[rows, features].</param>
     /// <param name="labels">[rows].</param>
-    /// <param name="frozen">Classes that are not learned now: their logits get no gradient, their rows none at all.</param>
+    /// <param name="frozen">Classes that are not learned now. Their logits get no gradient, and their rows are ignored.</param>
     public void Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, IReadOnlySet<int> frozen)
     {
         var rows = labels.Length;

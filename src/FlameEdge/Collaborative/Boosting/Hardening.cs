@@ -13,7 +13,8 @@ public static class Hardening
     private const float Pull = 0.02f;
 
     /// <summary>
-    /// Makes <paramref name="steps"/> steps of balanced logistic loss, pulled towards the packet's values; few positives count less.
+    /// Trains for <paramref name="steps"/> steps with balanced logistic loss, and pulls the weights towards those of the packet. Positive
+    /// rows count less if there are few.
     /// </summary>
     public static void Apply(
         Stage stage,

@@ -3,7 +3,7 @@ using FlameEdge.Collaborative.Networks;
 namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>
-/// Boosting's line search: how much each stage of a class counts, by ridge logistic regression of σ(Σ κ s + δ) on the target's rows (§5.1,
+/// The line search of boosting. It weights the stages of a class by ridge logistic regression of σ(Σ κ s + δ) on the target's rows (§5.1,
 /// our design).
 /// </summary>
 public static class LineSearch
@@ -14,7 +14,9 @@ public static class LineSearch
     private const int Steps = 8;
     private const int Halvings = 12;
 
-    /// <summary>Fits κ of every stage and the sum of their δ, by Newton's method from the prior (1 shared among the stages, 0).</summary>
+    /// <summary>
+    /// Fits κ of every stage and the sum of their δ by Newton's method. It starts from the prior: κ = 1 / number of stages, and δ = 0.
+    /// </summary>
     /// <param name="stages">The stages of one class.</param>
     /// <param name="positives">Raw scores of rows of the class: [stages][rows].</param>
     /// <param name="negatives">Raw scores of other rows: [stages][rows].</param>
@@ -32,8 +34,7 @@ public static class LineSearch
         }
     }
 
-    // A step that does not lower the loss is halved: far from the optimum, where all scores are saturated, Newton's own step leaps beyond
-    // it.
+    // A step that does not lower the loss is halved. Far from the optimum, all scores are saturated and a full Newton step overshoots.
     private static double[] Newton(double[] prior, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
         var fitted = (double[])prior.Clone();
@@ -86,7 +87,7 @@ public static class LineSearch
 
     private static double Strength(int i, double[] fitted) => i < fitted.Length - 1 ? SlopeStrength : OffsetStrength;
 
-    // Both sides weigh as much as there are positives: one example must not outvote the packet's calibration.
+    // The negatives together weigh as much as the positives, so that a single example cannot override the packet's calibration.
     private static double NegativeWeight(IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives) =>
         (double)positives[0].Length / negatives[0].Length;
 
@@ -143,7 +144,7 @@ public static class LineSearch
         }
     }
 
-    // Gauss without pivoting: the ridge keeps the matrix positive definite.
+    // Gaussian elimination. It needs no pivoting, because the ridge keeps the matrix positive definite.
     private static double[] Solve(double[,] matrix, double[] right)
     {
         var size = right.Length;

@@ -51,7 +51,7 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     /// <summary>φ in [0, 1]: 1 is fully active, 0 has no effect.</summary>
     public float Fade { get; set; } = 1;
 
-    /// <summary>G: decayed gain in log-likelihood over the model without it, nats.</summary>
+    /// <summary>G: the stage's recent gain in log-likelihood over the model without it, as a decaying sum in nats.</summary>
     public double Gain { get; set; }
 
     /// <summary>The number of batches for which it has been active.</summary>
@@ -79,7 +79,8 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
         };
 
     /// <summary>
-    /// True once each when the class has 8 and 16 rows here: a packet that passed the gate on one or two is tested again.
+    /// True once when the class reaches 8 local rows, and once at 16. The specialist is then tested again, because it may have passed the
+    /// gate on one or two rows.
     /// </summary>
     public bool IsDueForTest(long positives)
     {

@@ -62,7 +62,7 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
         return ranked;
     }
 
-    /// <summary>Takes a target's verdict.</summary>
+    /// <summary>Records a target's verdict, which changes the trust in its helper.</summary>
     public void Take(Verdict verdict) => _trust.Add(verdict);
 
     /// <summary>The counts of accepted and refused packets by helper, from which trust is calculated. Save them across restarts.</summary>

@@ -3,7 +3,10 @@ namespace FlameEdge.Collaborative.Directory;
 /// <summary>Ranks sites as helpers by their records (our design). A directory uses it, and so does a site without a directory.</summary>
 public static class HelperRanking
 {
-    /// <summary>The helpers for a request, best first: coverage ½, likeness 0.2, trust 0.15, link 0.1, freshness 0.05.</summary>
+    /// <summary>
+    /// Returns the helpers for a request, best first. The score weights coverage by 0.5, likeness by 0.2, trust by 0.15, link by 0.1 and
+    /// freshness by 0.05.
+    /// </summary>
     public static IReadOnlyList<RankedHelper> Rank(
         KnowledgeRequest request,
         IEnumerable<SiteRecord> records,
@@ -45,7 +48,7 @@ public static class HelperRanking
         var known = records.ToDictionary(record => record.Site, StringComparer.Ordinal);
         var second = ranked
             .Skip(1)
-            // There is at least one.
+            // The list has at least two helpers, so the result is not null.
             .MaxBy(helper => (0.7 * helper.Score) - (0.3 * Likeness(Counts(known[helper.Site]), Counts(known[ranked[0].Site]))))!;
         return [ranked[0], second];
     }

@@ -18,7 +18,7 @@ public sealed record KnowledgeRequest
     /// <summary>True if the target takes relative specialists, and prefers them.</summary>
     internal bool IsRelative { get; init; }
 
-    /// <summary>Labelled rows by label id that the target has, for the divergence to helpers.</summary>
+    /// <summary>The target's number of labelled rows for each label id. It is used to compare the target with helpers.</summary>
     public required IReadOnlyDictionary<ulong, double> Counts { get; init; }
 
     /// <summary>Hash of features, their order, shape and normalisation.</summary>

@@ -11,13 +11,15 @@ public sealed class RecordPublisher(TimeProvider clock)
     private SiteRecord? _last;
     private DateTimeOffset _at;
 
-    /// <summary>Until a class has so many rows, each new count is sent: a live site can then help as soon as it has the rows.</summary>
+    /// <summary>
+    /// Until a class has this many rows, each new count is sent. A live site can then help as soon as it has enough rows.
+    /// </summary>
     internal double CountedUpTo { get; init; }
 
     /// <summary>The least time between two records.</summary>
     internal TimeSpan Pause { get; init; }
 
-    /// <summary>True while the last record is too young for another. A date that was set back ends the pause.</summary>
+    /// <summary>True during the pause after a record. Setting the clock far back ends the pause.</summary>
     internal bool IsPausing => _last is not null && (clock.GetUtcNow() - _at).Duration() < Pause;
 
     /// <summary>

@@ -13,13 +13,13 @@ internal static class RelativeHelp
     /// <summary>More rows give no better specialist.</summary>
     public const int MaxRows = 80;
 
-    /// <summary>A record has its counts to within this factor.</summary>
+    /// <summary>The counts in a record are rounded, so they may be too low by this factor.</summary>
     public const double Rounding = 0.95;
 
     /// <summary>Returns the <c>Held</c> value for a specialist made from this many rows. Pass 0 for no specialist.</summary>
     public static ulong HeldOf(int rows) => (ulong)Math.Max(1, rows);
 
-    /// <summary>True if a site with such a specialist asks no more.</summary>
+    /// <summary>True if a specialist made from this many rows is good enough, so that the site stops asking.</summary>
     public static bool IsEnough(int rows) => rows >= MaxRows * Rounding;
 
     /// <summary>True if a helper has twice as many rows as the specialist that the asking site has.</summary>

@@ -6,34 +6,34 @@ namespace FlameEdge.Collaborative.Directory;
 /// </summary>
 public sealed record SiteRecord
 {
-    /// <summary>The site.</summary>
+    /// <summary>The name of the site.</summary>
     public required string Site { get; init; }
 
     /// <summary>The number of the site's run.</summary>
     public ulong Incarnation { get; init; }
 
-    /// <summary>Short hash of its parameters.</summary>
+    /// <summary>A short hash of the site's current parameters.</summary>
     public required ulong ModelHash { get; init; }
 
-    /// <summary>Short hash of the parameters it began with.</summary>
+    /// <summary>A short hash of the site's initial parameters.</summary>
     public required uint Lineage { get; init; }
 
     /// <summary>Hash of features, their order, shape and normalisation.</summary>
     public required ulong InputContract { get; init; }
 
-    /// <summary>What it knows, class by class.</summary>
+    /// <summary>The site's row count and recall for each class that it knows.</summary>
     public required IReadOnlyList<ClassRecord> Classes { get; init; }
 
-    /// <summary>Batches it has learned.</summary>
+    /// <summary>The number of batches that the site has learned.</summary>
     public required long Batches { get; init; }
 
-    /// <summary>How good its link is, in [0, 1].</summary>
+    /// <summary>The quality of the site's network link, in [0, 1].</summary>
     public double Link { get; init; } = 1;
 
-    /// <summary>False while it does not want to help.</summary>
+    /// <summary>False while the site offers no help.</summary>
     public bool IsWilling { get; init; } = true;
 
-    /// <summary>True if it has relative specialists of its own.</summary>
+    /// <summary>True if the site has relative specialists of its own.</summary>
     internal bool HasRelative { get; init; }
 
     /// <summary>The time of the record, by the receiver's clock.</summary>

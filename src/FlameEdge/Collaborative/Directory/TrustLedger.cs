@@ -40,7 +40,7 @@ public sealed class TrustLedger(string owner)
         _counts[verdict.Helper] = verdict.IsAccepted ? (good + weight, bad) : (good, bad + weight);
     }
 
-    /// <summary>Forgets a site. If its name returns, it belongs to another site.</summary>
+    /// <summary>Forgets a site. A later site with the same name counts as a new one.</summary>
     internal void Forget(string helper) => _counts.Remove(helper);
 
     /// <summary>Returns the trust in a site, in (0, 1). An unknown site has ½.</summary>

@@ -4,9 +4,9 @@ namespace FlameEdge.Collaborative.Drift;
 /// The ADWIN drift detector. Its window grows while the mean is stable, and drops its oldest part when two parts have different means.
 /// </summary>
 /// <remarks>
-/// The bucket form (ADWIN2): at most <c>bucketsPerRow</c> buckets of 2^row values in a row; on overflow the two oldest of the row merge.
-/// Cuts are tried between buckets from the oldest on; a cut that holds drops the oldest bucket, and all is tried again. Memory is
-/// logarithmic in the window.
+/// This is the bucket form (ADWIN2). A row holds at most <c>bucketsPerRow</c> buckets of 2^row values, and its two oldest merge on
+/// overflow. The detector tests each boundary between buckets, oldest first. If the means differ, it drops the oldest bucket and tests
+/// again. Memory is logarithmic in the window's length.
 /// </remarks>
 /// <seealso href="https://doi.org/10.1137/1.9781611972771.42">Bifet and Gavaldà 2007, section 3.2</seealso>
 public sealed class Adwin(double confidence = 0.002, int minimumSubwindow = 5, int bucketsPerRow = 5, int checkEvery = 1) : IDriftDetector

@@ -4,8 +4,8 @@ namespace FlameEdge.Collaborative.Drift;
 
 /// <summary>Detects drift without labels. It fires when the distribution of a site's predicted classes changes (our design).</summary>
 /// <remarks>
-/// Compares the last <c>windowBatches</c> batches with the mean of those before by Jensen–Shannon divergence over ln 2; such a site may
-/// only watch specialists, not use them, until labels arrive.
+/// Compares the last <c>windowBatches</c> batches with the mean of the earlier ones, by Jensen–Shannon divergence divided by ln 2. A site
+/// without labels cannot use received specialists until labels arrive.
 /// </remarks>
 public sealed class HistogramTrigger(int classCount, int windowBatches = 6, double threshold = 0.1)
 {

@@ -2,9 +2,10 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Drift;
 
-/// <summary>Page's cumulative test for an increase of the mean; starts anew after it has fired.</summary>
+/// <summary>The Page–Hinkley test for an increase of the mean. It resets after firing.</summary>
 /// <remarks>
-/// Fires when m − min m exceeds the threshold, m = Σ (x − mean − tolerance), the mean over the values so far including x. No forgetting.
+/// Fires when m − min m exceeds the threshold, with m = Σ (x − mean − tolerance). The mean is over all values so far, including x. Old
+/// values are not forgotten.
 /// </remarks>
 /// <seealso href="https://doi.org/10.1145/2523813">Gama et al. 2014, section 3.2; after Page 1954</seealso>
 public sealed class PageHinkley(double tolerance = 0.005, double threshold = 20, int minimumCount = 30) : IDriftDetector, IRemembered

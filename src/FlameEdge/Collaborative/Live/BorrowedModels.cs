@@ -4,7 +4,6 @@ using FlameEdge.Collaborative.Snapshots;
 namespace FlameEdge.Collaborative.Live;
 
 /// <summary>Models that neighbours have lent to a live site, at most eight. Not thread-safe.</summary>
-/// <param name="setup">The live site.</param>
 internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
 {
     private const int MaxModels = 8;
@@ -33,7 +32,7 @@ internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
     /// <summary>Neighbours whose models have been judged.</summary>
     public IEnumerable<string> Judged => _lenders.Keys;
 
-    /// <summary>Gives a neighbour another chance; its models stay.</summary>
+    /// <summary>Clears a neighbour's rating and ban, but keeps its models.</summary>
     public void Forget(string helper) => _lenders.Remove(helper);
 
     /// <summary>Rates a lender when the label arrives for a row that its model classified.</summary>

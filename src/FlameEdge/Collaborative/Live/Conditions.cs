@@ -13,7 +13,8 @@ internal readonly record struct Conditions(IReadOnlyList<sbyte> Means)
         new([.. means.Select(static mean => (sbyte)Math.Clamp(Math.Round(mean * Steps), -127, 127))]);
 
     /// <summary>
-    /// The mean squared difference of two, in squared deviations. Two means of 250 rows each that differ by chance alone are 0.008 apart.
+    /// Returns the mean squared difference to other conditions, in squared standard deviations. Chance alone gives 0.008 between two means
+    /// of 250 rows each.
     /// </summary>
     public double DistanceTo(Conditions other)
     {
@@ -28,7 +29,6 @@ internal readonly record struct Conditions(IReadOnlyList<sbyte> Means)
     }
 
     /// <summary>Reads back what <see cref="Write"/> wrote.</summary>
-    /// <param name="reader">The snapshot.</param>
     /// <param name="width">Features of a row.</param>
     public static Conditions Read(SnapshotReader reader, int width)
     {
@@ -37,6 +37,6 @@ internal readonly record struct Conditions(IReadOnlyList<sbyte> Means)
         return new([.. means.Select(static mean => (sbyte)mean)]);
     }
 
-    /// <summary>Writes them for a restart.</summary>
+    /// <summary>Writes the conditions to a snapshot.</summary>
     public void Write(SnapshotWriter writer) => writer.Blob([.. Means.Select(static mean => (byte)mean)]);
 }

@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>How well the models of one neighbour do here. Not thread-safe.</summary>
+/// <summary>Rates the predictions of one neighbour's models at this site. Not thread-safe.</summary>
 internal sealed class Lender : IRemembered
 {
     private const int Enough = 64;
@@ -28,7 +28,7 @@ internal sealed class Lender : IRemembered
     {
         if (namedAt < _judgedFrom)
         {
-            return false; // From before its last ban.
+            return false; // The prediction was made before the neighbour's last ban.
         }
 
         _total = (_total * s_kept) + 1;

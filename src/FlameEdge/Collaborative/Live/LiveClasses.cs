@@ -49,13 +49,13 @@ internal sealed class LiveClasses : IRemembered
         }
     }
 
-    /// <summary>The classes that have got a name after the job began.</summary>
+    /// <summary>The classes that were named after the job began.</summary>
     public IReadOnlyList<string> Added => [.. Known.Skip(Common)];
 
     /// <summary>The last class for which no output was left; null for none.</summary>
     public string? Unplaced => Volatile.Read(ref _unplaced);
 
-    /// <summary>Gives spare outputs to the classes that are new, and returns these.</summary>
+    /// <summary>Assigns spare outputs to new classes, and returns those classes.</summary>
     public IReadOnlyList<string> Add(IEnumerable<string> others)
     {
         lock (_gate)

@@ -15,7 +15,6 @@ namespace FlameEdge.Collaborative.Live;
 /// <param name="job">The site's job.</param>
 /// <param name="rows">Makes rows of windows.</param>
 /// <param name="site">Classifies and learns the rows.</param>
-/// <param name="time">The clock.</param>
 internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeProvider time) : IWindowLearner
 {
     private const int MaxWaiting = 4096;
@@ -54,10 +53,10 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <summary>True if the dataset's healthy class is that of the job. Only then are the job's other classes faults here.</summary>
     public bool SharesFirstClass { get; private set; }
 
-    /// <summary>A neighbour's dataset, as messages name it.</summary>
+    /// <summary>Returns the name that messages use for a neighbouring worker's dataset.</summary>
     public Func<string, string> NameOf { get; init; } = static worker => worker;
 
-    /// <summary>A neighbour's agent, as texts name it.</summary>
+    /// <summary>Returns the name that texts use for a neighbouring worker's agent.</summary>
     public Func<string, string> AgentOf { get; init; } = static worker => worker;
 
     /// <summary>Bytes that came from neighbours today.</summary>
@@ -269,7 +268,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
 
     private NamedClass? Shown(Naming naming)
     {
-        // A spare output means nothing.
+        // A spare output has no class, so there is no prediction to show.
         if (site.Classes.NameOf(naming.Class) is not { } name)
         {
             return null;
@@ -321,7 +320,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         }
     }
 
-    // False for a row that cannot be learned.
+    // Queues a labelled row. Returns false if the row cannot be learned.
     private bool Wait(float[] window, string name)
     {
         if (site.Classes.Find(name) is not { } label || rows.Of(window) is not { } row)

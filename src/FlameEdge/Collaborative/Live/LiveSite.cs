@@ -30,7 +30,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     /// <summary>The number of rows classified so far.</summary>
     public long Rows { get; private set; }
 
-    /// <summary>Neighbours whose models it has.</summary>
+    /// <summary>The neighbours whose models this site has borrowed.</summary>
     public IReadOnlyList<string> Lenders => _borrowed.Helpers;
 
     /// <summary>Classifies a new row and adds it to the present conditions.</summary>
@@ -171,7 +171,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         }
     }
 
-    /// <summary>Reads back what <see cref="Write"/> wrote, in place of what is here.</summary>
+    /// <summary>Replaces the live state with the one that <see cref="Write"/> wrote.</summary>
     public void Read(SnapshotReader reader)
     {
         (Rows, _learned) = (reader.Long(), reader.Long());
@@ -213,7 +213,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
             _opened = (closest, closest.Open());
         }
 
-        return _opened!.Value.Network; // not null: just set
+        return _opened!.Value.Network; // The model was opened above, so this is not null.
     }
 }
 

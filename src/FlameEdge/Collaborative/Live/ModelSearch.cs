@@ -8,7 +8,7 @@ internal sealed class ModelSearch : IRemembered
     private const int Every = 50;
     private const int LongestPause = 1000;
 
-    // Twice what two means of 250 rows differ by chance.
+    // Twice the distance that chance alone gives between two means of 250 rows.
     private const double Far = 0.016;
     private int _turn;
     private int _refusals;

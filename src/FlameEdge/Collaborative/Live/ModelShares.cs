@@ -3,7 +3,6 @@ using FlameEdge.Collaborative.Snapshots;
 namespace FlameEdge.Collaborative.Live;
 
 /// <summary>Weights the three models of a live site by how often later labels confirmed each. Not thread-safe.</summary>
-/// <param name="classCount">How many classes there are.</param>
 internal sealed class ModelShares(int classCount) : IRemembered
 {
     private const double Sharpness = 0.02;
@@ -39,7 +38,7 @@ internal sealed class ModelShares(int classCount) : IRemembered
         void Count(Source source, int name) => _right[(int)source] = (_right[(int)source] * s_kept) + (name == label ? 1 : 0);
     }
 
-    /// <summary>The shares of the own, the borrowed and the past model; together 1.</summary>
+    /// <summary>Returns the weights of the site's own, the borrowed and the past model. They add up to 1.</summary>
     /// <param name="isYoung">
     /// True if the site's own model has hardly learned and cannot classify the row. A borrowed model then decides alone until labels
     /// arrive.
@@ -60,7 +59,7 @@ internal sealed class ModelShares(int classCount) : IRemembered
         var sum = own + borrowed + past;
         return sum == 0 ? (1, 0, 0) : (own / sum, borrowed / sum, past / sum);
 
-        // Relative to the best, so that no power overflows.
+        // Subtract the best count, so that the exponential cannot overflow.
         double Weight(Source source) => Math.Exp(Sharpness * (_right[(int)source] - _right.Max()));
         bool IsUseful(Source source) => _right[(int)source] / _total > Trivial;
     }

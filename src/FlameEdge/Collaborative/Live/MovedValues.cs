@@ -8,10 +8,10 @@ internal static class MovedValues
     private const int MaxFields = 2;
     private const string Mean = " mean";
 
-    // A second field is named if it is clearly off too.
+    // A second field is named only if it deviates by at least this much.
     private const float LeastOfSecond = 3;
 
-    /// <summary>The words for a relative row whose values have these names.</summary>
+    /// <summary>Returns the description of a relative row whose values have these names.</summary>
     public static string Of(IReadOnlyList<string> names, float[] row)
     {
         var fields = names
@@ -25,7 +25,7 @@ internal static class MovedValues
 
     private static string FieldOf(string name) => WindowNames.Split(name)?.Field ?? name[..Math.Max(0, name.LastIndexOf(' '))];
 
-    // rms, min and max move with the mean, and the mean is what people know.
+    // The mean is preferred, because people know it best, and rms, min and max move with it.
     private static float Weight((string Name, float Z) value) => Math.Abs(value.Z) * (IsMean(value.Name) ? 2 : 1);
 
     private static bool IsMean(string name) => name.EndsWith(Mean, StringComparison.Ordinal);

@@ -12,10 +12,7 @@ internal sealed class NamedRows
     private readonly Dictionary<ulong, Entry> _named = new(MaxRows + 1);
     private readonly Queue<ulong> _order = new(MaxRows + 1);
 
-    /// <summary>Stores the prediction for a row. For equal rows, the first one is kept.</summary>
-    /// <param name="row">The row.</param>
-    /// <param name="naming">The prediction.</param>
-    /// <param name="number">The row's number.</param>
+    /// <summary>Stores the prediction for a row, with the row's number. For equal rows, the first prediction is kept.</summary>
     public void Add(ReadOnlySpan<float> row, Naming naming, long number)
     {
         var key = KeyOf(row);

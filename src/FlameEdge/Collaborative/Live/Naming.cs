@@ -20,13 +20,13 @@ internal readonly record struct Naming(int Class, float Confidence, (int Own, in
     /// </summary>
     public bool IsGuess { get; init; }
 
-    /// <summary>The class by the network and the lent models, without relative specialists.</summary>
+    /// <summary>The class that the network and the borrowed models predict, without relative specialists.</summary>
     public int ByNetwork { get; init; } = Class;
 
-    /// <summary>The class by the relative specialists; −1 for none.</summary>
+    /// <summary>The class that the relative specialists predict; −1 for none.</summary>
     public int BySpecialists { get; init; } = -1;
 
-    /// <summary>The class that the site would name without any neighbour.</summary>
+    /// <summary>The class that the site would predict without any neighbour.</summary>
     public int Alone { get; init; } = By.Own;
 
     /// <summary>The prediction of the relative specialists, or null if none evaluated the row.</summary>

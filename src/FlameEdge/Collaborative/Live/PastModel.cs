@@ -17,7 +17,7 @@ internal sealed record PastModel(Conditions Conditions, ModelPacket Model)
         return network;
     }
 
-    /// <summary>Writes it for a restart.</summary>
+    /// <summary>Writes the model and its conditions to a snapshot.</summary>
     public void Write(SnapshotWriter writer)
     {
         Conditions.Write(writer);
@@ -25,8 +25,6 @@ internal sealed record PastModel(Conditions Conditions, ModelPacket Model)
     }
 
     /// <summary>Reads back what <see cref="Write"/> wrote.</summary>
-    /// <param name="reader">The snapshot.</param>
-    /// <param name="setup">The site that wrote the snapshot.</param>
     public static PastModel Read(SnapshotReader reader, SiteSetup setup)
     {
         var conditions = Conditions.Read(reader, setup.RowSize);
@@ -35,6 +33,6 @@ internal sealed record PastModel(Conditions Conditions, ModelPacket Model)
             model?.Layers[0].Inputs == setup.RowSize && model.LabelIds.Count == setup.Classes.Count,
             "a past model has other features or classes"
         );
-        return new(conditions, model!); // not null: just checked
+        return new(conditions, model!); // Require has checked that the model is not null.
     }
 }

@@ -18,14 +18,12 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
     private long _reached;
     private long _last;
 
-    /// <summary>How many there are.</summary>
+    /// <summary>The number of stored copies.</summary>
     public int Count => _models.Count;
 
     /// <summary>Counts learned rows [rows, features], and keeps a copy of the network if one is due.</summary>
-    /// <param name="samples">The rows.</param>
     /// <param name="newest">The number of the newest row; 0 if the site saw none of them arrive.</param>
     /// <param name="conditions">The conditions at the times when the rows arrived.</param>
-    /// <param name="model">The network.</param>
     public void Add(ReadOnlySpan<float> samples, long newest, PresentConditions conditions, ISiteModel model)
     {
         if (newest == 0)
@@ -76,7 +74,7 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
         (_reached, _last) = (reader.Long(), reader.Long());
     }
 
-    // The newest always stays.
+    // Finds the two models with the closest conditions and returns the older one. The newest model is never chosen.
     private int OlderOfTheMostAlike()
     {
         var older = 0;

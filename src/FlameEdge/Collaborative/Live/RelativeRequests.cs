@@ -4,12 +4,11 @@ using FlameEdge.Collaborative.Relative;
 namespace FlameEdge.Collaborative.Live;
 
 /// <summary>The requests of a live site that prefers relative specialists to packets on the common scale. Not thread-safe.</summary>
-/// <param name="setup">The site.</param>
 /// <param name="site">Asks for a class when its first labels come.</param>
 /// <param name="relative">Asks for every class from the start.</param>
 internal sealed class RelativeRequests(SiteSetup setup, Site site, RelativeSpecialists relative)
 {
-    // A message has no room for more.
+    // The maximum number of classes that fit in one message.
     private const int MaxClasses = 64;
 
     /// <summary>The requests for relative specialists that are due.</summary>
@@ -26,7 +25,8 @@ internal sealed class RelativeRequests(SiteSetup setup, Site site, RelativeSpeci
         ];
 
     /// <summary>
-    /// The requests after new labels, open to both kinds of help. A class with a borrowed relative specialist needs no other.
+    /// Changes the requests after new labels so that they also accept relative specialists. Removes the classes that already have a
+    /// borrowed one.
     /// </summary>
     public IReadOnlyList<KnowledgeRequest> Widen(IReadOnlyList<KnowledgeRequest> requests)
     {

@@ -16,8 +16,8 @@ internal sealed class RowMaker
     private readonly FeatureStatistics _scale;
     private int[]? _places;
 
-    /// <param name="description">What the sites agreed on.</param>
-    /// <exception cref="DatasetException">They agreed on no scale.</exception>
+    /// <param name="description">The classes, features and scale that the sites agreed on.</param>
+    /// <exception cref="DatasetException">The sites have no common scale.</exception>
     public RowMaker(DataDescription description)
     {
         _description = description;

@@ -28,12 +28,10 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     private (long Of, long Right, long Alone) _judged;
     private bool _hasPacket;
 
-    /// <summary>A new site of a live job.</summary>
-    /// <param name="job">The job.</param>
-    /// <param name="name">The worker.</param>
-    /// <param name="description">What the sites agreed on.</param>
-    /// <param name="weightDecay">Pull of the network's parameters to zero.</param>
-    /// <param name="time">The clock.</param>
+    /// <summary>Creates a site of a live job.</summary>
+    /// <param name="name">The name of the worker.</param>
+    /// <param name="description">The classes and features that the sites agreed on.</param>
+    /// <param name="weightDecay">Pulls the network's parameters towards zero.</param>
     public static SharedSite Of(JobSpec job, string name, DataDescription description, float weightDecay, TimeProvider time)
     {
         var classes = new LiveClasses(description.Classes);
@@ -46,7 +44,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
             Inputs = job.Canoe.Inputs ?? job.Name.Value,
             Seed = Seeds.Derive(job.Seed, name, 0),
         };
-        var hidden = job.Model!.Hidden; // not null: checked when the job was read
+        var hidden = job.Model!.Hidden; // Reading the job has checked that it has a model.
         var settings = CanoeTerms.SettingsOf(job.Canoe);
         var network = DenseNetwork.Drawn(job.Seed, [description.Width, .. hidden, classes.All.Count], weightDecay: weightDecay);
         var relative = CanoeTerms.IsRelative(job.Canoe) ? new RelativeSpecialists(setup, new(hidden, settings.Extraction), time) : null;
@@ -89,16 +87,16 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     /// </summary>
     public (long Of, long Right, long Alone) Judged => Locked(() => _judged);
 
-    /// <summary>Neighbours whose models it has.</summary>
+    /// <summary>The neighbours whose models this site has borrowed.</summary>
     public IReadOnlyList<string> Lenders => Locked(() => _live.Lenders);
 
     /// <summary>The neighbour whose model counted most for the last row; null for its own.</summary>
     public string? From { get; private set; }
 
-    /// <summary>The classes that people may add to; kept with the site.</summary>
+    /// <summary>The site's classes, including those that people add. They are saved in the site's snapshot.</summary>
     public LiveClasses Classes { get; init; } = new(setup.Classes, hasSpare: false);
 
-    /// <summary>The number of the last answer learned, by class; kept with the site.</summary>
+    /// <summary>The number of the last answer learned for each class. It is saved in the site's snapshot.</summary>
     public IReadOnlyDictionary<string, int> Answered { get; set; } = new Dictionary<string, int>(StringComparer.Ordinal);
 
     /// <summary>Classifies a new row and keeps the prediction until its label arrives.</summary>
@@ -121,7 +119,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     /// <summary>Classifies a row without counting it.</summary>
     public Naming Classify(float[] row, DeviceRow? measured = null) => Locked(() => _live.Classify(row, NameRelative(measured)));
 
-    /// <summary>Works on the relative specialists; does nothing in a job without them.</summary>
+    /// <summary>Runs an action on the relative specialists under the lock. Does nothing in a job without them.</summary>
     public void WithRelative(Action<RelativeSpecialists> work)
     {
         if (relative is not null)
@@ -130,14 +128,14 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
         }
     }
 
-    /// <summary>Brings the relative specialists up to date, and returns what was decided on borrowed ones.</summary>
+    /// <summary>Updates the relative specialists, and returns the verdicts on borrowed ones.</summary>
     public IReadOnlyList<Verdict> Review() => Locked(() => relative?.Review() ?? []);
 
-    /// <summary>What it lacks; see <see cref="SiteNeeds.All"/>.</summary>
+    /// <summary>Returns the site's needs; see <see cref="SiteNeeds.All"/>.</summary>
     public IReadOnlyList<string> Needs(double leastCount) =>
         Locked(() => new SiteNeeds(Classes.Known, site, relative, Collaborates).All(leastCount));
 
-    /// <summary>What it has of each class; see <see cref="SiteNeeds.Known"/>.</summary>
+    /// <summary>Returns the site's status for each class; see <see cref="SiteNeeds.Known"/>.</summary>
     public IReadOnlyList<SiteClass> Known(double leastCount, Func<string, string> agentOf) =>
         Locked(() => new SiteNeeds(Classes.Known, site, relative, Collaborates).Known(leastCount, agentOf));
 
@@ -145,7 +143,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public IReadOnlyList<KnowledgeRequest> TakeRequests() =>
         Locked(() => Collaborates ? _requests?.TakeDue(Classes.Known.Count) ?? [] : []);
 
-    /// <summary>A helper has answered a request for relative specialists, with whatever it had.</summary>
+    /// <summary>Records that a helper has answered a request for relative specialists, with or without one.</summary>
     public void NoteAnswer(KnowledgeRequest request, string helper) => Locked(() => _requests?.NoteAnswer(request, helper));
 
     /// <summary>True if the bytes claim to be a packet of relative specialists.</summary>
@@ -202,7 +200,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
                 return record;
             }
 
-            // A neighbour that asks too early gets nothing, and then waits a minute.
+            // Leave out classes whose specialist is not ready. A neighbour that asked for one would get nothing, and then wait a minute.
             var ready = record.Classes.Where(known => !relative.Waits(Array.IndexOf(setup.LabelIds, known.LabelId)));
             return record with { HasRelative = true, Classes = [.. ready] };
         });
@@ -217,7 +215,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
         {
             if (IsRelative(packet))
             {
-                relative!.Deliver(packet, helper, _inner.Revoked); // not null: it has recognised the packet
+                relative!.Deliver(packet, helper, _inner.Revoked); // IsRelative is true only if there are relative specialists.
                 return;
             }
 

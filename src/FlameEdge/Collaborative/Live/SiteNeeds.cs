@@ -29,7 +29,7 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
             : [.. UsualWindows(), .. FewRows(needed), .. Untested(), .. Hints(), .. Unknown(needed)];
     }
 
-    /// <summary>What the site has of each class.</summary>
+    /// <summary>Returns the site's status for each class: its rows, whether it can help, and where borrowed help came from.</summary>
     /// <param name="leastCount">The rows that a helper needs for a packet on the common scale.</param>
     /// <param name="agentOf">The agent of a worker.</param>
     public IReadOnlyList<SiteClass> Known(double leastCount, Func<string, string> agentOf)

@@ -3,7 +3,7 @@ namespace FlameEdge.Collaborative.Live;
 /// <summary>The three models that classify each row of a live site.</summary>
 internal enum Source
 {
-    /// <summary>The site's own network, with what it borrowed for single classes.</summary>
+    /// <summary>The site's own network, with its borrowed specialists.</summary>
     Own,
 
     /// <summary>A neighbour's model from similar conditions.</summary>

@@ -4,8 +4,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Collaborative.Messages;
 
 /// <summary>
-/// A directory's answer on the wire: version, the request's number 4; per helper its name, score 4, and the labels it can help with, 8
-/// each.
+/// Encodes a directory's answer. Fields and their bytes: version 1, request number 4, then for each helper its name, score 4, and labels of
+/// 8 each.
 /// </summary>
 internal static class RankingMessage
 {

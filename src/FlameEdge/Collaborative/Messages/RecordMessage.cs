@@ -3,10 +3,11 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;
 
-/// <summary>
-/// A site's record on the wire: version, flags (1 willing, 2 has relative specialists), model hash 8, lineage 4, input contract 8, batches
-/// 4, link 1, classes 1, and 10 bytes a class.
-/// </summary>
+/// <summary>Encodes a site's record.</summary>
+/// <remarks>
+/// Fields and their bytes: version 1, flags 1, model hash 8, lineage 4, input contract 8, batches 4, link 1, class count 1, and 10 for each
+/// class. Flag 1 means willing to help. Flag 2 means that the site has relative specialists.
+/// </remarks>
 internal static class RecordMessage
 {
     /// <summary>The maximum number of classes of a site in a job.</summary>

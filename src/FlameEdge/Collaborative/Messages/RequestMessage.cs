@@ -3,11 +3,12 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;
 
-/// <summary>
-/// A request on the wire, to a directory and to a helper alike: version, number 4, flags (1 whole model, 2 with what is held, 4 relative),
-/// input contract 8, lineage 4, averaging 1, budget 4;
-/// classes wanted (label 8, weight 4, with flag 2 what is held 8), counts (label 8, rows 4), workers excluded (length, name).
-/// </summary>
+/// <summary>Encodes a request to a directory or to a helper.</summary>
+/// <remarks>
+/// Fields and their bytes: version 1, number 4, flags 1, input contract 8, lineage 4, averaging 1, budget 4. Three lists follow: wanted
+/// classes (label 8, weight 4), counts (label 8, rows 4) and excluded workers (length, name). Flag 1 asks for a whole model. Flag 2 adds
+/// <c>Held</c> (8 bytes) to each wanted class. Flag 4 asks for relative specialists.
+/// </remarks>
 internal static class RequestMessage
 {
     /// <summary>The maximum number of classes in one request.</summary>

@@ -27,7 +27,9 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
         return value >= least && value <= most ? value : throw Fault($"a number is not from {least} to {most}");
     }
 
-    /// <summary>How many items of <paramref name="size"/> bytes follow, at most <paramref name="most"/>.</summary>
+    /// <summary>
+    /// Reads the number of items of <paramref name="size"/> bytes that follow. Throws if it exceeds <paramref name="most"/>.
+    /// </summary>
     public int Count(int most, int size)
     {
         int count = Byte();
@@ -51,7 +53,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
             : throw Fault("a worker's name is empty or too long");
     }
 
-    /// <summary>A length in two bytes, then so many bytes of UTF-8.</summary>
+    /// <summary>Reads a text: its length in two bytes, then its UTF-8.</summary>
     public string Text()
     {
         var text = Take(Short());

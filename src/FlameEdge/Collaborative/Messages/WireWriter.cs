@@ -53,7 +53,7 @@ internal sealed class WireWriter
         return this;
     }
 
-    /// <summary>Its length in two bytes, then its UTF-8.</summary>
+    /// <summary>Writes a text: its length in two bytes, then its UTF-8.</summary>
     public WireWriter Text(string text)
     {
         var bytes = Encoding.UTF8.GetBytes(text);
@@ -62,7 +62,7 @@ internal sealed class WireWriter
         return this;
     }
 
-    /// <summary>A count, then each item; at most 255.</summary>
+    /// <summary>Writes the number of items, at most 255, and then each item.</summary>
     public WireWriter Items<T>(IReadOnlyCollection<T> items, Action<WireWriter, T> write)
     {
         Byte(checked((byte)items.Count));

@@ -3,11 +3,11 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;
 
-/// <summary>
-/// A live site's request for a model, and the head of the answer: version, number 4, distance 4, conditions (count 2, a byte for each
-/// feature). The distance is that of the closest model the site has,
-/// or of the model that comes; an answer without conditions has no model.
-/// </summary>
+/// <summary>Encodes a live site's request for a model, and the head of the answer.</summary>
+/// <remarks>
+/// Fields and their bytes: version 1, number 4, distance 4, conditions (count 2, then 1 for each feature). In a request, the distance is
+/// that of the site's closest model. In an answer, it is that of the model sent. An answer without conditions has no model.
+/// </remarks>
 internal static class WishMessage
 {
     private const byte Version = 1;

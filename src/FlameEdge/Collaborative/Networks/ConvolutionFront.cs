@@ -32,8 +32,8 @@ public sealed class ConvolutionFront
     /// <summary>Their parameters, in the order of <see cref="Layers"/>.</summary>
     public ReadOnlySpan<float> Parameters => _parameters;
 
-    /// <summary>Values of a sample.</summary>
-    // All are convolutions.
+    /// <summary>The number of values in a sample.</summary>
+    // The constructor has checked that every layer is a convolution.
     public int Inputs => Layers[0].Convolution!.Channels * Layers[0].Convolution!.Height * Layers[0].Convolution!.Width;
 
     /// <summary>Features of a sample: channels · rows · columns.</summary>
@@ -77,7 +77,7 @@ public sealed class ConvolutionFront
         return outputs;
     }
 
-    // Adds every weight times the part of the image that it meets, row by row.
+    // For each weight, adds the shifted image times that weight to the plane, row by row.
     private static void Gather(ReadOnlySpan<float> weights, Convolution shape, float[] image, float[] plane)
     {
         for (var i = 0; i < weights.Length; i++)

@@ -8,9 +8,9 @@ namespace FlameEdge.Collaborative.Networks;
 
 /// <summary>The two matrix products of dense layers, calculated in blocks that keep their sums in registers.</summary>
 /// <remarks>
-/// Row by row a dot product reads two values per multiplication; a block of four by two reads six for eight. On the network of the MNIST
-/// streams (784-128-64-10) a step takes a fifth of the time. Each sum has the same order, and so the same bits, with vectors of 128 and 256
-/// bits.
+/// A plain dot product reads two values per multiplication. A block of four by two reads six values for eight multiplications. On the
+/// network of the MNIST streams (784-128-64-10), a step then takes a fifth of the time. Each sum has the same order, and so the same bits,
+/// with vectors of 128 and 256 bits.
 /// </remarks>
 internal static class DenseKernels
 {

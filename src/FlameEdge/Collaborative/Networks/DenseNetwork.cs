@@ -74,8 +74,8 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     public ReadOnlySpan<float> ParameterGradients => _gradients;
 
     /// <summary>
-    /// A network drawn from <paramref name="seed"/>: weights normal with variance 2 / fan-in, those of the logits times
-    /// <paramref name="outputScale"/>, biases zero.
+    /// Creates a random network from <paramref name="seed"/>. Weights are normally distributed with variance 2 / fan-in, and biases are
+    /// zero. The weights of the last layer are multiplied by <paramref name="outputScale"/>.
     /// </summary>
     /// <seealso href="https://arxiv.org/abs/1502.01852">He et al. 2015, equation 10</seealso>
     public static DenseNetwork Drawn(ulong seed, ReadOnlySpan<int> widths, float outputScale = 0.3f, float weightDecay = 0)
@@ -155,7 +155,7 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     }
 
     /// <summary>
-    /// Makes the step for the gradient of the last <see cref="Backward"/>, moved by <paramref name="pull"/> · (parameters −
+    /// Makes one descent step with the gradient of the last <see cref="Backward"/>, plus <paramref name="pull"/> · (parameters −
     /// <paramref name="anchor"/>).
     /// </summary>
     public void Descend(float pull = 0, ReadOnlySpan<float> anchor = default)

@@ -12,10 +12,10 @@ public interface IBackbone : IDisposable
     /// <summary>The hash of the backbone's content. Sites with equal hashes calculate the same features.</summary>
     ulong ContentHash { get; }
 
-    /// <summary>Values of one sample.</summary>
+    /// <summary>The number of values in one sample.</summary>
     int SampleSize { get; }
 
-    /// <summary>Features of one sample.</summary>
+    /// <summary>The number of features for one sample.</summary>
     int FeatureCount { get; }
 
     /// <summary>Turns samples [rows, values] into features [rows, features].</summary>

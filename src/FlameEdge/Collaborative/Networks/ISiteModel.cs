@@ -11,10 +11,10 @@ namespace FlameEdge.Collaborative.Networks;
 /// </remarks>
 public interface ISiteModel : IGradientPass
 {
-    /// <summary>Values of one sample.</summary>
+    /// <summary>The number of values in one sample.</summary>
     int FeatureCount { get; }
 
-    /// <summary>Logits of one sample.</summary>
+    /// <summary>The number of logits for one sample.</summary>
     int ClassCount { get; }
 
     /// <summary>The learning rate of <see cref="IGradientPass.Step"/>.</summary>

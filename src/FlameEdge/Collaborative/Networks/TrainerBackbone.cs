@@ -5,10 +5,11 @@ using FlameEdge.Models;
 namespace FlameEdge.Collaborative.Networks;
 
 /// <summary>
-/// A backbone that an engine computes: its model up to a tap point. The same parameters give the same content hash on every engine.
+/// A backbone that consists of an engine's model up to a tap point. The same parameters give the same content hash on every engine.
 /// </summary>
 /// <remarks>
-/// Owns its trainer and never trains it. Open it without frozen tensors: those are outside the layout, and the hash would not see them.
+/// Owns its trainer and never trains it. Open the trainer without frozen tensors, because they are outside the layout and the hash would
+/// miss them.
 /// </remarks>
 public sealed class TrainerBackbone : IBackbone
 {
@@ -16,7 +17,9 @@ public sealed class TrainerBackbone : IBackbone
     private readonly IGradientPass _pass;
     private readonly int _classCount;
 
-    /// <summary>The model of <paramref name="trainer"/>, with the parameters it has now, up to <paramref name="tap"/>.</summary>
+    /// <summary>
+    /// Creates a backbone from the model of <paramref name="trainer"/> up to <paramref name="tap"/>, with its current parameters.
+    /// </summary>
     /// <exception cref="ArgumentException">The trainer has no such tap point.</exception>
     public TrainerBackbone(ITrainer trainer, string tap, int sampleSize, int classCount)
     {

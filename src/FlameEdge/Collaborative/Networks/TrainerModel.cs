@@ -18,7 +18,7 @@ public sealed class TrainerModel : ISiteModel
     private float[] _scaled = [];
     private bool _isStale = true;
 
-    /// <summary>A site's network over a trainer that has been opened.</summary>
+    /// <summary>Creates a site's network from an open trainer.</summary>
     /// <param name="trainer">
     /// The trainer, which this model owns. Use plain or momentum descent, because other optimizers ignore <see cref="LearningRate"/>.
     /// </param>
@@ -60,7 +60,7 @@ public sealed class TrainerModel : ISiteModel
     public int ClassCount { get; }
 
     /// <inheritdoc/>
-    /// <remarks>Reached by scaling the gradient that the trainer is given, so that its momentum goes on undisturbed.</remarks>
+    /// <remarks>The rate is applied by scaling the gradient that the trainer receives, so the trainer keeps its momentum.</remarks>
     public float LearningRate { get; set; }
 
     /// <inheritdoc/>
@@ -89,7 +89,7 @@ public sealed class TrainerModel : ISiteModel
     /// same way.
     /// </summary>
     /// <exception cref="ModelMismatchException">
-    /// The model has another activation: specialists are ReLU networks. Or tensors are frozen.
+    /// The model has frozen tensors, or an activation other than ReLU, which specialists require.
     /// </exception>
     public static TrainerModel Of(ITrainer trainer, DeclaredModel model, float trainerRate)
     {

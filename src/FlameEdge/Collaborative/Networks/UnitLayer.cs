@@ -28,8 +28,8 @@ public readonly record struct UnitLayer(int Inputs, int Outputs, int Offset, Con
 
 /// <summary>The geometry of a convolution with square windows, stride 1 and zero padding. 2 × 2 max pooling may follow its ReLU.</summary>
 /// <param name="Channels">The number of input channels.</param>
-/// <param name="Height">Rows of the image that comes in.</param>
-/// <param name="Width">Its columns.</param>
+/// <param name="Height">The number of rows of the input image.</param>
+/// <param name="Width">The number of columns of the input image.</param>
 /// <param name="Window">Edge of the window.</param>
 /// <param name="Padding">Zeros added at every edge.</param>
 /// <param name="IsPooled">True if 2 × 2 max pooling follows. An odd last row or column is left out.</param>

@@ -5,7 +5,7 @@ namespace FlameEdge.Collaborative.Packets;
 /// <summary>The part of a packet for one class: a specialist in int8, its helper's measurements, and optionally aligned deltas.</summary>
 public sealed record ClassKnowledge
 {
-    /// <summary>Hash of the label's name: indices differ between sites.</summary>
+    /// <summary>The hash of the label's name. It identifies the class, because class indices differ between sites.</summary>
     public required ulong LabelId { get; init; }
 
     /// <summary>
@@ -29,7 +29,7 @@ public sealed record ClassKnowledge
     /// <summary>Which units of the helper's dense hidden layers were kept, ascending: [hidden layers][units].</summary>
     public required IReadOnlyList<UnitChoice> Units { get; init; }
 
-    /// <summary>The kept layers, from samples on.</summary>
+    /// <summary>The kept hidden layers, in order from the input.</summary>
     public required IReadOnlyList<QuantizedLayer> Layers { get; init; }
 
     /// <summary>The scale of the output weights.</summary>
@@ -105,8 +105,8 @@ public sealed record ClassKnowledge
         return Of(regionId, specialist, units) with { Value = new ValueOutput(scale, weights, last.Biases(specialist.Parameters)[1]) };
     }
 
-    /// <summary>The region's network [inputs, units…, 2], as it was quantized.</summary>
-    /// <exception cref="InvalidOperationException">It is knowledge of a class.</exception>
+    /// <summary>Restores the region's network [inputs, units…, 2] from its quantized values.</summary>
+    /// <exception cref="InvalidOperationException">The specialist is for a class, not for a region.</exception>
     public DenseNetwork RestoreRegion()
     {
         var value = Value ?? throw new InvalidOperationException("knowledge of a class has no value");
@@ -161,7 +161,7 @@ public sealed record ClassKnowledge
         return layers.Count > 0 ? new ConvolutionFront(layers, parameters) : null;
     }
 
-    /// <summary>The specialist's network, as it was quantized.</summary>
+    /// <summary>Restores the specialist's network from its quantized values.</summary>
     public DenseNetwork Restore()
     {
         if (Scattered.Count > 0)
@@ -198,19 +198,19 @@ public sealed record UnitChoice(int Width, IReadOnlyList<int> Kept);
 /// <param name="BalancedAccuracy">Mean of both recalls at log-odds 0, in [0, 1].</param>
 /// <param name="Positives">Rows of the class that the helper had, at most 65535.</param>
 /// <param name="Negatives">Rows of other classes.</param>
-/// <param name="Rest">The helper's class indices among those others, ascending; below 256.</param>
+/// <param name="Rest">The helper's indices of the other classes, ascending and below 256.</param>
 public sealed record KnowledgeClaims(double Auc, double BalancedAccuracy, int Positives, int Negatives, IReadOnlyList<int> Rest);
 
 /// <summary>The output that gives a region's value.</summary>
 /// <param name="Scale">Value of one step of <paramref name="Weights"/>.</param>
 /// <param name="Weights">[units of the last kept layer]</param>
-/// <param name="Bias">Added to it.</param>
+/// <param name="Bias">The bias that is added to the output.</param>
 public sealed record ValueOutput(Half Scale, sbyte[] Weights, float Bias);
 
 /// <summary>A class's output row and the most significant changes of hidden weights since a common ancestor (§4.7, our design).</summary>
 /// <param name="Indices">Places among the parameters of the hidden layers, ascending.</param>
 /// <param name="Scale">Value of one step of <paramref name="Deltas"/>.</param>
-/// <param name="Deltas">Change of each since the ancestor.</param>
+/// <param name="Deltas">The change of each of these parameters since the ancestor.</param>
 /// <param name="RowScale">Value of one step of <paramref name="Row"/>.</param>
 /// <param name="Row">The weights into the class's logit.</param>
 /// <param name="RowBias">Bias of the class's logit.</param>

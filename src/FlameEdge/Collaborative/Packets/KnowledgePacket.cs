@@ -6,7 +6,7 @@ public sealed record KnowledgePacket
     /// <summary>The default lifetime of knowledge, in seconds.</summary>
     public const int Day = 24 * 3600;
 
-    /// <summary>Short hash of the helper's parameters at the time of the cut.</summary>
+    /// <summary>A short hash of the helper's parameters at the time of extraction.</summary>
     public required ulong ModelHash { get; init; }
 
     /// <summary>Short hash of the parameters that the helper's network started from.</summary>
@@ -24,7 +24,7 @@ public sealed record KnowledgePacket
     /// <summary>Edge of the squares over which an image is averaged first; 1 for none.</summary>
     public int AveragingFactor { get; init; } = 1;
 
-    /// <summary>When it was cut; milliseconds since 1970 by the helper's clock.</summary>
+    /// <summary>The time of extraction, in milliseconds since 1970 by the helper's clock.</summary>
     public required long CreatedMilliseconds { get; init; }
 
     /// <summary>The number of seconds after its creation at which the packet expires.</summary>

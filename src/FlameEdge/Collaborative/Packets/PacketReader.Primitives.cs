@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace FlameEdge.Collaborative.Packets;
 
-// Numbers and runs of bytes, of which the packets are made.
+// Reads the numbers and byte sequences of which packets consist.
 public ref partial struct PacketReader
 {
     private int Next(int last, int limit)

@@ -4,7 +4,7 @@ using System.IO.Hashing;
 
 namespace FlameEdge.Collaborative.Packets;
 
-// Numbers and runs of bytes, of which the packets are made.
+// Writes the numbers and byte sequences of which packets consist.
 public static partial class PacketWriter
 {
     private static byte[] Sealed(ArrayBufferWriter<byte> writer)

@@ -5,7 +5,7 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>Knowledge as bytes, little-endian; docs/protocol.md has the format. <see cref="PacketReader"/> reads it back.</summary>
+/// <summary>Writes knowledge packets in the little-endian format of docs/protocol.md. <see cref="PacketReader"/> reads them.</summary>
 public static partial class PacketWriter
 {
     internal const byte Magic = 0xCA;

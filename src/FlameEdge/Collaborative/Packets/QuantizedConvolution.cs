@@ -4,7 +4,7 @@ namespace FlameEdge.Collaborative.Packets;
 
 /// <summary>The kept channels of a convolution in int8.</summary>
 /// <param name="Units">Which channels of the helper's layer were kept.</param>
-/// <param name="Shape">Geometry; its channels in are those kept below.</param>
+/// <param name="Shape">The geometry. Its input channels are those that were kept of the previous layer.</param>
 /// <param name="Layer">Weights [channels, channels in · window²].</param>
 public sealed record QuantizedConvolution(UnitChoice Units, Convolution Shape, QuantizedLayer Layer)
 {
@@ -14,5 +14,5 @@ public sealed record QuantizedConvolution(UnitChoice Units, Convolution Shape, Q
             units,
             layer.Convolution!,
             QuantizedLayer.Of(layer.Inputs, parameters.Slice(layer.Offset, layer.Inputs * layer.Outputs), layer.Biases(parameters))
-        ); // A front has convolutions only.
+        ); // Every layer of a front is a convolution, so Convolution is not null.
 }

@@ -4,7 +4,7 @@ using FlameEdge.Collaborative.Networks;
 namespace FlameEdge.Collaborative.Packets;
 
 /// <summary>A dense layer in int8, one half-precision scale per unit: value = scale · byte.</summary>
-/// <param name="Inputs">Values in.</param>
+/// <param name="Inputs">The number of inputs of each unit.</param>
 /// <param name="Scales">[units]; finite, not negative.</param>
 /// <param name="Biases">[units]</param>
 /// <param name="Weights">[units, inputs]</param>

@@ -14,7 +14,7 @@ public sealed record RefreshPacket(
     IReadOnlyList<ClassRefresh> Classes
 )
 {
-    /// <summary>When it may no longer be used.</summary>
+    /// <summary>The time after which the packet must not be installed.</summary>
     public DateTimeOffset Expires => DateTimeOffset.FromUnixTimeMilliseconds(CreatedMilliseconds).AddSeconds(LifetimeSeconds);
 }
 

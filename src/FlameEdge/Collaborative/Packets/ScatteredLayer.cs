@@ -3,7 +3,7 @@ using FlameEdge.Collaborative.Networks;
 namespace FlameEdge.Collaborative.Packets;
 
 /// <summary>A specialist's layer in which single weights were kept, at any position. All other weights are zero.</summary>
-/// <param name="Inputs">Values in.</param>
+/// <param name="Inputs">The number of inputs of each unit.</param>
 /// <param name="Values">Weights [units, inputs] and then biases [units].</param>
 public sealed record ScatteredLayer(int Inputs, SparseValues Values)
 {

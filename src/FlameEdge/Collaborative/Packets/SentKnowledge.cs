@@ -26,7 +26,7 @@ public sealed class SentKnowledge
     /// <summary>The specialist's parameters as the target has them.</summary>
     public ReadOnlySpan<float> Held => _held;
 
-    /// <summary>Hash of <see cref="Held"/>: what a request names as held.</summary>
+    /// <summary>The hash of <see cref="Held"/>. The target sends it in a request to identify its specialist.</summary>
     public ulong Hash => HashOf(_held);
 
     /// <summary>Returns the hash by which a target identifies the parameters that it has.</summary>

@@ -3,13 +3,13 @@ using System.Numerics.Tensors;
 namespace FlameEdge.Collaborative.Packets;
 
 /// <summary>A sparse vector in int8: value = scale · byte. All other values are zero.</summary>
-/// <param name="Length">Values of the whole vector.</param>
+/// <param name="Length">The length of the whole vector.</param>
 /// <param name="Places">The indices of the stored values, ascending and below <paramref name="Length"/>.</param>
 /// <param name="Scale">Value of one step; finite, not negative.</param>
-/// <param name="Steps">One for each place.</param>
+/// <param name="Steps">The quantized value for each index.</param>
 public sealed record SparseValues(int Length, IReadOnlyList<int> Places, Half Scale, sbyte[] Steps)
 {
-    /// <summary>The <paramref name="count"/> largest of <paramref name="values"/> by magnitude, the lower place on ties.</summary>
+    /// <summary>Keeps the <paramref name="count"/> values of largest magnitude. On a tie, the lower index wins.</summary>
     public static SparseValues Largest(ReadOnlySpan<float> values, int count)
     {
         var copy = values.ToArray();
@@ -26,7 +26,7 @@ public sealed record SparseValues(int Length, IReadOnlyList<int> Places, Half Sc
         );
     }
 
-    /// <summary>The values at <paramref name="places"/>, ascending.</summary>
+    /// <summary>Keeps the values at <paramref name="places"/>, which must be ascending.</summary>
     public static SparseValues At(ReadOnlySpan<float> values, IReadOnlyList<int> places)
     {
         var kept = new float[places.Count];

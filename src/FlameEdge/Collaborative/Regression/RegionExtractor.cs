@@ -20,10 +20,10 @@ public sealed class RegionExtractor(ExtractionSettings settings)
     /// are ranked by |E_R[a ∂f/∂a] − E_rest[a ∂f/∂a]|, where f is the predicted value.
     /// </summary>
     /// <param name="regionId">Hash of the region's name.</param>
-    /// <param name="region">The region.</param>
-    /// <param name="model">The network; its parameters stay.</param>
+    /// <param name="region">The index of the region.</param>
+    /// <param name="model">The network. Its parameters are not changed.</param>
     /// <param name="examples">Rows [features…, value] by region.</param>
-    /// <param name="random">Draws rows.</param>
+    /// <param name="random">Chooses the rows.</param>
     public ClassKnowledge? Extract(ulong regionId, int region, ISiteModel model, ExampleStore examples, PortableRandom random)
     {
         if (model.Layers.Count < 2 || HeldOutRows.Of(examples, region, settings.Examples, random) is not { } rows)

@@ -31,7 +31,9 @@ public sealed class RegionSite : ISite
     private readonly PortableRandom _random;
     private readonly ulong[] _regionIds;
 
-    /// <summary>A site with a network [features, units…, 1]; <paramref name="setup"/> names the regions as its classes.</summary>
+    /// <summary>
+    /// Creates a site with a network [features, units…, 1]. The classes of <paramref name="setup"/> must be the names of the regions.
+    /// </summary>
     /// <exception cref="ModelMismatchException">
     /// The network gives more than one value, or takes other rows, or the classes are not the regions.
     /// </exception>
@@ -59,7 +61,7 @@ public sealed class RegionSite : ISite
         _regionIds = [.. regions.Names.Select(SiteSetup.LabelId)];
     }
 
-    /// <summary>The additive model.</summary>
+    /// <summary>The additive model: the site's own network and its active specialists.</summary>
     public RegionEnsemble Ensemble { get; }
 
     /// <summary>The site's name.</summary>
@@ -68,7 +70,7 @@ public sealed class RegionSite : ISite
     /// <summary>False while the site must not ask for help.</summary>
     public bool IsAsking { get; set; } = true;
 
-    /// <summary>Batches learned.</summary>
+    /// <summary>The number of batches learned.</summary>
     public long Batches { get; private set; }
 
     /// <summary>The hashes of the revoked models.</summary>
@@ -94,7 +96,7 @@ public sealed class RegionSite : ISite
         return new SiteStep(alarm, requests, verdicts);
     }
 
-    /// <summary>Values of samples [rows, features].</summary>
+    /// <summary>Returns the predicted values for samples [rows, features].</summary>
     public float[] Predict(ReadOnlyMemory<float> samples) => Ensemble.Predict(_setup.Backbone?.Apply(samples) ?? samples);
 
     /// <summary>

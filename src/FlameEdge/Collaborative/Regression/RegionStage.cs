@@ -6,7 +6,7 @@ namespace FlameEdge.Collaborative.Regression;
 /// <summary>An active specialist for a region. It gives a score for whether a row is in the region, and the row's value there.</summary>
 public sealed class RegionStage(int region, DenseNetwork network, PacketOrigin origin)
 {
-    /// <summary>Numbers that its network gives for a row: score and value.</summary>
+    /// <summary>The number of outputs for each row: the score and the value.</summary>
     public const int OutputCount = 2;
 
     /// <summary>The region that the specialist recognises.</summary>
@@ -18,7 +18,7 @@ public sealed class RegionStage(int region, DenseNetwork network, PacketOrigin o
     /// <summary>The helper and the model that the specialist came from.</summary>
     public PacketOrigin Origin => origin;
 
-    /// <summary>Decayed gain: absolute error saved, in units of the site's usual error.</summary>
+    /// <summary>The absolute error that the specialist has recently saved, as a decaying sum in units of the site's usual error.</summary>
     public double Gain { get; set; }
 
     /// <summary>Scores and values of samples [rows, features]: [rows, 2].</summary>

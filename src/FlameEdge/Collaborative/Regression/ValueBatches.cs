@@ -15,10 +15,12 @@ public sealed class ValueBatches : IBatchSource
 
     /// <summary>Creates the stream of <paramref name="data"/> with the settings of <paramref name="job"/>.</summary>
     /// <param name="data">The site's rows.</param>
-    /// <param name="test">Rows it is scored on; null for none.</param>
-    /// <param name="value">What the value is, and how it is scaled.</param>
+    /// <param name="test">The rows on which the site is scored; null for none.</param>
+    /// <param name="value">The name and scale of the value.</param>
     /// <param name="job">Batch size, warm-up and length.</param>
-    /// <exception cref="DatasetException">Labels are classes, or bands differ, or there are fewer rows than a batch.</exception>
+    /// <exception cref="DatasetException">
+    /// The labels are classes, the test rows have other bands, or there are fewer rows than one batch.
+    /// </exception>
     public ValueBatches(Dataset data, Dataset? test, ValueSpec value, JobSpec job)
     {
         var measured = Measured(data);
@@ -30,7 +32,8 @@ public sealed class ValueBatches : IBatchSource
             throw new DatasetException($"'{test.Name}' has other bands than '{data.Name}'; give both the same");
         }
 
-        // A limit belongs to the band below it, an edge to the region above.
+        // A value on a band's limit belongs to the lower band, but one on a region's edge to the upper region. So each edge is the next
+        // float above its limit.
         Regions = new ValueRegions(
             FormattableString.Invariant($"({value.Name} − {value.Center}) / {value.Deviation}"),
             [.. measured.Limits.Select(limit => MathF.BitIncrement(Scaled(limit, value)))]
@@ -38,7 +41,7 @@ public sealed class ValueBatches : IBatchSource
         Classes = Regions.Names;
     }
 
-    /// <summary>The bands, of the scaled value.</summary>
+    /// <summary>The dataset's bands, as regions of the scaled value.</summary>
     public ValueRegions Regions { get; }
 
     /// <inheritdoc/>
@@ -64,7 +67,8 @@ public sealed class ValueBatches : IBatchSource
     }
 
     /// <inheritdoc/>
-    public TestRows? Test(long index) => _test is null ? null : _rows.Test(index)! with { Values = _testValues }; // There are test rows.
+    // _test is set, so _rows has test rows.
+    public TestRows? Test(long index) => _test is null ? null : _rows.Test(index)! with { Values = _testValues };
 
     private static MeasuredLabels Measured(Dataset data) =>
         data.Measured

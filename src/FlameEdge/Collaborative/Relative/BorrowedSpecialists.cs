@@ -4,11 +4,9 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>Takes, tests and removes the relative specialists of neighbours: one for each class. Not thread-safe.</summary>
-/// <param name="setup">The site.</param>
-/// <param name="classes">Where they are kept.</param>
-/// <param name="devices">Has the rows that test them.</param>
-/// <param name="time">The clock.</param>
+/// <summary>Receives, tests and removes the relative specialists of neighbours, at most one for each class. Not thread-safe.</summary>
+/// <param name="classes">Holds the specialists of each class.</param>
+/// <param name="devices">Provides the rows for the tests.</param>
 internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<RelativeClass> classes, RelativeDevices devices, TimeProvider time)
     : IRemembered
 {
@@ -22,8 +20,8 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
     /// <summary>Decides which helpers the site asks, and when.</summary>
     public RelativeDemand Demand { get; } = new(classes.Count, time);
 
-    /// <summary>Takes a packet. A specialist replaces the one before if it was cut from more rows and passes the test.</summary>
-    /// <exception cref="Diagnostics.PayloadException">The bytes are no packet.</exception>
+    /// <summary>Handles a packet. A new specialist replaces the previous one if it was made from more rows and passes the test.</summary>
+    /// <exception cref="Diagnostics.PayloadException">The bytes are not a packet.</exception>
     public void Deliver(ReadOnlySpan<byte> packet, string helper, IReadOnlyCollection<ulong> revoked)
     {
         var content = PacketWriter.ContentHash(packet);
@@ -73,7 +71,7 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
         }
     }
 
-    /// <summary>Removes what was cut from a model.</summary>
+    /// <summary>Removes the specialists that were extracted from a model.</summary>
     public void Revoke(ulong modelHash)
     {
         foreach (var (label, specialist) in All.Where(held => held.Specialist.Origin.ModelHash == modelHash).ToList())
@@ -86,7 +84,7 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
     public IEnumerable<(int Label, RelativeSpecialist Specialist)> All =>
         from one in classes.Index()
         where one.Item.Borrowed is not null
-        select (one.Index, one.Item.Borrowed!); // not null: just asked
+        select (one.Index, one.Item.Borrowed!); // The query has excluded null.
 
     /// <summary>Returns the verdicts since the last call.</summary>
     public IReadOnlyList<Verdict> TakeVerdicts()
@@ -132,7 +130,7 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
         double[] answers =
         [
             .. from row in devices.Usable(label)
-            let device = devices.Fitted(row.Device)! // not null: the row is usable
+            let device = devices.Fitted(row.Device)! // The device of a usable row has usual windows, so it can be fitted.
             select (double)device.Answer(label, specialist, device.Scale.Apply(row.Values.AsSpan())),
         ];
         return answers.Length == 0 || Quantiles.Of(answers, 0.5) > 0;

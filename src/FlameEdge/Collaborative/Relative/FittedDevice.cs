@@ -23,7 +23,7 @@ internal sealed class FittedDevice
         _namedShares = new double[classes.Count];
     }
 
-    /// <summary>Makes its windows relative.</summary>
+    /// <summary>The scale that makes the device's windows relative.</summary>
     public OwnScale Scale { get; }
 
     /// <summary>Fits the current specialists. Doubtful windows on which a specialist fires do not count as usual.</summary>
@@ -48,12 +48,13 @@ internal sealed class FittedDevice
     public double NamedShare(int label) => _namedShares[label];
 
     /// <summary>
-    /// How far a relative row is above a specialist's limit, within ±8; above 0 it shows the class. 0 without a specialist.
+    /// Returns how far a relative row scores above a specialist's limit, within ±8. A positive result indicates the class. Returns 0
+    /// without a specialist.
     /// </summary>
     public float Answer(int label, RelativeSpecialist? specialist, float[] row) =>
         specialist is null ? 0 : Math.Clamp(specialist.Score(row) - LimitOf(label, specialist), -Stage.Clip, Stage.Clip);
 
-    /// <summary>The sum of the own and the borrowed answer.</summary>
+    /// <summary>Returns the sum of the answers of the site's own and the borrowed specialist.</summary>
     public float Answer(int label, float[] row) => Answer(label, _classes[label].Own, row) + Answer(label, _classes[label].Borrowed, row);
 
     private bool NamesAny(float[] row) => Enumerable.Range(0, _classes.Count).Any(label => Answer(label, row) > 0);

@@ -2,9 +2,9 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>How often the dataset's <c>label</c> gives each class. Not thread-safe.</summary>
-/// <remarks>Answers do not count: people mark faults more than healthy times.</remarks>
-/// <param name="classCount">How many classes there can be.</param>
+/// <summary>Counts how often the dataset's <c>label</c> gives each class. Not thread-safe.</summary>
+/// <remarks>Answers do not count, because people mark faults more often than healthy periods.</remarks>
+/// <param name="classCount">The maximum number of classes.</param>
 internal sealed class LabelMix(int classCount) : IRemembered
 {
     private const int FewestRows = 64;
@@ -14,8 +14,8 @@ internal sealed class LabelMix(int classCount) : IRemembered
     private readonly double[] _rows = new double[classCount];
 
     /// <summary>
-    /// True if the label gives the first class and at least two others, and the first for less than half of the rows.
-    /// The classes are then kinds of things, and none is a usual state.
+    /// True if at least three classes occur, including the first, and the first has less than half of the rows. The classes then describe
+    /// kinds of things, and none is a usual state.
     /// </summary>
     public bool LacksUsualState { get; private set; }
 

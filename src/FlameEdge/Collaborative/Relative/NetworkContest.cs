@@ -22,9 +22,8 @@ internal sealed class NetworkContest(int classCount) : IRemembered
     private readonly double[] _counts = new double[classCount * 2 * Side];
 
     /// <summary>Counts a row that was classified before its label arrived.</summary>
-    /// <param name="label">The label.</param>
-    /// <param name="byNetwork">The class that the network named.</param>
-    /// <param name="bySpecialists">The class that the specialists named; −1 for none.</param>
+    /// <param name="byNetwork">The class that the network predicted.</param>
+    /// <param name="bySpecialists">The class that the specialists predicted; −1 for none.</param>
     public void Judge(int label, int byNetwork, int bySpecialists)
     {
         for (var other = 1; other < classCount; other++)

@@ -12,7 +12,7 @@ internal sealed class OwnScale
     private const double Share = 0.8;
     private const double DeviationsOfShare = 1.28;
 
-    // For values that rarely leave one level, and for those that never do.
+    // Lower limits of the spread, for values that are nearly or exactly constant.
     private const double LeastOfDeviation = 0.2;
     private const double LeastOfLevel = 0.003;
     private const double Least = 3e-6;

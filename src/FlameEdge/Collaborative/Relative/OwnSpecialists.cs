@@ -3,10 +3,8 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>Extracts a site's own specialists, and renews them when their rows have changed enough. Not thread-safe.</summary>
-/// <param name="setup">The site.</param>
-/// <param name="cut">Makes a specialist.</param>
-/// <param name="devices">Has the rows and the usual windows.</param>
-/// <param name="time">The clock.</param>
+/// <param name="cut">Extracts a specialist.</param>
+/// <param name="devices">Provides the rows and the usual windows.</param>
 internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeDevices devices, TimeProvider time)
 {
     // An extraction takes some milliseconds, and every window may have a label. So this share of the rows must change first.
@@ -15,13 +13,13 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
     private readonly Basis?[] _bases = new Basis?[setup.Classes.Count];
     private readonly int[] _newRows = new int[setup.Classes.Count];
 
-    /// <summary>Notes one more row of a class; true if that is enough for a new cut.</summary>
+    /// <summary>Counts a new row of a class. Returns true if there are enough new rows to extract the specialist again.</summary>
     public bool NoteRow(int label) => ++_newRows[label] >= ChangedPart * (_bases[label]?.Rows ?? 0);
 
-    /// <summary>Lets a class be cut again.</summary>
+    /// <summary>Marks the specialist of a class as due for a new extraction.</summary>
     public void Outdate(int label) => _bases[label] = null;
 
-    /// <summary>Cuts the specialists that are due; true if one has changed.</summary>
+    /// <summary>Extracts the specialists that are due. Returns true if any has changed.</summary>
     public bool Renew(IReadOnlyList<RelativeClass> classes)
     {
         var rows = classes.Select((_, label) => label == 0 ? [] : devices.Usable(label)).ToArray();
@@ -55,7 +53,7 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         || time.GetElapsedTime(before.At) >= s_lasts;
 
     private IEnumerable<(string Device, IReadOnlyList<float[]> Usual)> TrustedOf(IEnumerable<(string Device, float[] Values)> rows) =>
-        // not null: the rows are usable
+        // The device of a usable row has usual windows, so UsualOf is not null.
         rows.Select(static row => row.Device)
             .Distinct(StringComparer.Ordinal)
             .Select(device => (device, devices.UsualOf(device)!.Trusted));
@@ -72,6 +70,6 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         float[] Relative((string Device, float[] Values) row) => scales[row.Device].Apply(row.Values.AsSpan());
     }
 
-    // What a specialist was cut from: rows of its class, usual windows, and classes with rows.
+    // The counts at a specialist's extraction: rows of its class, usual windows, and classes with rows.
     private sealed record Basis(int Rows, int Usual, int Classes, long At);
 }

@@ -25,7 +25,7 @@ internal static class Quantiles
         return (median, Of(values, share));
     }
 
-    /// <summary>At most so many of the items, at even distances.</summary>
+    /// <summary>Returns evenly spaced items, at most <paramref name="most"/>.</summary>
     public static IReadOnlyList<T> Thinned<T>(IReadOnlyList<T> items, int most) =>
         items.Count <= most ? items : [.. Enumerable.Range(0, most).Select(index => items[(int)((long)index * items.Count / most)])];
 }

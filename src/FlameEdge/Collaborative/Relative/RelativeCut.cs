@@ -16,7 +16,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     private const int TrainingSteps = 100;
     private const int RepairSteps = 240;
 
-    // Larger networks give no better specialist from 80 rows, and windows wait while it is cut.
+    // Larger networks give no better specialist from 80 rows, and new windows must wait during the extraction.
     private const int MaxLayers = 2;
     private const int MaxUnits = 128;
 
@@ -33,10 +33,9 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
         .. Enumerable.Range(0, VariedRows.Batch).Select(static row => (row < VariedRows.Batch / 2 ? 1f : -1f) / VariedRows.Batch),
     ];
 
-    /// <summary>The specialist; null if no training gave finite values.</summary>
+    /// <summary>Extracts the specialist. Returns null if no training gave finite values.</summary>
     /// <param name="labelId">Hash of the class's name.</param>
-    /// <param name="rows">What it is learned from.</param>
-    /// <param name="seed">Start of all draws.</param>
+    /// <param name="rows">The training rows.</param>
     public RelativeSpecialist? Cut(ulong labelId, VariedRows rows, ulong seed)
     {
         RelativeSpecialist? best = null;
@@ -57,7 +56,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
         return best;
     }
 
-    // Recall minus false alarms on the rows that it was cut from.
+    // Returns the recall minus the rate of false alarms, on the specialist's training rows.
     private static double GapOf(RelativeSpecialist specialist, VariedRows rows) =>
         rows.Fault.Average(row => specialist.Score(row) > 0 ? 1 : 0) - rows.Usual.Average(row => specialist.Score(row) > 0 ? 1 : 0);
 

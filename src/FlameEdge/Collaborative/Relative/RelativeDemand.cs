@@ -6,8 +6,7 @@ namespace FlameEdge.Collaborative.Relative;
 /// <remarks>
 /// A request stays open until a neighbour can help. So a class is asked for again only after an answer, or if the request changes.
 /// </remarks>
-/// <param name="classCount">How many classes there can be.</param>
-/// <param name="time">The clock.</param>
+/// <param name="classCount">The maximum number of classes.</param>
 internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemembered
 {
     private static readonly TimeSpan s_firstPause = TimeSpan.FromMinutes(1);
@@ -16,9 +15,8 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
     private readonly Dictionary<(int Label, string Helper), Pause> _pauses = [];
     private readonly string?[] _asked = new string?[classCount];
 
-    /// <summary>The helpers to leave out if a request for a class is due; it then counts as sent. Null if none is due.</summary>
-    /// <param name="label">The class.</param>
-    /// <param name="heldRows">The rows of the specialist that the site has borrowed.</param>
+    /// <summary>If a request for a class is due, marks it as sent and returns the helpers to exclude. Otherwise returns null.</summary>
+    /// <param name="heldRows">The number of rows from which the site's borrowed specialist was made.</param>
     public IReadOnlyList<string>? TakeDue(int label, int heldRows)
     {
         var now = time.GetUtcNow();
@@ -34,7 +32,10 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
         return excluded;
     }
 
-    /// <summary>A helper has answered. Unless its answer is <see cref="Take">taken</see>, it gets a pause that doubles each time.</summary>
+    /// <summary>
+    /// Records a helper's answer. Unless the answer is <see cref="Take">used</see>, the helper is excluded for a pause that doubles each
+    /// time.
+    /// </summary>
     public void Answered(int label, string helper)
     {
         _asked[label] = null;
@@ -45,10 +46,10 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
         }
     }
 
-    /// <summary>The site uses a helper's answer.</summary>
+    /// <summary>Ends a helper's pause, because the site uses its answer.</summary>
     public void Take(int label, string helper) => _pauses.Remove((label, helper));
 
-    /// <summary>A helper's specialist was wrong here. The helper is left out for 30 days.</summary>
+    /// <summary>Excludes a helper for 30 days, because its specialist was wrong here.</summary>
     public void Refuse(int label, string helper) => Set(label, helper, s_refused);
 
     /// <summary>True if the helper is excluded because its specialist was wrong here.</summary>
@@ -89,7 +90,7 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
 
     private readonly record struct Pause(DateTimeOffset Since, TimeSpan Length)
     {
-        // A clock that was set back must not make it longer.
+        // Use the absolute difference, so that a clock that was set far back does not prolong the pause.
         public bool Lasts(DateTimeOffset now) => (now - Since).Duration() < Length;
     }
 }

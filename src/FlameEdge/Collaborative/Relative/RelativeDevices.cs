@@ -23,7 +23,7 @@ internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeC
     /// <summary>Replaces a device's usual windows, which are ordered oldest first.</summary>
     public void SetUsual(string device, IReadOnlyList<UsualWindow> windows) => _devices[device] = new() { Windows = windows };
 
-    /// <summary>Labelled rows have changed: every device chooses its usual windows again.</summary>
+    /// <summary>Makes every device choose its usual windows again. Call it after the labelled rows have changed.</summary>
     public void ChooseAgain()
     {
         foreach (var device in _devices.Values)
@@ -33,7 +33,7 @@ internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeC
         }
     }
 
-    /// <summary>Specialists have changed: every device finds their limits again.</summary>
+    /// <summary>Makes every device calculate its limits again. Call it after the specialists have changed.</summary>
     public void FitAgain()
     {
         foreach (var device in _devices.Values)
@@ -63,7 +63,7 @@ internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeC
         return device.Usual;
     }
 
-    /// <summary>The specialists as they work on a device; null while it has too few usual windows.</summary>
+    /// <summary>Returns the specialists fitted to a device, or null while it has too few usual windows.</summary>
     public FittedDevice? Fitted(string? name) =>
         name is not null && UsualOf(name) is { } usual ? _devices[name].Fitted ??= FittedDevice.Of(name, usual, classes) : null;
 
@@ -74,7 +74,7 @@ internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeC
     /// <summary>Up to 80 rows of a class, from devices that have usual windows.</summary>
     public IReadOnlyList<(string Device, float[] Values)> Usable(int label)
     {
-        // not null: it has usual windows
+        // The query keeps only devices with usual windows, so the device is not null.
         var usable = from row in rows.Of(label) let device = DeviceOf(row) where UsualOf(device) is not null select (device!, row.Values);
         return Quantiles.Thinned([.. usable], RelativeRows.MaxRows);
     }

@@ -11,7 +11,7 @@ internal sealed record RelativeNaming(float[] Row, bool[] Decides)
     /// <summary>The largest answer, as log-odds.</summary>
     public float Answer { get; init; } = float.NegativeInfinity;
 
-    /// <summary>The class by the site's own specialists alone; −1 for none.</summary>
+    /// <summary>The class that the site's own specialists predict without the borrowed ones; −1 for none.</summary>
     public int AloneLabel { get; init; } = -1;
 
     /// <summary>The neighbour from which <see cref="Label"/> is known, while no label here has confirmed it; else null.</summary>

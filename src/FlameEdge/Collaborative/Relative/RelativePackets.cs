@@ -7,7 +7,6 @@ namespace FlameEdge.Collaborative.Relative;
 /// Writes and reads packets of relative specialists. Their input contract includes "relative", so that no site mistakes them for other
 /// packets.
 /// </summary>
-/// <param name="setup">The site.</param>
 internal sealed class RelativePackets(SiteSetup setup)
 {
     private readonly ulong _contract = (setup with { Inputs = $"{setup.Inputs}|relative" }).InputContract;
@@ -15,7 +14,7 @@ internal sealed class RelativePackets(SiteSetup setup)
     /// <summary>True if the bytes claim to be a packet of relative specialists of this job.</summary>
     public bool IsRelative(ReadOnlySpan<byte> packet) => PacketReader.InputContractOf(packet) == _contract;
 
-    /// <summary>A packet with these specialists, at least one. It does not expire.</summary>
+    /// <summary>Writes a packet with one or more specialists. The packet does not expire.</summary>
     public byte[] Write(IReadOnlyList<RelativeSpecialist> specialists, DateTimeOffset now)
     {
         var first = specialists[0].Origin.ModelHash;
@@ -36,11 +35,10 @@ internal sealed class RelativePackets(SiteSetup setup)
         );
     }
 
-    /// <summary>Each class of a packet with its specialist, or with the reason why that cannot be used.</summary>
-    /// <param name="packet">The bytes.</param>
-    /// <param name="helper">The site that sent them.</param>
-    /// <param name="content">The hash of the packet as it came.</param>
-    /// <exception cref="Diagnostics.PayloadException">The bytes are no packet.</exception>
+    /// <summary>Returns each class of a packet with its specialist, or with the reason why the specialist cannot be used.</summary>
+    /// <param name="helper">The site that sent the packet.</param>
+    /// <param name="content">The hash of the packet as it was received.</param>
+    /// <exception cref="Diagnostics.PayloadException">The bytes are not a packet.</exception>
     public IReadOnlyList<(ulong LabelId, RelativeSpecialist? Specialist, Refusal? Refusal)> Read(
         ReadOnlySpan<byte> packet,
         string helper,
@@ -48,7 +46,8 @@ internal sealed class RelativePackets(SiteSetup setup)
     )
     {
         var read = PacketReader.Read(packet).Knowledge;
-        return [.. (read?.Classes ?? []).Select(knowledge => Open(read!, knowledge, helper, content))]; // not null: it has classes
+        // Open runs only if the packet has classes, so the packet is not null.
+        return [.. (read?.Classes ?? []).Select(knowledge => Open(read!, knowledge, helper, content))];
     }
 
     private (ulong, RelativeSpecialist?, Refusal?) Open(KnowledgePacket packet, ClassKnowledge knowledge, string helper, ulong content)

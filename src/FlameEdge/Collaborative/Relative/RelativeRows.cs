@@ -7,13 +7,14 @@ namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>A site's labelled windows as they were measured, each with its device. Not thread-safe.</summary>
 /// <remarks>
-/// Answers are stored with their dataset and come again at each start. Only rows that a <c>label</c> gave are stored here.
+/// Only rows from the dataset's <c>label</c> are saved here. Answers are stored with their dataset, which provides them again at each
+/// start.
 /// </remarks>
 /// <param name="classCount">How many classes there can be.</param>
 /// <param name="width">Values of a window.</param>
 internal sealed class RelativeRows(int classCount, int width) : IRemembered
 {
-    /// <summary>A specialist is cut from at most so many rows.</summary>
+    /// <summary>The maximum number of rows from which a specialist is made.</summary>
     public const int MaxRows = 80;
 
     private readonly Queue<DeviceRow>[] _labelled = [.. Enumerable.Range(0, classCount).Select(static _ => new Queue<DeviceRow>())];
@@ -75,5 +76,5 @@ internal sealed class RelativeRows(int classCount, int width) : IRemembered
 
 /// <summary>A window as it was measured.</summary>
 /// <param name="Device">The device as a topic's level; null for a stored row that does not name its device.</param>
-/// <param name="Values">Its values in the job's order; NaN where one is missing.</param>
+/// <param name="Values">The window's values in the job's order, with NaN for missing ones.</param>
 internal sealed record DeviceRow(string? Device, float[] Values);

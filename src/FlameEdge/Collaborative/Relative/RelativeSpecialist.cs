@@ -5,22 +5,22 @@ using FlameEdge.Collaborative.Packets;
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>A small network that recognises one class in rows that are relative to their device. Not thread-safe.</summary>
-/// <param name="knowledge">The network in int8, as it travels.</param>
-/// <param name="origin">Where it comes from; the helper is empty for the site's own.</param>
+/// <param name="knowledge">The network in int8, as in a packet.</param>
+/// <param name="origin">The helper and the model that it came from. The helper is empty for the site's own specialist.</param>
 internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin origin)
 {
-    // On normally distributed scores this is three deviations above the median.
+    // For normally distributed scores, these constants put the limit three deviations above the median.
     private const double Share = 0.68;
     private const double Distances = 3;
     private readonly DenseNetwork _network = knowledge.Restore();
 
-    /// <summary>The network in int8, as it travels.</summary>
+    /// <summary>The network in int8, as in a packet.</summary>
     public ClassKnowledge Knowledge => knowledge;
 
     /// <summary>The helper and the model that the specialist came from.</summary>
     public PacketOrigin Origin => origin;
 
-    /// <summary>The number of labelled rows that it was cut from.</summary>
+    /// <summary>The number of labelled rows from which the specialist was made.</summary>
     public int Rows => knowledge.Claims.Positives;
 
     /// <summary>The log-odds of the class for a relative row.</summary>
@@ -31,7 +31,7 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
         return float.IsNaN(score[0]) ? -Stage.Clip : score[0];
     }
 
-    /// <summary>The score that hardly any of these relative rows reaches, and at least 0.</summary>
+    /// <summary>Returns a score that almost none of these relative rows reaches. It is at least 0.</summary>
     public float LimitAbove(IReadOnlyList<float[]> rows)
     {
         if (rows.Count == 0)

@@ -23,9 +23,6 @@ internal sealed class RelativeSpecialists : IRemembered
     private readonly BorrowedSpecialists _borrowed;
     private int _newHealthyRows;
 
-    /// <param name="setup">The site.</param>
-    /// <param name="cut">Makes its own specialists.</param>
-    /// <param name="time">The clock.</param>
     public RelativeSpecialists(SiteSetup setup, RelativeCut cut, TimeProvider time)
     {
         _setup = setup;
@@ -40,10 +37,10 @@ internal sealed class RelativeSpecialists : IRemembered
         Contest = new(_classes.Length);
     }
 
-    /// <summary>Writes and reads their packets.</summary>
+    /// <summary>Writes and reads the packets of relative specialists.</summary>
     public RelativePackets Packets { get; }
 
-    /// <summary>Whether the site's network answers for a class in their place.</summary>
+    /// <summary>Decides for each class whether the site's network answers in place of the specialists.</summary>
     public NetworkContest Contest { get; }
 
     /// <summary>True if something has changed after the last <see cref="Review"/>.</summary>
@@ -76,7 +73,7 @@ internal sealed class RelativeSpecialists : IRemembered
         where share > MaxNamedShare
         select (held.Label, device, share);
 
-    /// <summary>The labelled rows of a class.</summary>
+    /// <summary>Returns the number of labelled rows of a class.</summary>
     public int RowsOf(int label) => _rows.Count(label);
 
     /// <summary>True if the site's own specialist for a class is from enough rows to be sent.</summary>
@@ -89,7 +86,7 @@ internal sealed class RelativeSpecialists : IRemembered
     /// <summary>The size of a packet with the borrowed specialist of a class; null without one.</summary>
     public int? BorrowedBytes(int label) => _classes[label].Borrowed is { } held ? Packets.Write([held], _time.GetUtcNow()).Length : null;
 
-    /// <summary>A device has sent a window.</summary>
+    /// <summary>Registers a device that has sent a window.</summary>
     public void Meet(string device)
     {
         if (_devices.Meet(device))
@@ -98,7 +95,7 @@ internal sealed class RelativeSpecialists : IRemembered
         }
     }
 
-    /// <summary>Takes a device's usual windows, the oldest first; null forgets the device.</summary>
+    /// <summary>Replaces a device's usual windows, which are ordered oldest first. Null removes the device.</summary>
     public void SetUsual(string device, IReadOnlyList<UsualWindow>? windows)
     {
         if (windows is null)
@@ -120,7 +117,7 @@ internal sealed class RelativeSpecialists : IRemembered
         _rows.Add(label, row);
         _mix.Add(label);
 
-        // A full specialist that has lost against the network is cut again only once a day.
+        // If a specialist has the maximum number of rows and the network is better, it is extracted again only once a day.
         var isSettled = _classes[label].Own?.Rows == RelativeRows.MaxRows && IsOfNetwork(label);
         if (label == 0 ? ++_newHealthyRows % UsualWindow.Fewest == 0 : !isSettled && _own.NoteRow(label))
         {
@@ -144,10 +141,8 @@ internal sealed class RelativeSpecialists : IRemembered
     }
 
     /// <summary>Applies people's answer about a period in which a device had an alarm for a class, or had none.</summary>
-    /// <param name="device">The device.</param>
-    /// <param name="label">The class.</param>
     /// <param name="judgement">People's judgement of the class.</param>
-    /// <param name="windows">The windows of that time.</param>
+    /// <param name="windows">The windows of that period.</param>
     public void Judge(string device, int label, ClassJudgement judgement, IReadOnlyList<float[]> windows)
     {
         if (judgement == ClassJudgement.Right)
@@ -213,7 +208,7 @@ internal sealed class RelativeSpecialists : IRemembered
         return _borrowed.TakeVerdicts();
     }
 
-    /// <summary>What to ask the neighbours for now, each class with the helpers to leave out.</summary>
+    /// <summary>Returns the classes to request now, each with the helpers to exclude.</summary>
     /// <param name="classCount">The number of classes that have a name.</param>
     public IReadOnlyList<(ClassDemand Demand, IReadOnlyList<string> Excluded)> TakeDemands(int classCount)
     {
@@ -233,22 +228,25 @@ internal sealed class RelativeSpecialists : IRemembered
     /// <summary>Records that a helper has answered a request for a class, with or without a specialist.</summary>
     public void NoteAnswer(int label, string helper) => _borrowed.Demand.Answered(label, helper);
 
-    /// <summary>Takes a packet of relative specialists.</summary>
-    /// <exception cref="Diagnostics.PayloadException">The bytes are no packet.</exception>
+    /// <summary>Handles a packet of relative specialists.</summary>
+    /// <exception cref="Diagnostics.PayloadException">The bytes are not a packet.</exception>
     public void Deliver(ReadOnlySpan<byte> packet, string helper, IReadOnlyCollection<ulong> revoked)
     {
         _borrowed.Deliver(packet, helper, revoked);
         IsDue = true;
     }
 
-    /// <summary>Removes what was cut from a model.</summary>
+    /// <summary>Removes the borrowed specialists that were extracted from a model.</summary>
     public void Revoke(ulong modelHash)
     {
         _borrowed.Revoke(modelHash);
         IsDue = true;
     }
 
-    /// <summary>The packet for a request: own specialists only, each from more rows than the asking site has. Null for none.</summary>
+    /// <summary>
+    /// Returns the packet for a request, or null if there is nothing to offer. It holds only this site's own specialists, each made from
+    /// more rows than the one that the asking site has.
+    /// </summary>
     public byte[]? Help(KnowledgeRequest request, IReadOnlyCollection<ulong> revoked)
     {
         RelativeSpecialist[] offered =
@@ -286,7 +284,7 @@ internal sealed class RelativeSpecialists : IRemembered
 
     private bool IsOfNetwork(int label) => IsIdle || Contest.IsNetworkBetter(label);
 
-    // The largest answer wins. Answers are clipped, so of two equal ones the class with local labels does.
+    // The largest answer wins. Clipped answers can be equal, and then the class with local labels wins.
     private RelativeNaming With(RelativeNaming naming, int label, float answer, double namedShare)
     {
         var helper = _rows.Count(label) == 0 ? _classes[label].Borrowed?.Origin.Helper : null;

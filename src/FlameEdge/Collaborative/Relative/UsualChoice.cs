@@ -4,22 +4,22 @@ namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>A device's usual windows, split by how far they can be trusted.</summary>
 /// <remarks>
-/// A fault that has just begun has no alarm yet, and on a device's first day no alarm may come at all.
-/// On a young device such windows can be the majority. So specialists check the doubtful windows on the scale of the trusted ones.
+/// A fault that has just begun has no alarm yet, and on a device's first day there may be no alarms at all. On a new device, such windows
+/// can be the majority. So specialists check the doubtful windows on the scale of the trusted ones.
 /// </remarks>
 /// <param name="Trusted">Windows that show the device healthy, at least <see cref="UsualWindow.Fewest"/>.</param>
-/// <param name="Doubtful">Windows that are usual unless a specialist names them.</param>
+/// <param name="Doubtful">Windows that count as usual unless a specialist fires on them.</param>
 /// <param name="Old">The windows that are older than an hour.</param>
 internal sealed record UsualChoice(IReadOnlyList<float[]> Trusted, IReadOnlyList<float[]> Doubtful, IReadOnlyList<float[]> Old)
 {
-    // Where a fifth of the windows shows a fault, the spread includes it and its z stays below 2. A z of 4 is a clear fault.
+    // If a fifth of the windows shows a fault, the spread includes the fault, and its z stays below 2. A z of 4 is a clear fault.
     private const double Hidden = 2;
     private const double Clear = 4;
 
     /// <summary>Splits a device's windows. Returns null if it has too few usual windows.</summary>
-    /// <param name="windows">What its monitor finds usual, the oldest first.</param>
-    /// <param name="healthy">Its rows of the first class.</param>
-    /// <param name="faults">Its rows of each other class.</param>
+    /// <param name="windows">The windows that the monitor considers usual, oldest first.</param>
+    /// <param name="healthy">The device's rows of the first class.</param>
+    /// <param name="faults">The device's rows of each other class.</param>
     public static UsualChoice? Of(
         IReadOnlyList<UsualWindow> windows,
         IReadOnlyList<float[]> healthy,

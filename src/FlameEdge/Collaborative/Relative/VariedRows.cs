@@ -3,7 +3,9 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>Draws batches that teach one class: 16 rows of it, then 16 others. All rows are relative to their device.</summary>
+/// <summary>
+/// Draws training batches for one class: 16 rows of the class, then 16 other rows. All rows are relative to their device.
+/// </summary>
 /// <param name="Fault">Rows of the class, at least one.</param>
 /// <param name="Usual">Usual rows of the same devices, at least one.</param>
 /// <param name="Known">Rows of other faults; may be empty.</param>
@@ -76,7 +78,7 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
         TensorPrimitives.MultiplyAdd(values, Size(random), Pick(Usual, random), values);
     }
 
-    // As large as the fault, but in other values and directions.
+    // Simulates a different change: as large as the fault, but in other values and directions.
     private void OtherChange(Span<float> values, PortableRandom random)
     {
         var fault = Pick(Fault, random);

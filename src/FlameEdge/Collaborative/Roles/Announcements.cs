@@ -31,7 +31,7 @@ internal sealed class Announcements(IChannel metadata, ISite site, SiteSender ou
         outbox.SendToAll(metadata, MessageKind.Record, RecordMessage.Write(record), isLast: false);
     }
 
-    /// <summary>Sends a record that had to wait for the end of the pause, also if no further batch comes.</summary>
+    /// <summary>Sends a record that was delayed by the pause, even if no further batch arrives.</summary>
     public void CatchUp()
     {
         if (_isHeldBack)

@@ -49,7 +49,9 @@ public sealed record CanoeEvent
     /// <summary>Hash of the packet: 16 hexadecimal digits.</summary>
     public string? Content { get; init; }
 
-    /// <summary>Hash of the model that the part was cut from: 16 hexadecimal digits. The job key <c>canoe.revoked</c> takes it.</summary>
+    /// <summary>
+    /// Hash of the model that the part was extracted from: 16 hexadecimal digits. Use it in the job key <c>canoe.revoked</c>.
+    /// </summary>
     public string? Source { get; init; }
 
     /// <summary><c>true</c> if the site uses the part, <c>false</c> if it has refused or removed it.</summary>
@@ -70,7 +72,7 @@ public sealed record CanoeEvent
     /// <summary>Mean recall over the present classes, from 0 to 1.</summary>
     public double? Accuracy { get; init; }
 
-    /// <summary>Mean absolute error, in the job's <c>canoe.value.deviation</c>, for a site that predicts a number.</summary>
+    /// <summary>Mean absolute error, in units of the job's <c>canoe.value.deviation</c>, for a site that predicts a number.</summary>
     public double? Error { get; init; }
 
     /// <summary>The event as JSON.</summary>

@@ -9,8 +9,8 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>Exchanges the names of classes that people add while a live job runs. Records and packets have only their hashes.</summary>
 /// <param name="classes">The site's classes.</param>
 /// <param name="events">Reports each class that comes from a neighbour.</param>
-/// <param name="outbox">Sends.</param>
-/// <param name="packets">To all other sites.</param>
+/// <param name="outbox">Sends the messages.</param>
+/// <param name="packets">The channel to all other sites.</param>
 internal sealed class ClassNews(LiveClasses classes, SiteEvents events, SiteSender outbox, IChannel packets)
 {
     private int _sentCount;
@@ -40,7 +40,7 @@ internal sealed class ClassNews(LiveClasses classes, SiteEvents events, SiteSend
         }
     }
 
-    /// <summary>Takes the classes of a neighbour.</summary>
+    /// <summary>Adds the classes that a neighbour has sent.</summary>
     /// <exception cref="PayloadException">The message is not a list of classes.</exception>
     public void Receive(WorkerId sender, ReadOnlySpan<byte> head, long batch)
     {

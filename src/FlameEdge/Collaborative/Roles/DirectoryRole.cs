@@ -153,7 +153,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
         Answer(request, round, helpers);
     }
 
-    // A stream with bad packets fixes the helper that sends them, however low its trust has become.
+    // In a stream with bad packets, the same helper is always chosen, however low the trust in it.
     private RankedHelper[] Offering(KnowledgeRequest request) =>
         [
             .. context

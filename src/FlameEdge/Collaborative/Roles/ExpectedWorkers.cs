@@ -28,7 +28,7 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
     /// <summary>The planned workers that have not reported the end of their stream.</summary>
     public IEnumerable<WorkerId> Unfinished => planned().Where(worker => !_done.Contains(worker));
 
-    /// <summary>A worker's stream is over.</summary>
+    /// <summary>Records that a worker has finished its stream.</summary>
     public void Done(WorkerId worker) => _done.Add(worker);
 
     /// <summary>Records an arrival or a departure.</summary>

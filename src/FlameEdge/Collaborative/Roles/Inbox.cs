@@ -26,7 +26,7 @@ internal sealed class Inbox : IAsyncDisposable
         }
     }
 
-    /// <summary>The next event, or null when <paramref name="wait"/> is over first.</summary>
+    /// <summary>Returns the next event, or null if none arrives within <paramref name="wait"/>.</summary>
     /// <exception cref="ChannelException">A channel has ended.</exception>
     public async Task<(IChannel From, ChannelEvent Event)?> NextAsync(TimeSpan wait, CancellationToken cancellationToken)
     {

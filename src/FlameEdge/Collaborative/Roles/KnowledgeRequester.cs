@@ -76,7 +76,7 @@ internal sealed class KnowledgeRequester(
     {
         foreach (var part in Pending.Rank(number, helpers))
         {
-            // Only parts with a helper come back.
+            // Rank returns only parts with a helper, so the helper is not null.
             outbox.Send(packets, new WorkerId(part.Helper!), MessageKind.Pull, RequestMessage.Write(part.Request), batch);
         }
     }
@@ -84,7 +84,7 @@ internal sealed class KnowledgeRequester(
     /// <summary>Stores a record at a site that ranks helpers itself. The record may answer an open request.</summary>
     public void Publish(SiteRecord record, long batch)
     {
-        foreach (var (request, helper) in own!.Publish(record)) // Only a site that ranks takes records.
+        foreach (var (request, helper) in own!.Publish(record)) // Only a site with its own ranking handles records, so this is not null.
         {
             events.Ranking(batch, request.Number, site.Name, [helper]);
             Pull(request.Number, [helper], batch - 1);
@@ -117,7 +117,7 @@ internal sealed class KnowledgeRequester(
         }
     }
 
-    /// <summary>Hands the site what has come back for requests begun at <paramref name="due"/> or before.</summary>
+    /// <summary>Delivers to the site the answers to requests from batch <paramref name="due"/> or earlier.</summary>
     public void Deliver(long due, long batch)
     {
         foreach (var part in Pending.Take(due))
@@ -135,7 +135,7 @@ internal sealed class KnowledgeRequester(
         }
     }
 
-    // A stream's bad packets are of one class each.
+    // A stored stream has bad packets for one class each, so its requests are split by class.
     private IEnumerable<KnowledgeRequest> Single(IReadOnlyList<KnowledgeRequest> wanted) =>
         context.Job.Canoe.Offers is null
             ? wanted
@@ -218,7 +218,8 @@ internal sealed class KnowledgeRequester(
         own?.Take(verdict);
         foreach (var peer in requests?.Peers ?? [])
         {
-            outbox.Send(requests!, peer.Worker, MessageKind.Judgement, JudgementMessage.Write(verdict), batch); // It has peers.
+            // The loop runs only if this channel exists.
+            outbox.Send(requests!, peer.Worker, MessageKind.Judgement, JudgementMessage.Write(verdict), batch);
         }
     }
 }

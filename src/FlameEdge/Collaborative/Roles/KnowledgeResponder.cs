@@ -36,7 +36,6 @@ internal sealed class KnowledgeResponder(
     /// <param name="request">The requested classes or model.</param>
     /// <param name="batch">The asking site's batch number.</param>
     /// <param name="here">Returns this site's batch number, for its events.</param>
-    /// <param name="cancellationToken">Cancels the extraction.</param>
     public async Task HelpAsync(WorkerId target, KnowledgeRequest request, long batch, Func<long> here, CancellationToken cancellationToken)
     {
         byte[]? packet = null;

@@ -37,7 +37,7 @@ internal sealed class LendingDuty(
     private (uint Number, string Helper, long Since)? _asked;
     private Tally _today = new(default, 0, 0);
 
-    /// <summary>Bytes of models that came today. Can be asked from any thread.</summary>
+    /// <summary>The bytes of the models that were received today. Thread-safe.</summary>
     public long BytesToday => _today is var (day, _, bytes) && day == Day ? bytes : 0;
 
     private DateOnly Day => DateOnly.FromDateTime(context.Time.GetUtcNow().UtcDateTime);

@@ -56,7 +56,7 @@ internal sealed class LockstepOrder
     /// <summary>Takes the turn from the previous site.</summary>
     public void Take(Message message) => _turn = Math.Max(_turn, message.Round - 1);
 
-    /// <summary>Passes the turn on; the last site begins the next batch with the first.</summary>
+    /// <summary>Passes the turn to the next site. The last site passes it to the first, for the next batch.</summary>
     public void Pass(long batch) =>
         _outbox.Send(_packets, _next, MessageKind.Turn, ReadOnlyMemory<byte>.Empty, _isLast ? batch + 1 : batch);
 }

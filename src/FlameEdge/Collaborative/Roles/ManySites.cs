@@ -2,16 +2,18 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>What a job with many sites does differently, so that its messages do not grow with the square of their number.</summary>
+/// <summary>Rules for jobs with many sites. They keep the number of messages from growing with the square of the number of sites.</summary>
 internal static class ManySites
 {
     /// <summary>With up to this many sites, each sends its records at once and all watch each other.</summary>
     public const int Few = 30;
 
-    /// <summary>The least time between two records of one of many sites.</summary>
+    /// <summary>The minimum time between two records of a site, in a job with many sites.</summary>
     public static readonly TimeSpan RecordPause = TimeSpan.FromSeconds(10);
 
-    /// <summary>True if a site is one of many. In lockstep none is: each batch depends on all records.</summary>
+    /// <summary>
+    /// True if the site's group has many sites. Always false in lockstep, because each batch then depends on all records.
+    /// </summary>
     public static bool Has(JobPlan plan, WorkerPlan site) =>
         plan.Job.Canoe.Lockstep is null
         && plan.Job.Graph.Channels.Any(channel =>
@@ -20,8 +22,10 @@ internal static class ManySites
             && plan.Members(channel.Name, group, site.Role).Count > Few
         );
 
-    /// <summary>True if a worker watches another on this channel only once one of them writes to the other.</summary>
-    /// <remarks>Live sites send their classes to all others, and so do sites with revoked models.</remarks>
+    /// <summary>True if workers on this channel watch each other only after one has written to the other.</summary>
+    /// <remarks>
+    /// False in live jobs and in jobs with revoked models, because their sites send classes or revocations to all others.
+    /// </remarks>
     public static bool WatchOnDemand(JobPlan plan, WorkerPlan worker, ChannelSpec channel) =>
         channel.Has(worker.Role, FunctionTags.Exchange)
         && !channel.Has(worker.Role, FunctionTags.Announce)

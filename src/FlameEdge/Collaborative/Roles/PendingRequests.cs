@@ -14,7 +14,7 @@ internal sealed class PendingRequests(TimeProvider time)
     private readonly List<OpenRequest> _open = [];
     private uint _last;
 
-    /// <summary>The number before that of the first request.</summary>
+    /// <summary>The number of the last request. The next request gets this number plus 1.</summary>
     public uint Last
     {
         init => _last = value;
@@ -38,7 +38,8 @@ internal sealed class PendingRequests(TimeProvider time)
     {
         if (request.IsRelative)
         {
-            // These stay open for months. As in the directory, the newer request for a class replaces the older one.
+            // Requests for relative specialists can stay open for months. As in the directory, the newer request for a class replaces the
+            // older one.
             _open.ForEach(open => open.Withdraw(request.Classes));
             _open.RemoveAll(static open => open.IsComplete && !open.LacksHelper && open.Parts.TrueForAll(static part => part.IsTaken));
         }
@@ -103,7 +104,9 @@ internal sealed class PendingRequests(TimeProvider time)
     public bool HasAnswers =>
         _open.Exists(static open => open.Parts.Exists(static part => part is { IsAnswered: true, IsTaken: false, Helper: not null }));
 
-    /// <summary>Counts a request for relative specialists as answered with nothing if its helper has been silent for so long.</summary>
+    /// <summary>
+    /// Treats requests for relative specialists as answered without a packet if their helper has not answered within the timeout.
+    /// </summary>
     public void GiveUpAfter(TimeSpan patience)
     {
         foreach (var part in _open.SelectMany(static open => open.Parts).Where(static part => part.Request.IsRelative))

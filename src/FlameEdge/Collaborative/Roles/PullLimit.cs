@@ -16,7 +16,7 @@ internal sealed class PullLimit(TimeProvider time, int maxPerMinute)
     {
         if (!_pulls.TryGetValue(worker, out var times))
         {
-            // Sites come and go for years, each under a new name.
+            // Remove idle entries, because sites come and go for years, each under a new name.
             foreach (
                 var gone in _pulls.Where(pair => time.GetElapsedTime(pair.Value.Last()) > s_minute).Select(static pair => pair.Key).ToList()
             )

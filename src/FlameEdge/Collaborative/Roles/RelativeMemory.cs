@@ -10,10 +10,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Collaborative.Roles;
 
 /// <summary>
-/// The stored state of a live site's relative specialists. It has a key of its own, so the site's snapshot keeps its form.
+/// Stores the state of a live site's relative specialists. It uses a separate key, so that the site's snapshot keeps its format.
 /// </summary>
-/// <param name="state">Where it is kept.</param>
-/// <param name="owner">The site.</param>
 internal sealed class RelativeMemory(IStateStore state, WorkerId owner)
 {
     private const string Collection = "relative_sites";
@@ -48,7 +46,7 @@ internal sealed class RelativeMemory(IStateStore state, WorkerId owner)
         }
     }
 
-    /// <summary>Stores them if they have changed; durable on completion.</summary>
+    /// <summary>Saves the specialists' state durably, if it has changed.</summary>
     public async Task KeepAsync(SharedSite site, CancellationToken cancellationToken)
     {
         var writer = new SnapshotWriter();

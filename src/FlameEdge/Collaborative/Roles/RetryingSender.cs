@@ -59,7 +59,7 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
         queue.Writer.TryWrite(outgoing);
     }
 
-    // Sites come and go for years, each under a new name.
+    // Closes idle queues, because sites come and go for years, each under a new name.
     private void EndIdle()
     {
         if (_queues.Count < FewQueues)

@@ -9,7 +9,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>Reports a worker's events as JSON for the job's event topic and the worker's record, and as lines for the terminal.</summary>
 internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> classes)
 {
-    // By then the help has shown what it is worth, and the site has not learned much by itself.
+    // After this many batches, the effect of help is visible, and the site has not yet learned much by itself.
     private const int BatchesWithHelp = 20;
 
     private readonly Dictionary<ulong, string> _names = classes.ToDictionary(SiteSetup.LabelId, name => name);
@@ -24,7 +24,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     /// <summary>Reports that a live site's rows or specialists have changed.</summary>
     public void Known(long batch, IReadOnlyList<SiteClass> known) => Publish(Event("known", batch) with { Known = known }, null);
 
-    /// <summary>A live site has received classes that people have added elsewhere.</summary>
+    /// <summary>Reports that a live site has received classes that people added at another site.</summary>
     public void Added(long batch, string peer, IReadOnlyList<string> added) =>
         Publish(
             Event("added", batch) with
@@ -35,7 +35,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             $"adds {string.Join(", ", added)} to its classes, like {Agent(peer)}"
         );
 
-    /// <summary>Takes the names of classes that came later.</summary>
+    /// <summary>Registers the names of classes that were added after the job began.</summary>
     public void Know(IReadOnlyList<string> later)
     {
         foreach (var name in later.Count > _names.Count ? later : [])
@@ -66,7 +66,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         );
     }
 
-    /// <summary>A live site asks a neighbour for the model that it had under like conditions.</summary>
+    /// <summary>Reports that a live site asks a neighbour for the model that the neighbour had under similar conditions.</summary>
     public void Wish(long batch, uint number, string helper) =>
         Publish(Event("request", batch) with { Request = number, Peer = helper, WholeModel = true }, null);
 
@@ -83,7 +83,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             bytes == 0 ? null : $"lends {Agent(target)} the model that it had when its data looked alike, {bytes} bytes"
         );
 
-    /// <summary>A live site judges all that a neighbour has lent.</summary>
+    /// <summary>Reports whether a live site uses the models of a neighbour.</summary>
     public void Lending(long batch, string helper, bool isUsed) =>
         Publish(
             Event("verdict", batch) with
@@ -238,7 +238,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             Relative = isRelative ? true : null,
         };
 
-    // A live site reports its needs itself.
+    // A live site gets no line if there is no helper, because it reports its needs separately.
     private string? RankingLine(string target, IReadOnlyList<RankedHelper> helpers)
     {
         if (helpers.Count > 0)

@@ -11,7 +11,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>Creates the parts of a job's site: its rows, name, seed, settings and network.</summary>
 internal static class SiteFactory
 {
-    /// <summary>The job's stored stream, or this worker's dataset.</summary>
+    /// <summary>Opens the job's stored stream, or this worker's dataset.</summary>
     /// <exception cref="TopologyException">The worker has neither.</exception>
     public static async Task<IBatchSource> OpenAsync(RoleContext context, CancellationToken cancellationToken)
     {
@@ -23,7 +23,7 @@ internal static class SiteFactory
                 stream,
                 job.Canoe.StreamData ?? Path.GetDirectoryName(stream)!,
                 StoredSites.NumberOf(context.Worker.Id)
-            ); // A file has a folder.
+            ); // The path names a file, so its folder is not null.
         }
 
         var dataset = context.Worker.Dataset
@@ -65,7 +65,7 @@ internal static class SiteFactory
             ? new RegionSite(SetupOf(context, source), values.Regions, model, SettingsOf(context, source), context.Time)
             : new Site(SetupOf(context, source), model, SettingsOf(context, source), context.Time);
 
-    /// <summary>Its network: the stored stream's, or the job's.</summary>
+    /// <summary>Creates the site's network, as the stored stream or the job describes it.</summary>
     public static ISiteModel ModelOf(RoleContext context, IBatchSource source) =>
         source is StoredBatches stored ? stored.Model() : SiteModels.Open(context, source);
 }

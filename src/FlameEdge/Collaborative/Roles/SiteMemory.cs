@@ -52,7 +52,7 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
                 )
         );
         StoredContent.Read(owner.Value, () => site.Read(reader));
-        if (directory is not null && entry!.Trust is { } trust) // Read above.
+        if (directory is not null && entry!.Trust is { } trust) // Without an entry, the check above has thrown.
         {
             directory.TrustCounts = trust;
         }

@@ -79,7 +79,7 @@ internal sealed class SiteMessages : IAsyncDisposable
     /// <summary>The site's own ranking; null if a directory ranks.</summary>
     public HelperDirectory? Own { get; }
 
-    /// <summary>Batches before the first that counts.</summary>
+    /// <summary>The number of warm-up batches. Batch numbers start after them.</summary>
     public required int WarmUp { get; init; }
 
     /// <summary>True if the job is over: the directory has ended it or is gone for good, or all sites are done.</summary>
@@ -216,14 +216,14 @@ internal sealed class SiteMessages : IAsyncDisposable
     /// <summary>Asks a neighbour for a model if a live site needs one.</summary>
     public void AskForModel() => _lending?.Ask(Batch);
 
-    /// <summary>Sends the classes that people have added to the other live sites.</summary>
+    /// <summary>Sends the other live sites the classes that people have added.</summary>
     public void SpreadClasses() => _classNews?.Spread();
 
     /// <summary>Revokes a model, and notifies the sites that may have received its knowledge.</summary>
     public Task RevokeAsync(ulong source, string by, CancellationToken cancellationToken) =>
         _revocations.RevokeAsync(source, by, Batch, cancellationToken);
 
-    /// <summary>Sends what still waits and leaves the channels. It returns after ten seconds also if the broker is gone.</summary>
+    /// <summary>Sends the queued messages and leaves the channels. Returns within ten seconds, even if the broker is unreachable.</summary>
     public async Task LeaveAsync(CancellationToken cancellationToken)
     {
         using var deadline = new Deadline(s_longestLeave, _context.Time, cancellationToken);
@@ -276,7 +276,8 @@ internal sealed class SiteMessages : IAsyncDisposable
             _revocations.Greet(item.Worker);
             _classNews?.Greet(item.Worker);
 
-            // A helper that is watched on demand appears because of a request, which is still on its way.
+            // A helper that is watched on demand first appears because of a request. That request is still in transit, so it is not
+            // repeated.
             if (_packets.Endpoint.Wanted is not { AreAll: false } || !_met.Add(item.Worker))
             {
                 _outbox.Repeat(_packets, item.Worker, MessageKind.Pull, _target.Pending.Owed(item.Worker.Value));

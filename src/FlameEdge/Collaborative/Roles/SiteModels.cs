@@ -7,7 +7,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>Opens the own network of a site as the job describes it. All sites of a job begin alike, so that aligned deltas fit.</summary>
+/// <summary>
+/// Opens a site's own network as the job describes it. All sites of a job start with the same parameters, so that aligned deltas fit.
+/// </summary>
 internal static class SiteModels
 {
     private const double Momentum = 0.9;

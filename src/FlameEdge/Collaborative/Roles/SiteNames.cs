@@ -6,7 +6,9 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>Names a job's sites in texts for people.</summary>
 internal static class SiteNames
 {
-    /// <summary>The agent of a live site, with the dataset if the agent has several sites. In other jobs, the worker.</summary>
+    /// <summary>
+    /// Returns the name of a live site's agent, with the dataset if the agent has several sites. In other jobs, returns the worker's name.
+    /// </summary>
     public static string AgentOf(RoleContext context, string worker)
     {
         var plan = context.LatestPlan?.Invoke() ?? context.Plan;

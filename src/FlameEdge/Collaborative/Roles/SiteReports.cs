@@ -6,8 +6,7 @@ namespace FlameEdge.Collaborative.Roles;
 
 /// <summary>Reports what a live site knows and lacks, as events and in its agent's retained state.</summary>
 /// <param name="context">The job and the worker.</param>
-/// <param name="site">The site.</param>
-/// <param name="rows">Its windows.</param>
+/// <param name="rows">The site's connection to its telemetry dataset.</param>
 /// <param name="events">Posts the events.</param>
 internal sealed class SiteReports(RoleContext context, SharedSite site, LiveRows rows, SiteEvents events)
 {

@@ -36,10 +36,9 @@ internal sealed class SiteSender(RoleContext context) : IAsyncDisposable
     /// <summary>
     /// Broadcasts a message to all peers. In lockstep it is sent to each peer, because the order of messages matters there.
     /// </summary>
-    /// <param name="channel">Their channel.</param>
-    /// <param name="kind">The type of the message.</param>
-    /// <param name="head">The message.</param>
-    /// <param name="isLast">True if all must have it before the site leaves. Otherwise the next one of its kind replaces it.</param>
+    /// <param name="isLast">
+    /// True if all peers must have the message before the site leaves. Otherwise the next message of its kind replaces it.
+    /// </param>
     public void SendToAll(IChannel channel, MessageKind kind, ReadOnlyMemory<byte> head, bool isLast)
     {
         var peers = channel.Peers;

@@ -10,7 +10,10 @@ namespace FlameEdge.Collaborative.Significance;
 /// </summary>
 public static class AlignedExtractor
 {
-    /// <summary>The <paramref name="count"/> largest |Δw · (E_c[∂m/∂w] − E_rest[∂m/∂w])| of the hidden layers.</summary>
+    /// <summary>
+    /// Extracts the class's output row, and the <paramref name="count"/> hidden weights with the largest |Δw · (E_c[∂m/∂w] −
+    /// E_rest[∂m/∂w])|.
+    /// </summary>
     public static AlignedDelta Extract(ISiteModel model, ReadOnlySpan<float> ancestor, ClassSample sample, int count)
     {
         var last = model.Layers[^1];

@@ -3,7 +3,10 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>m_c = z_c − ln Σ_{j≠c} exp(z_j): the log-odds that a network gives a class, a loss that needs no labels (§4.1).</summary>
+/// <summary>
+/// The margin of a class, m_c = z_c − ln Σ_{j≠c} exp(z_j). It is the network's log-odds for the class, and serves as a loss that needs no
+/// labels (§4.1).
+/// </summary>
 internal static class ClassMargin
 {
     /// <summary>

@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>E_c[(a ∂ ln p_c/∂a)²]: the Fisher information of the unit's activation on the class's rows.</summary>
+/// <summary>Scores a unit by E_c[(a ∂ ln p_c/∂a)²], the Fisher information of its activation on the rows of the class.</summary>
 /// <seealso href="https://arxiv.org/abs/1612.00796">Kirkpatrick et al. 2017, for the diagonal of the Fisher matrix as importance</seealso>
 public sealed class FisherSignificance : ISignificance
 {

@@ -17,7 +17,8 @@ internal sealed record HeldOutRows(
 )
 {
     /// <summary>
-    /// Up to <paramref name="count"/> rows of the class and three times as many others; null below 5 rows of the class or without others.
+    /// Draws up to <paramref name="count"/> rows of the class, and up to three times as many others. Returns null if either side has fewer
+    /// than 5 rows.
     /// </summary>
     public static HeldOutRows? Of(ExampleStore examples, int label, int count, PortableRandom random)
     {

@@ -67,7 +67,7 @@ internal sealed record SpecialistCut(
         foreach (var (from, choice) in model.Layers.TakeWhile(layer => layer.Convolution is not null).Zip(kept))
         {
             var below = layers.Count > 0 ? kept[layers.Count - 1] : null;
-            // All taken are convolutions.
+            // TakeWhile passes only convolutions, so Convolution is not null.
             var shape = from.Convolution! with { Channels = below?.Kept.Count ?? from.Convolution!.Channels };
             var layer = new UnitLayer(shape.Channels * shape.Window * shape.Window, choice.Kept.Count, parameters.Count, shape);
             parameters.AddRange(choice.Kept.SelectMany(unit => Selected(from.Row(model.Parameters, unit), below)));

@@ -22,12 +22,12 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
     /// common backbone then.
     /// </summary>
     /// <param name="labelId">Hash of the label's name.</param>
-    /// <param name="label">The class among the model's.</param>
-    /// <param name="model">The network; its parameters stay.</param>
+    /// <param name="label">The index of the class in the model.</param>
+    /// <param name="model">The network. Its parameters are not changed.</param>
     /// <param name="known">An active stage of the class, which is passed on in place of the network's knowledge; null for none.</param>
     /// <param name="examples">Rows of the class and of others.</param>
     /// <param name="averaging">The averaging that is applied to samples first.</param>
-    /// <param name="random">Draws rows.</param>
+    /// <param name="random">Chooses the rows.</param>
     public ClassKnowledge? Extract(
         ulong labelId,
         int label,
@@ -95,7 +95,9 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
         return wanted;
     }
 
-    /// <summary>Bytes of the weights of such a dense specialist: Σ k (fan-in + 3), and k + 6 for the output.</summary>
+    /// <summary>
+    /// Returns the size in bytes of a dense specialist's weights: k (fan-in + 3) for each layer of k units, and k + 6 for the output.
+    /// </summary>
     public static int SizeBytes(int inputs, IReadOnlyList<int> units)
     {
         var bytes = 6 + units[^1];
@@ -119,7 +121,7 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
         var convolutions = 0;
         foreach (var (layer, count) in model.Layers.TakeWhile(layer => layer.Convolution is not null).Zip(counts))
         {
-            var shape = layer.Convolution!; // All taken are convolutions.
+            var shape = layer.Convolution!; // TakeWhile passes only convolutions.
             var channels = convolutions == 0 ? shape.Channels : counts[convolutions - 1];
             bytes += count * ((channels * shape.Window * shape.Window) + 3);
             below = count * shape.PooledHigh * shape.PooledWide;
@@ -132,7 +134,7 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
     private SpecialistCut Cut(ISiteModel model, HeldOutRows rows, int label, InputAveraging averaging) =>
         Cut(model, new ClassSample(label, BinaryTraining.Stack(rows.Positives), BinaryTraining.Stack(rows.Negatives)), averaging);
 
-    /// <summary>The most significant units for a class, as they are in the model.</summary>
+    /// <summary>Extracts the most significant units for a class, without repairing them.</summary>
     internal SpecialistCut Cut(ISiteModel model, ClassSample sample, InputAveraging averaging)
     {
         var counts =
@@ -151,7 +153,7 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
         return SpecialistCut.Of(model, sample, kept, averaging);
     }
 
-    // The largest scores, the lower index on ties; ascending.
+    // Returns the indices of the largest scores, in ascending order. On a tie, the lower index wins.
     private static int[] Best(float[] scores, int count) =>
         [.. Enumerable.Range(0, scores.Length).OrderByDescending(unit => scores[unit]).ThenBy(unit => unit).Take(count).Order()];
 

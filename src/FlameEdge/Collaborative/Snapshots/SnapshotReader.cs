@@ -33,7 +33,7 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
 
     public string Text() => Encoding.UTF8.GetString(Take(Count()));
 
-    /// <summary>As many items as were written.</summary>
+    /// <summary>Reads a count, and then that many items.</summary>
     public IEnumerable<T> Items<T>(Func<T> read)
     {
         for (var left = Count(); left > 0; left--)
@@ -42,7 +42,7 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
         }
     }
 
-    /// <summary>Floats that must be as many as <paramref name="into"/> has.</summary>
+    /// <summary>Reads floats into <paramref name="into"/>. Throws if their number differs from its length.</summary>
     public void Floats(Span<float> into)
     {
         var values = Floats();
@@ -50,7 +50,7 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
         values.CopyTo(into);
     }
 
-    /// <summary>Numbers that must be as many as <paramref name="into"/> has.</summary>
+    /// <summary>Reads doubles into <paramref name="into"/>. Throws if their number differs from its length.</summary>
     public void Numbers(Span<double> into)
     {
         Require(Count() == into.Length, "an array has another length");

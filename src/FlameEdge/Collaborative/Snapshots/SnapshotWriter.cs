@@ -34,7 +34,7 @@ internal sealed class SnapshotWriter
     public void Floats(ReadOnlySpan<float> values)
     {
         Whole(values.Length);
-        _buffer.Write(MemoryMarshal.AsBytes(values)); // Every platform that .NET runs on here is little-endian.
+        _buffer.Write(MemoryMarshal.AsBytes(values)); // All supported platforms are little-endian.
     }
 
     public void Numbers(ReadOnlySpan<double> values)

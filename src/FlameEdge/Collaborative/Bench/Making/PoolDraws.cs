@@ -68,7 +68,7 @@ internal static class PoolDraws
             return (order[count..], order[..count]);
         };
 
-    // 12 000 of the training pictures and 1 000 of the others, another thousand with every seed.
+    // Draws 12 000 of the training images and 1 000 of the test images. Each seed draws different ones.
     private static Func<PortableRandom, (int[] Train, int[] Test)> Mnist(StreamRows rows) =>
         random =>
         {
@@ -153,7 +153,8 @@ internal static class PoolDraws
         );
     }
 
-    // The lightest or the heaviest band is new. Helpers know the year before; in beijing-air the season changes with the band.
+    // The lowest or the highest PM2.5 band is new. Helpers have learned the previous year. In beijing-air, the season changes when the band
+    // appears.
     private static SeedPools Stations(DatasetCard card, StreamRows rows, PortableRandom random)
     {
         int[] stations = [.. Enumerable.Range(0, card.Files.Count)];
@@ -194,7 +195,7 @@ internal static class PoolDraws
                     .Where(row => rows.Owner(row) == station && rows.Month(row) is { } month && month >= from && month < from + months),
             ];
 
-        // 150 test rows of each band, from a half of the rows; the other half may be learned.
+        // Takes 150 test rows of each band from one half of the rows. The other half is for training.
         List<int> Split(List<int> all, out int[] test)
         {
             int[] order = [.. all];

@@ -5,8 +5,8 @@ using FlameEdge.Models;
 namespace FlameEdge.Collaborative.Bench.Making;
 
 /// <summary>
-/// Makes the streams of a seed by the rules of the stored ones (docs/canoe-method.md): the same sites, shares, phases and lengths, other
-/// rows.
+/// Generates the streams of a seed by the rules of the stored streams (docs/canoe-method.md). Sites, shares, phases and lengths are the
+/// same, but the rows differ.
 /// </summary>
 internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
 {
