@@ -18,7 +18,7 @@ internal sealed class BrokerMetrics : IDisposable
 
     public BrokerMetrics() => ImmutableInterlocked.Update(ref s_controllers, static (all, one) => all.Add(one), this);
 
-    /// <summary>Called on any thread.</summary>
+    /// <summary>Returns true while the controller is connected. It may be called on any thread.</summary>
     public Func<bool> IsConnected { get; set; } = static () => false;
 
     public void Dispose() => ImmutableInterlocked.Update(ref s_controllers, static (all, one) => all.Remove(one), this);

@@ -22,7 +22,7 @@ internal sealed class DataText
     [SuppressMessage("Style", "IDE0060", Justification = "The compiler passes both.")]
     public DataText(int literalLength, int formattedCount) { }
 
-    /// <summary>The text for the device's own log, and for the user of this machine.</summary>
+    /// <summary>The complete text, for the local log and the local user.</summary>
     public string Whole => _whole.ToString();
 
     /// <summary>The text for other machines.</summary>
@@ -31,7 +31,7 @@ internal sealed class DataText
     /// <summary>A text that quotes nothing.</summary>
     public static DataText Of([ConstantExpected] string text) => Of(text, text);
 
-    /// <summary>A text that quotes data, and what others read in its place.</summary>
+    /// <summary>Creates a text that quotes data, with a replacement for other machines.</summary>
     public static DataText Of(string whole, [ConstantExpected] string forOthers)
     {
         var text = new DataText(0, 0);

@@ -44,10 +44,10 @@ public sealed class ChannelException(string message, Exception? inner = null) : 
     internal bool IsTemporary { get; init; }
 }
 
-/// <summary>What a <see cref="ChannelException"/> is about.</summary>
+/// <summary>The kind of failure that a <see cref="ChannelException"/> reports.</summary>
 public enum ChannelFault
 {
-    /// <summary>None of the others.</summary>
+    /// <summary>A failure that no other value describes.</summary>
     Other,
 
     /// <summary>The broker did not answer, or refused this client.</summary>
@@ -76,17 +76,19 @@ public sealed class StateException(string message, Exception? inner = null) : Fl
 /// Custom code has failed: a role, an engine, a selector, a robust rule or an optimizer. The exception that it threw is the inner
 /// exception.
 /// </summary>
-/// <param name="kind">What has failed, such as <c>role</c> or <c>robust rule</c>.</param>
-/// <param name="name">Its name in the job.</param>
+/// <param name="kind">The kind of code that failed, such as <c>role</c> or <c>robust rule</c>.</param>
+/// <param name="name">The name of the custom code in the job.</param>
 /// <param name="message">What is wrong, and what to do.</param>
-/// <param name="inner">What the code has thrown; null if its result cannot be used.</param>
+/// <param name="inner">The exception that the code threw; null if the code returned an unusable result.</param>
 public sealed class UserCodeException(string kind, string name, string message, Exception? inner = null)
     : FlameEdgeException(message, inner)
 {
-    /// <summary>What has failed: <c>role</c>, <c>engine</c>, <c>selector</c>, <c>robust rule</c> or <c>optimizer</c>.</summary>
+    /// <summary>
+    /// The kind of code that failed: <c>role</c>, <c>engine</c>, <c>selector</c>, <c>robust rule</c> or <c>optimizer</c>.
+    /// </summary>
     public string Kind { get; } = kind;
 
-    /// <summary>Its name in the job.</summary>
+    /// <summary>The name of the custom code in the job.</summary>
     public string Name { get; } = name;
 }
 
@@ -95,7 +97,7 @@ public sealed class UserCodeException(string kind, string name, string message, 
 /// </summary>
 internal sealed class QuorumMissingException(string message) : FlameEdgeException(message);
 
-/// <summary>The job has failed: it had no quorum, or a worker did not come in time.</summary>
+/// <summary>The job has failed, because it had no quorum or a worker did not connect in time.</summary>
 public sealed class JobFailedException(string message, Exception? inner = null) : FlameEdgeException(message, inner)
 {
     /// <summary>True if a worker that this one depends on did not connect in time.</summary>

@@ -2,13 +2,13 @@ using System.Text;
 
 namespace FlameEdge.Diagnostics;
 
-/// <summary>Shortens what a message quotes of a file, so that the remedy at its end stays in sight.</summary>
+/// <summary>Shortens quoted file content in an error message, so that the advice at the end stays visible.</summary>
 internal static class Excerpt
 {
     /// <summary>The maximum number of characters in a quote.</summary>
     public const int Longest = 60;
 
-    // A longer text with a slash is taken for content, not for a path or a topic.
+    // A longer text with a slash is treated as content, not as a path or a topic.
     private const int LongestPath = 400;
 
     /// <summary>The text, or its start and an ellipsis.</summary>
@@ -22,7 +22,7 @@ internal static class Excerpt
         var copied = 0;
         for (var open = 0; open < message.Length - Longest; open++)
         {
-            // A quote begins and ends with a word. An apostrophe within a word does neither.
+            // An opening quotation mark starts a word, and a closing one ends a word. An apostrophe within a word does neither.
             if (message[open] is not ('\'' or '"') || (open > 0 && message[open - 1] is not (' ' or '(')))
             {
                 continue;

@@ -23,7 +23,7 @@ internal static class FlameEdgeMeter
     /// <summary>The meter itself.</summary>
     public static readonly Meter Meter = new(Name);
 
-    /// <summary>Limits in seconds, from a round in one process to one that takes a night.</summary>
+    /// <summary>Histogram bucket boundaries in seconds. They range from a round within one process to a round that takes a night.</summary>
     public static readonly InstrumentAdvice<double> Seconds = new()
     {
         HistogramBucketBoundaries = [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 3000, 10_000, 30_000],
@@ -36,8 +36,7 @@ internal static class FlameEdgeMeter
     );
 
     /// <summary>Counts messages that have no effect.</summary>
-    /// <param name="reason">One of a few words.</param>
-    /// <param name="count">How many.</param>
+    /// <param name="reason">A word from a small, fixed set.</param>
     public static void Drop(string reason, long count = 1) =>
         s_dropped.Add(count, new KeyValuePair<string, object?>("flameedge.message.reason", reason));
 }

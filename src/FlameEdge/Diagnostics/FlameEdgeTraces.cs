@@ -14,12 +14,9 @@ internal static class FlameEdgeTraces
     /// <summary>Begins a round. Its <see cref="Activity.Id"/> travels with the model; dispose it when the round is on disk.</summary>
     public static Activity? Round(string job, int round) => Begin("round", null, job, null, round);
 
-    /// <summary>Begins what a worker does in a round.</summary>
-    /// <param name="name">What it does.</param>
+    /// <summary>Begins the activity for one step of a worker in a round.</summary>
+    /// <param name="name">The name of the step, such as <c>train</c>.</param>
     /// <param name="parent">The <c>traceparent</c> that came with the message; null for none.</param>
-    /// <param name="job">The job.</param>
-    /// <param name="worker">The worker.</param>
-    /// <param name="round">The round.</param>
     public static Activity? Step(string name, string? parent, string job, string worker, int round) =>
         Begin(name, parent, job, worker, round);
 

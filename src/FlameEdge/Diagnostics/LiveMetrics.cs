@@ -4,8 +4,8 @@ using System.Diagnostics.Metrics;
 namespace FlameEdge.Diagnostics;
 
 /// <summary>
-/// The metrics of live data. Monitors record them where they run; a controller records those of agents in other processes, as these report
-/// them.
+/// The metrics of live data. Monitors record them in their own process. A controller records them from the reports of agents in other
+/// processes.
 /// </summary>
 internal static class LiveMetrics
 {
@@ -28,12 +28,13 @@ internal static class LiveMetrics
         static () => s_here.Values.SelectMany(static agent => agent() ?? [])
     );
 
-    /// <summary>The monitors of this agent run in this process from now on.</summary>
-    /// <param name="agent">The agent.</param>
-    /// <param name="devices">Counts its devices by condition, on any thread; null for none.</param>
+    /// <summary>Registers an agent whose monitors run in this process.</summary>
+    /// <param name="devices">
+    /// Counts the agent's devices by condition, or returns null if there are none. It may be called on any thread.
+    /// </param>
     public static void Watch(string agent, Func<IEnumerable<KeyValuePair<string, int>>?> devices) => s_here[agent] = devices;
 
-    /// <summary>The monitors of this agent have ended.</summary>
+    /// <summary>Unregisters an agent whose monitors have ended.</summary>
     public static void Unwatch(string agent) => s_here.TryRemove(agent, out _);
 
     /// <summary>

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace FlameEdge.Diagnostics;
 
-/// <summary>The metrics of rounds. The top aggregator records them, and a controller those of agents in other processes.</summary>
+/// <summary>The metrics of rounds. The top aggregator records them. A controller records them for agents in other processes.</summary>
 internal static class OutcomeMetrics
 {
     private static readonly Histogram<double> s_duration = FlameEdgeMeter.Meter.CreateHistogram(
@@ -38,9 +38,7 @@ internal static class OutcomeMetrics
     );
 
     /// <summary>Records the end of a round.</summary>
-    /// <param name="job">The job.</param>
-    /// <param name="seconds">Its duration.</param>
-    /// <param name="isCompleted">False without a quorum.</param>
+    /// <param name="isCompleted">False if the round had no quorum.</param>
     /// <param name="verdicts">Number of updates by verdict; read only while a program listens.</param>
     public static void AddRound(string job, double seconds, bool isCompleted, IEnumerable<KeyValuePair<string, int>> verdicts)
     {

@@ -6,7 +6,7 @@ namespace FlameEdge.Diagnostics;
 /// <summary>Keeps passwords out of messages, logs and results.</summary>
 public static class Passwords
 {
-    // The next address of a broker list ends a word too.
+    // A word ends at white space, or at the next address in a list of brokers.
     private static readonly string[] s_ends = [" ", "\t", "\r", "\n", ",mqtt://", ",mqtts://", ",ws://", ",wss://"];
     private static readonly SearchValues<string> s_endsOfWord = SearchValues.Create(s_ends, StringComparison.Ordinal);
     private static readonly SearchValues<string> s_endsOfQuote = SearchValues.Create([.. s_ends, "'", "\""], StringComparison.Ordinal);

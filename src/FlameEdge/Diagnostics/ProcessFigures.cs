@@ -13,10 +13,8 @@ internal sealed class ProcessFigures
 
     /// <param name="name">Name of the instrument.</param>
     /// <param name="releasedName">A second name for the same figures.</param>
-    /// <param name="unit">Its unit.</param>
-    /// <param name="description">What it counts.</param>
-    /// <param name="tag">What the names of the counts are.</param>
-    /// <param name="first">A source that always counts.</param>
+    /// <param name="tag">The name of the tag whose values are the keys of the counts.</param>
+    /// <param name="first">Sources that are counted from the start.</param>
     public ProcessFigures(
         string name,
         string releasedName,

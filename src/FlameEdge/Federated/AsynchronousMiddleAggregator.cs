@@ -36,7 +36,7 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
 
     private IReadOnlyList<WorkerId> Cohort => [.. Context.CohortOf(Lower).Select(worker => worker.Id)];
 
-    /// <summary>True for a worker that also fetches its model from another.</summary>
+    /// <summary>True if the worker's role fetches its model from another aggregator, and so is a middle tier.</summary>
     public static bool Fits(RoleContext context)
     {
         ArgumentNullException.ThrowIfNull(context);
@@ -185,7 +185,7 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
 /// <summary>The stored state of an asynchronous middle aggregator.</summary>
 internal sealed record MiddleAggregatorState
 {
-    /// <summary>The top's run.</summary>
+    /// <summary>The identifier of the top aggregator's run.</summary>
     public required string Run { get; init; }
 
     /// <summary>The last update of each worker that was sent to the tier above.</summary>

@@ -13,7 +13,7 @@ internal static class Divergence
     /// <summary>The start of the verdict on an update whose values are too large.</summary>
     public const string OutOfRange = "out of range: a value is";
 
-    /// <summary>What a codec calls an update that overflowed.</summary>
+    /// <summary>The words in a codec's error message about an update that overflowed.</summary>
     public const string NotFinite = "values that are not finite";
 
     // Standardized values are seldom beyond 10.
@@ -23,11 +23,10 @@ internal static class Divergence
     private const double TimesGuessing = 10;
     private const double MostlyRight = 0.9;
 
-    /// <summary>What is wrong and what to do; null if the round is sound, or failed for other reasons.</summary>
-    /// <param name="round">The last one.</param>
-    /// <param name="rows">Rows as the devices learn from them; null if none are here.</param>
-    /// <param name="description">Names their features.</param>
-    /// <param name="learningRate">The job's.</param>
+    /// <summary>Describes the divergence and its remedy. Returns null if the round is sound, or failed for other reasons.</summary>
+    /// <param name="round">The last round.</param>
+    /// <param name="rows">Rows in the form that trainers learn from; null if this process has none.</param>
+    /// <param name="description">Names the features of the rows.</param>
     public static string? Of(RoundResult round, Dataset? rows, DataDescription? description, double learningRate)
     {
         if (round.Outcome == RoundOutcome.NoQuorum ? !AreOutOfRange(round) : !IsWorseThanGuessing(round, rows))

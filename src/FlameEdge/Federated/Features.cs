@@ -35,7 +35,7 @@ internal static class Features
     public static ITrainer? OpenWithoutEngine(ModelSpec model, IReadOnlyList<int> shape, int outputs, TrainingSpec training) =>
         TreePart.Open(model, shape, outputs, training);
 
-    /// <summary>The model's own way to learn; null if its updates are changes of its values.</summary>
+    /// <summary>The model's own learning method; null if its updates are changes of its values.</summary>
     public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer) => TreeUpdates.For(job, trainer);
 
     /// <summary>How a trainer chooses its aggregator.</summary>
@@ -74,10 +74,10 @@ internal static class Features
         ?? SelectedClients.For(context, inbox.Source)
         ?? (Participation)new FullParticipation();
 
-    /// <summary>What sets the pace of an aggregator's rounds; null if only the deadline counts.</summary>
+    /// <summary>The feature that sets the pace of an aggregator's rounds; null if only the deadline counts.</summary>
     public static IRoundPace? PaceOf(RoleContext context, IChannel channel) => SamplerPace.For(context, channel);
 
-    /// <summary>What runs an aggregator's rounds: <paramref name="plain"/>, unless a feature replaces it.</summary>
+    /// <summary>The collector that runs an aggregator's rounds: <paramref name="plain"/>, unless a feature replaces it.</summary>
     public static IRoundCollector CollectorOf(RoleContext context, ChannelInbox inbox, RoundCollector plain) =>
         SecureCollector.For(context, inbox, plain) ?? (IRoundCollector)plain;
 }

@@ -3,8 +3,7 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated;
 
-/// <summary>The records of a run's rounds: the newest in memory, the others on disk alone, since a job may run for months.</summary>
-/// <param name="checkpoints">Where the records are.</param>
+/// <summary>The round records of a run. A job may run for months, so only the newest are in memory; the others are on disk.</summary>
 internal sealed class RoundHistory(Checkpoints checkpoints)
 {
     private const int InMemory = 1000;

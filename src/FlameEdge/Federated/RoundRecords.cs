@@ -9,7 +9,7 @@ namespace FlameEdge.Federated;
 /// <remarks>Thread-safe.</remarks>
 internal sealed class RoundRecords
 {
-    // Arrays of 85,000 bytes and more are collected rarely.
+    // Arrays of 85,000 bytes and more go to the large object heap, which is collected rarely.
     private const int PieceBytes = 64 << 10;
     private readonly Lock _gate = new();
     private readonly List<byte[]> _full = [];

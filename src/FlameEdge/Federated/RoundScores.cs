@@ -19,7 +19,7 @@ internal static class RoundScores
             Numbers = score.Numbers,
         };
 
-    /// <summary>The record with its model's score on the rows that devices hold out.</summary>
+    /// <summary>The record with its model's score on the rows that trainers hold out.</summary>
     public static RoundResult With(this RoundResult round, HeldScore score, DataDescription? description) =>
         round with
         {

@@ -20,7 +20,7 @@ namespace FlameEdge.Federated;
 /// </summary>
 public static class RunSnapshot
 {
-    /// <summary>The length of the documents, little-endian, comes first.</summary>
+    /// <summary>The size of the prefix that holds the length of the documents, little-endian.</summary>
     internal const int PrefixBytes = 4;
 
     private const int LargestHead = 256 << 20;
@@ -103,7 +103,7 @@ public static class RunSnapshot
 
     /// <summary>The model of a snapshot, without the state that the job's optimizer keeps between rounds.</summary>
     /// <param name="content">The snapshot.</param>
-    /// <param name="job">Its job.</param>
+    /// <param name="job">The job that the snapshot belongs to.</param>
     /// <param name="layout">The tensors of the job's model.</param>
     /// <exception cref="PayloadException">The content is not a snapshot, or holds another model.</exception>
     public static ParameterSet ModelOf(ReadOnlyMemory<byte> content, JobSpec job, ParameterLayout layout)
@@ -141,7 +141,7 @@ public static class RunSnapshot
         return (checkpoint.Run, checkpoint.Round);
     }
 
-    // What the server keeps beside such a model depends on the features, which the model's layout does not show.
+    // The server state of a model without an engine depends on the number of features, which the model's layout does not show.
     private static ITrainer? OpenWithoutEngine(ReadOnlyMemory<byte> content, JobSpec job)
     {
         var description = OriginOf(content).Description;

@@ -11,8 +11,6 @@ namespace FlameEdge.Federated;
 /// Takes successive snapshots (<see cref="RunSnapshot"/>) of an aggregator. Earlier round records are read only once, so a later snapshot
 /// costs only what is new.
 /// </summary>
-/// <param name="state">The aggregator's state.</param>
-/// <param name="worker">The aggregator.</param>
 internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
 {
     private readonly Checkpoints _checkpoints = new(state, worker);

@@ -6,9 +6,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated;
 
-/// <summary>What an earlier run of a job has learned, for the next one to start from.</summary>
+/// <summary>The model of a job's earlier run, from which the next run starts.</summary>
 /// <param name="snapshot">The last round of that run (<see cref="RunSnapshot"/>).</param>
-/// <exception cref="PayloadException">It is no snapshot.</exception>
+/// <exception cref="PayloadException">The content is not a snapshot.</exception>
 internal sealed class StartModel(ReadOnlyMemory<byte> snapshot) : IStartModel
 {
     /// <summary>An agent lists this under <c>supports</c> if its aggregators can start from such a model.</summary>

@@ -32,7 +32,9 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     /// <summary>The context this worker runs in.</summary>
     protected RoleContext Context { get; } = context;
 
-    /// <summary>What the training of this round changed, before it is sent. A step of your own after <c>train</c> may alter it.</summary>
+    /// <summary>
+    /// The change that this round's training made to the model, before it is sent. A step of your own after <c>train</c> may alter it.
+    /// </summary>
     protected ParameterSet? Change { get; private set; }
 
     /// <inheritdoc/>
@@ -208,7 +210,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         }
     }
 
-    // The parts from outside in, then the engine.
+    // Calls the parts from the outermost to the innermost, and then the engine.
     private TrainingResult Train(LocalRound round, int depth, CancellationToken cancellationToken) =>
         depth < _parts.Count
             ? _parts[depth].Train(round, () => Train(round, depth + 1, cancellationToken), cancellationToken)

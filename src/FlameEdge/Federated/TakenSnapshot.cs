@@ -8,11 +8,7 @@ internal sealed class TakenSnapshot
     private readonly byte[] _model;
     private readonly byte[]? _held;
 
-    /// <param name="run">The run.</param>
-    /// <param name="round">Its last committed round.</param>
-    /// <param name="text">The documents.</param>
-    /// <param name="model">The model.</param>
-    /// <param name="held">What the workers below hold; null if that is the model.</param>
+    /// <param name="held">The workers' copy of the model; null if it equals the model.</param>
     public TakenSnapshot(string run, int round, SnapshotText text, byte[] model, byte[]? held)
     {
         Run = run;
@@ -25,25 +21,24 @@ internal sealed class TakenSnapshot
         Hash = Convert.ToHexStringLower(hasher.GetHashAndReset());
     }
 
-    /// <summary>SHA-256 of the whole in lower-case hex.</summary>
+    /// <summary>SHA-256 of the whole snapshot, in lower-case hex.</summary>
     public string Hash { get; }
 
-    /// <summary>The run.</summary>
     public string Run { get; }
 
-    /// <summary>Its last committed round.</summary>
+    /// <summary>The last committed round of the run.</summary>
     public int Round { get; }
 
-    /// <summary>Its documents.</summary>
+    /// <summary>The snapshot's documents.</summary>
     public SnapshotText Text { get; }
 
-    /// <summary>Bytes of the whole.</summary>
+    /// <summary>The length of the whole snapshot, in bytes.</summary>
     public int Length => checked(Text.Length + ModelBytes);
 
-    /// <summary>Bytes of what follows the documents.</summary>
+    /// <summary>The length of the model and of the workers' copy, in bytes. Both follow the documents.</summary>
     public int ModelBytes => checked(_model.Length + (_held?.Length ?? 0));
 
-    /// <summary>The whole.</summary>
+    /// <summary>Joins the parts into one array.</summary>
     public byte[] ToArray()
     {
         var content = new byte[Length];
@@ -56,7 +51,7 @@ internal sealed class TakenSnapshot
         return content;
     }
 
-    /// <summary>Gives <paramref name="reader"/> what follows the documents.</summary>
+    /// <summary>Passes the model, and then the workers' copy, to <paramref name="reader"/>.</summary>
     public void ReadModel(Action<ReadOnlySpan<byte>> reader)
     {
         reader(_model);

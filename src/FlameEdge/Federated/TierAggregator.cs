@@ -40,7 +40,7 @@ public abstract class TierAggregator : IRole
 
     private protected LastUpdateStore Outbox { get; }
 
-    // All of these are opened by the first step, before any other is run.
+    // The first step sets these members before any other step runs.
     private protected IChannel Lower => _lower!;
 
     private protected IChannel Upper => _upper!;
@@ -144,7 +144,7 @@ public abstract class TierAggregator : IRole
 
     private async Task<Flow> AggregateAsync(CancellationToken cancellationToken)
     {
-        // Not null: without a request this step is not reached.
+        // This step is reached only with a request, so it is not null.
         var asked = _request!;
 
         // An abstention is not repeated: the replica may have trainers by now.
@@ -251,7 +251,7 @@ public abstract class TierAggregator : IRole
     private Task FinishAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("middle-ended");
-        var head = FederatedJson.Write(Feed.End!, FederatedJson.Default.EndHead); // Not null: the loop has ended.
+        var head = FederatedJson.Write(Feed.End!, FederatedJson.Default.EndHead); // The loop has ended, so End is not null.
         return Farewell.SendAsync(
             Farewell.Short,
             _context.Time,

@@ -63,7 +63,7 @@ public abstract class TopAggregator : IRole
 
     private protected ServerStep Server => _step!;
 
-    /// <summary>True if a round has ended before this process began, or in it.</summary>
+    /// <summary>True if at least one round has ended, in this process or before a restart.</summary>
     private protected bool HasBegun => _rounds.Count > 0;
 
     private RoundSpec Rounds => _context.Job.Rounds;
@@ -116,7 +116,7 @@ public abstract class TopAggregator : IRole
     /// <summary>The workers that should currently take part.</summary>
     private protected abstract IReadOnlyList<WorkerId> Cohort { get; }
 
-    /// <summary>Samples the members announced, part of a checkpoint.</summary>
+    /// <summary>The sample count that each member announced. Checkpoints store it.</summary>
     private protected abstract Dictionary<string, long> Samples { get; }
 
     /// <summary>The last counted update of each worker, part of a checkpoint; null if the round number is enough.</summary>
@@ -143,10 +143,10 @@ public abstract class TopAggregator : IRole
         CancellationToken cancellationToken
     );
 
-    /// <summary>True if no model of a round is still on its way when the round is over.</summary>
+    /// <summary>True if all sends of a round's model end when the round ends.</summary>
     private protected virtual bool EndsSends => true;
 
-    /// <summary>Makes the next model of what was collected.</summary>
+    /// <summary>Makes the next model from the collected updates.</summary>
     private protected abstract Task StepAsync(
         CollectedRound collected,
         ParameterSet model,
@@ -154,7 +154,7 @@ public abstract class TopAggregator : IRole
         CancellationToken cancellationToken
     );
 
-    /// <summary>The fixed point of a round's sum.</summary>
+    /// <summary>The fixed-point step of a round's sum.</summary>
     private protected abstract SumStep StepOf(int round);
 
     /// <summary>The state changes that delete a round's updates.</summary>
@@ -223,7 +223,7 @@ public abstract class TopAggregator : IRole
 
         _run = Guid.NewGuid().ToString("n");
 
-        // Where no round had a quorum, the model is still the one that the run began with.
+        // If no stored round had a quorum, the stored model is still the one that the run began with.
         _model = stored is null ? FirstModel(_trainer) : _step.Resume(stored.Model);
         _modelHash = _model.ContentHash();
         await SaveAsync(null, stored is null ? [] : _checkpoints.Replace(stored.Checkpoint.Round, []), cancellationToken);
@@ -285,8 +285,8 @@ public abstract class TopAggregator : IRole
         var before = (_channel as IMeteredChannel)?.Traffic ?? default;
         if (_writer!.Held is not null || _budget is not null)
         {
-            // Waits for the checkpoint, for either of two reasons. It includes the workers' copy of the model, which is about to change. Or
-            // noise was drawn, and a crash must not release a second model from the same updates.
+            // Waits for the checkpoint in two cases. First, the checkpoint includes the workers' copy of the model, which is about to
+            // change. Second, noise was drawn, and a crash must not release a second model from the same updates.
             await _committing;
         }
 
@@ -390,7 +390,7 @@ public abstract class TopAggregator : IRole
         _result = _result!.With(score, _context.Description);
     }
 
-    // Devices score the model that they are about to train: the one that the round before ended with.
+    // Trainers score the model that they are about to train, which is the result of the previous round.
     private async Task ScoreFormerAsync(int number, CancellationToken isOver)
     {
         if (_scores is not null && _rounds.Count > 0 && await _scores.GatherAsync(_run, number, isOver) is { } score)

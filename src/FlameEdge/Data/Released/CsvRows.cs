@@ -23,9 +23,8 @@ internal sealed class CsvRows : RowTable
     }
 
     /// <summary>Opens the files and selects the rows.</summary>
-    /// <param name="source">What to read.</param>
     /// <param name="partColumn">The column that will cut the rows into parts, or null.</param>
-    /// <param name="read">Reads one file, or takes it from where it has been read already.</param>
+    /// <param name="read">Reads one file, or returns its cached table.</param>
     public static CsvRows Open(SourceSpec source, string? partColumn, Func<string, CsvColumns, CsvTable> read)
     {
         if (source.Paths.Count == 0 || source.LabelsPath is not null || source.Label is null)
@@ -88,13 +87,13 @@ internal sealed class CsvRows : RowTable
         return [.. Enumerable.Range(0, Count).Where(row => texts[_rows[row].Table].Code(_rows[row].Row) == codes[_rows[row].Table])];
     }
 
-    // Names only, never the values compared with: the training and the test rows of a file share one reading of it.
+    // Uses column names only, never the values of conditions, so that the training and test rows of a file share one parsed table.
     private static CsvColumns ColumnsOf(SourceSpec source, string? partColumn)
     {
         List<string> numbers = [.. source.Rows.From.Concat(source.Rows.Before).Select(bound => bound.Key)];
         List<string> texts = [.. source.Rows.Where.Keys];
         texts.AddRange(partColumn is null ? [] : [partColumn]);
-        (source.Bands.Count > 0 ? numbers : texts).Add(source.Label!); // Open refused a source without a label.
+        (source.Bands.Count > 0 ? numbers : texts).Add(source.Label!); // Open has rejected a source without a label.
         foreach (var feature in source.Features)
         {
             (FeatureColumn.IsText(feature) ? texts : numbers).Add(feature.Column);

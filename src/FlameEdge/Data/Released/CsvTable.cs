@@ -32,7 +32,7 @@ internal sealed class CsvTable
     /// <summary>The maximum number of bytes of numbers and text indices one file may keep.</summary>
     private const long MaxBytes = 1L << 31;
 
-    // Memory is counted after so many rows.
+    // The memory budget is checked each time this many rows have been read.
     private const int CheckedRows = 64;
 
     private readonly Dictionary<string, NumberColumn> _numbers = new(StringComparer.Ordinal);
@@ -50,7 +50,7 @@ internal sealed class CsvTable
     /// <summary>All column names of the file, in its order.</summary>
     public IReadOnlyList<string> Columns { get; private set; } = [];
 
-    /// <summary>Roughly the memory this holds.</summary>
+    /// <summary>The approximate memory of the table, in bytes.</summary>
     public long Bytes => (_lines.Count * (4L + (8L * _numbers.Count) + (4L * _texts.Count))) + _texts.Values.Sum(column => column.Bytes);
 
     /// <summary>Reads a file once, from front to back.</summary>
@@ -232,19 +232,19 @@ internal sealed class TextColumn(int index)
     /// <summary>The distinct texts of the file in order of appearance, those of dropped rows included.</summary>
     public IReadOnlyList<string> Distinct => _distinct;
 
-    /// <summary>Roughly the memory of the texts.</summary>
+    /// <summary>The approximate memory of the texts, in bytes.</summary>
     public long Bytes => (_chars * 2) + (_distinct.Count * 64L);
 
     /// <summary>The index in <see cref="Distinct"/> of a row's text.</summary>
     public int Code(int row) => _rows[row];
 
-    /// <summary>The index of a text, or -1 where it does not occur.</summary>
+    /// <summary>The index of a text, or -1 if it does not occur.</summary>
     public int CodeOf(string text) => _codes.GetValueOrDefault(text, -1);
 
     /// <summary>Appends the current record's field.</summary>
     public void Add(CsvReader reader) => _rows.Add(Know(reader));
 
-    /// <summary>Counts the current record's field among the distinct texts.</summary>
+    /// <summary>Adds the current record's field to the distinct texts if it is new, and returns its index.</summary>
     public int Know(CsvReader reader)
     {
         var field = reader[index];

@@ -38,7 +38,7 @@ internal abstract class FeatureColumn(int width)
     /// <summary>True if the column is read as text.</summary>
     public static bool IsText(FeatureSpec feature) => Checked(feature).Kind == "compass";
 
-    /// <summary>What messages call the features of a column.</summary>
+    /// <summary>The names of a column's features in error messages.</summary>
     public static string[] Names(FeatureSpec feature) =>
         feature.Kind == "value" ? [feature.Column] : [$"{feature.Column} (sine)", $"{feature.Column} (cosine)"];
 

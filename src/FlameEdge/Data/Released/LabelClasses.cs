@@ -18,7 +18,7 @@ internal abstract class LabelClasses
     /// <summary>Finds the classes of a source.</summary>
     public static LabelClasses Of(SourceSpec source, string name, IReadOnlyList<CsvTable> tables)
     {
-        var label = source.Label!; // The caller refused a source without one.
+        var label = source.Label!; // The caller has rejected a source without a label.
         if (source.Bands.Count > 0)
         {
             return Banded(source, name, label);
@@ -118,7 +118,7 @@ internal abstract class LabelClasses
                 throw Empty(table, row, label);
             }
 
-            // Limits are inclusive: the first one not below the value.
+            // Limits are inclusive, so the class is the index of the first limit that is not below the value.
             var found = Array.BinarySearch(limits, value);
             return found >= 0 ? found : ~found;
         }

@@ -14,7 +14,7 @@ internal sealed class RowCondition(RowsSpec rows, CsvTable table)
 
     private readonly (double[] Values, double Bound)[] _before = [.. rows.Before.Select(bound => (table.Numbers(bound.Key), bound.Value))];
 
-    /// <summary>True if the row passes all of them; one that lacks a compared number does not.</summary>
+    /// <summary>True if the row meets all conditions. A row that lacks a compared number does not.</summary>
     public bool Holds(int row)
     {
         foreach (var (column, code) in _where)

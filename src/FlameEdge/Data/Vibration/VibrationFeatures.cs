@@ -107,7 +107,7 @@ internal static class VibrationFeatures
         }
     }
 
-    // The second difference keeps the ringing and drops the rotation; its size follows the strikes.
+    // The second difference keeps the ringing and removes the rotation. Its absolute value rises with each strike.
     private static double[] Envelope(ReadOnlySpan<double> samples)
     {
         var envelope = new double[samples.Length - 2];

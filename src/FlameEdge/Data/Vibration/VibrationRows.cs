@@ -13,7 +13,7 @@ internal sealed class VibrationRows : RowTable
         _samples = samples;
     }
 
-    /// <summary>Generates the windows, or takes them from where they have been made already, and selects among them.</summary>
+    /// <summary>Generates the windows, or takes cached ones, and selects the rows.</summary>
     public static VibrationRows Open(SourceSpec source, Func<VibrationSettings, int, VibrationSample[]> generateSite)
     {
         if (source.Paths.Count > 0 || source.LabelsPath is not null)

@@ -3,11 +3,11 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Vibration;
 
-/// <summary>What the generator of vibration windows makes; every setting is a number with a name, a default and a range.</summary>
-/// <param name="Site">Whose windows: 0…sites−1; −1 for those of all sites, one site after the other.</param>
+/// <summary>The settings of the vibration generator. Each is a number with a name, a default and a range.</summary>
+/// <param name="Site">The site to generate, 0…sites−1; −1 for all sites, one after the other.</param>
 /// <param name="Sites">How many machines there are.</param>
 /// <param name="Windows">Windows of each site.</param>
-/// <param name="Seed">Another seed is another fleet.</param>
+/// <param name="Seed">A different seed gives different machines and windows.</param>
 /// <param name="Test">True for held-out windows: the same machines, other moments, every class equally often.</param>
 /// <param name="Skew">
 /// How far the mix of classes differs between sites: 0 the same everywhere, 1 each site knows healthy and one fault only.
@@ -33,7 +33,7 @@ internal sealed record VibrationSettings(
 {
     private const double MaxSeed = 1L << 53;
 
-    /// <summary>Most windows of one source, over all its sites.</summary>
+    /// <summary>The maximum number of windows of one source, over all its sites.</summary>
     private const long MaxWindows = 1_000_000;
 
     private static readonly Setting[] s_known =

@@ -37,9 +37,8 @@ internal sealed class VibrationSignal
     public double[] Samples { get; } = new double[Length];
 
     /// <summary>Measures a window.</summary>
-    /// <param name="machine">The machine to measure.</param>
-    /// <param name="state">What is wrong with it.</param>
-    /// <param name="severity">How large a fault is usually.</param>
+    /// <param name="state">The machine's fault, if it has one.</param>
+    /// <param name="severity">The typical size of the fault.</param>
     /// <param name="wear">Relative growth of gain and noise so far.</param>
     /// <param name="random">The random numbers for this window alone.</param>
     public static VibrationSignal Measure(
@@ -113,7 +112,7 @@ internal sealed class VibrationSignal
         }
     }
 
-    // Harmonics with random strength and the halves that only a loose part shows; the foot lands once per turn and rings weakly.
+    // A loose part adds harmonics of random strength, and also half orders. The foot lands once per turn and rings weakly.
     private void AddRattle(double amplitude)
     {
         for (var order = 1; order <= 10; order++)

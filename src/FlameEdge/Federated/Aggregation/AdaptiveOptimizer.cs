@@ -23,7 +23,7 @@ public abstract class AdaptiveOptimizer : ServerOptimizer
     /// <param name="eta">η, above 0.</param>
     /// <param name="beta1">β₁, in [0, 1).</param>
     /// <param name="tau">τ, above 0: the degree of adaptivity.</param>
-    /// <param name="initialV">Every value of v at the start, at least 0; null for the paper's least, τ².</param>
+    /// <param name="initialV">The initial value of each element of v, at least 0; null for τ², the paper's minimum.</param>
     protected AdaptiveOptimizer(ParameterLayout layout, double eta, double beta1, double tau, double? initialV)
         : base(layout)
     {

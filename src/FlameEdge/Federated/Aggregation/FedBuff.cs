@@ -4,7 +4,7 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>
-/// Buffered asynchronous aggregation: buffer += d / √(1 + staleness); at K updates the mean buffer / K is the server's change of a round.
+/// Buffered asynchronous aggregation: buffer += d / √(1 + staleness). After K updates, the server steps with the mean, buffer / K.
 /// </summary>
 /// <remarks>
 /// Staleness is the number of steps that the model has made since the update's base. As published, the sum is divided by K, not by the sum
@@ -41,13 +41,13 @@ public sealed class FedBuff
     /// <summary>The buffer and the optimizer's state. A checkpoint also stores <see cref="Version"/> and <see cref="Count"/>.</summary>
     public IReadOnlyList<StateVector> State { get; }
 
-    /// <summary>Steps the model has made.</summary>
+    /// <summary>The number of steps that the model has made.</summary>
     public long Version { get; private set; }
 
-    /// <summary>Updates in the buffer.</summary>
+    /// <summary>The number of updates in the buffer.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Goes on from a checkpoint, whose vectors were copied into <see cref="State"/>.</summary>
+    /// <summary>Resumes from a checkpoint. Copy its vectors into <see cref="State"/> first.</summary>
     public void Restore(long version, int count)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(version);
@@ -57,10 +57,10 @@ public sealed class FedBuff
         Count = count;
     }
 
-    /// <summary>How much an update of this staleness counts: 1 / √(1 + staleness).</summary>
+    /// <summary>The weight of an update with this staleness: 1 / √(1 + staleness).</summary>
     public static double Factor(long staleness) => 1 / Math.Sqrt(1 + (double)staleness);
 
-    /// <summary>Takes the change a client computed from the model of <paramref name="baseVersion"/>.</summary>
+    /// <summary>Adds to the buffer a change that a client computed from the model of <paramref name="baseVersion"/>.</summary>
     /// <exception cref="ArgumentException">
     /// A length or version is wrong, a value is not finite, or the buffer is full and waits for <see cref="Step"/>.
     /// </exception>
@@ -99,7 +99,7 @@ public sealed class FedBuff
         return Count == _goal ? UpdateFold.Full : UpdateFold.Buffered;
     }
 
-    /// <summary>Makes <paramref name="model"/> the next version and empties the buffer.</summary>
+    /// <summary>Updates <paramref name="model"/> in place to the next version, and empties the buffer.</summary>
     /// <exception cref="InvalidOperationException">The buffer is not full.</exception>
     public void Step(Span<float> model)
     {

@@ -2,10 +2,10 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>The server's part of dynamic regularization: h ← h − α |S|/N mean(y − θ); θ ← mean(y) − h/α. Updates count alike.</summary>
-/// <remarks>
-/// N is all clients, not those of the round: with the mean over the present ones only, absent clients' drift would be forgotten.
-/// </remarks>
+/// <summary>
+/// The server's part of dynamic regularization: h ← h − α |S|/N mean(y − θ); θ ← mean(y) − h/α. All updates have the same weight.
+/// </summary>
+/// <remarks>N counts all clients, not only those of the round. Otherwise the drift of absent clients would be forgotten.</remarks>
 /// <seealso href="https://arxiv.org/abs/2111.04263">Acar et al. 2021, algorithm 1</seealso>
 public sealed class FedDynServer : ServerOptimizer
 {
@@ -13,7 +13,7 @@ public sealed class FedDynServer : ServerOptimizer
     private readonly Memory<float> _h;
 
     /// <param name="layout">The model's layout.</param>
-    /// <param name="alpha">α, above 0; that of the clients.</param>
+    /// <param name="alpha">α, above 0. The clients must use the same value.</param>
     public FedDynServer(ParameterLayout layout, double alpha = 0.01)
         : base(layout)
     {

@@ -2,7 +2,7 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>Neighbouring tensors of one kind, as one range: arithmetic goes over runs, not tensors.</summary>
+/// <summary>A range of neighbouring tensors of one kind. Optimizers compute on these ranges, not on single tensors.</summary>
 internal readonly record struct LayoutRun(int Offset, int Length, ParameterKind Kind)
 {
     /// <summary>The runs of a layout, in order, without gaps.</summary>

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>The optimizers that jobs can name. A row has all that the code of a round needs to know about one.</summary>
+/// <summary>The table of optimizers that jobs can name. Each entry holds all that a round needs to use the optimizer.</summary>
 internal static class Optimizers
 {
     private static readonly Dictionary<string, Optimizer> s_kinds = new(StringComparer.Ordinal)
@@ -26,7 +26,7 @@ internal static class Optimizers
         [OptimizerSpec.FedProx] = new(static (spec, layout) => new FedAvg(layout, spec.Rate ?? 1))
         {
             IsMean = true,
-            Client = static (spec, _, layout) => new FedProxClient(layout, spec.Mu!.Value), // A job without it is refused.
+            Client = static (spec, _, layout) => new FedProxClient(layout, spec.Mu!.Value), // A FedProx job without mu is rejected.
             Pull = static spec => spec.Mu!.Value,
         },
         [OptimizerSpec.FedDyn] = new(static (spec, layout) => new FedDynServer(layout, spec.Alpha ?? 0.01))
@@ -50,8 +50,8 @@ internal static class Optimizers
         },
     };
 
-    /// <summary>The one that a job asks for.</summary>
-    /// <exception cref="TopologyException">There is none of this kind.</exception>
+    /// <summary>Returns the optimizer that a job names.</summary>
+    /// <exception cref="TopologyException">There is no optimizer of this kind.</exception>
     public static Optimizer Of(OptimizerSpec spec) =>
         spec.Own is { } own
             ? new((_, layout) => new OwnOptimizer(own, layout))
@@ -59,11 +59,11 @@ internal static class Optimizers
                 ?? throw new TopologyException($"there is no optimizer '{spec.Kind}'; docs/algorithms.md lists them");
 }
 
-/// <summary>An optimizer's parts. What a job leaves open has the published default.</summary>
+/// <summary>An optimizer's parts. Settings that a job omits have their published defaults.</summary>
 /// <param name="Server">Makes the next model.</param>
 internal sealed record Optimizer(Func<OptimizerSpec, ParameterLayout, IServerOptimizer> Server)
 {
-    /// <summary>What a client does around its local steps; null if it does nothing but train.</summary>
+    /// <summary>Creates the client's part of the algorithm; null if the client only trains.</summary>
     public Func<OptimizerSpec, TrainingSpec, ParameterLayout, IClientCorrection>? Client { get; init; }
 
     /// <summary>How strongly the client's steps are pulled towards the received model; null to use the job's training settings.</summary>
@@ -72,6 +72,6 @@ internal sealed record Optimizer(Func<OptimizerSpec, ParameterLayout, IServerOpt
     /// <summary>The tensors that are sent after the model; null for none.</summary>
     public Func<ParameterLayout, IEnumerable<(string Name, IReadOnlyList<int> Shape, ParameterKind Kind)>>? Beside { get; init; }
 
-    /// <summary>True if the next model is the last one plus the mean of the updates, but for the server's rate.</summary>
+    /// <summary>True if the next model is the last one plus the mean of the updates, scaled by the server's rate.</summary>
     public bool IsMean { get; init; }
 }

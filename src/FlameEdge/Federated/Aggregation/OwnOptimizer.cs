@@ -11,8 +11,8 @@ internal sealed class OwnOptimizer : IServerOptimizer
     private readonly OwnKind _kind;
     private readonly IServerOptimizer _optimizer;
 
-    /// <exception cref="UserCodeException">The program's code cannot make it.</exception>
-    /// <exception cref="TopologyException">This program does not have it.</exception>
+    /// <exception cref="UserCodeException">The custom code cannot create the optimizer.</exception>
+    /// <exception cref="TopologyException">This program has not registered the optimizer.</exception>
     public OwnOptimizer(OwnKind kind, ParameterLayout layout)
     {
         _kind = kind;

@@ -23,7 +23,7 @@ public readonly ref struct RoundChange
     /// <summary>Share of all clients of the job that were counted: |S| / N, in (0, 1].</summary>
     public double Participation { get; init; } = 1;
 
-    /// <summary>Sum of the counted updates' weights: their rows. Zero where it is not known.</summary>
+    /// <summary>The sum of the counted updates' weights, which are their row counts. Zero if it is not known.</summary>
     public double Rows { get; init; }
 
     /// <summary>The part of the vectors in a range of the model.</summary>

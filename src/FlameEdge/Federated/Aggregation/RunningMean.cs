@@ -2,17 +2,18 @@ using System.Numerics.Tensors;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>Weighted mean of updates folded in as they arrive (eager aggregation): m ← m + (n / N) (d − m), N with n in it.</summary>
+/// <summary>
+/// The weighted mean of updates, which are added as they arrive (eager aggregation): m ← m + (n / N) (d − m). N includes n.
+/// </summary>
 /// <remarks>
-/// After every fold m is the mean of all so far, in any order of arrival, to float32 rounding; a mean of means with their total counts is
-/// the mean of all.
-/// Where the same bits are wanted in every order, use <see cref="Parameters.ExactSum"/>.
+/// After each update, m is the mean of all updates so far. The order of arrival affects only the float32 rounding. Adding the means of
+/// groups with their total counts gives the mean of all. To get the same bits in every order, use <see cref="Parameters.ExactSum"/>.
 /// </remarks>
 public sealed class RunningMean(int length)
 {
     private readonly float[] _mean = new float[length];
 
-    /// <summary>Counts folded in so far.</summary>
+    /// <summary>The sum of the sample counts that were added so far.</summary>
     public long Count { get; private set; }
 
     /// <summary>The mean so far; zeros before the first fold.</summary>

@@ -3,7 +3,8 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>
-/// The server's part of SCAFFOLD: x ← x + η mean(y − x); c ← c + |S|/N mean(cᵢ⁺ − cᵢ). Updates count alike; c travels with the model.
+/// The server's part of SCAFFOLD: x ← x + η mean(y − x); c ← c + |S|/N mean(cᵢ⁺ − cᵢ). All updates have the same weight, and c is sent with
+/// the model.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1910.06378">Karimireddy et al. 2020, algorithm 1, lines 16 and 17 (equation 5)</seealso>
 public sealed class ScaffoldServer : ServerOptimizer

@@ -10,11 +10,11 @@ namespace FlameEdge.Federated.Aggregation;
 /// </summary>
 internal static class TravelLayout
 {
-    /// <summary>The buffer of a job's optimizer: most send the model alone.</summary>
+    /// <summary>The buffer layout for a job's optimizer. Most optimizers send only the model.</summary>
     public static ParameterLayout Of(OptimizerSpec optimizer, ParameterLayout model) =>
         Extended(model, Optimizers.Of(optimizer).Beside?.Invoke(model) ?? []);
 
-    /// <summary>A layout with further tensors behind it; the same one where there are none.</summary>
+    /// <summary>Appends tensors to a layout. Returns the same layout if there are none.</summary>
     public static ParameterLayout Extended(
         ParameterLayout model,
         IEnumerable<(string Name, IReadOnlyList<int> Shape, ParameterKind Kind)> further

@@ -11,7 +11,6 @@ namespace FlameEdge.Federated.Agreement;
 /// </summary>
 /// <param name="inner">The channel; disposed with this one.</param>
 /// <param name="mark">The marker that the worker announces when it joins: one of the constants of <see cref="PeerCard"/>.</param>
-/// <param name="time">The clock of waits.</param>
 internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider time) : IChannel, IMeteredChannel
 {
     private readonly Queue<ChannelEvent> _held = [];
@@ -19,7 +18,7 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
     private IAsyncEnumerator<ChannelEvent>? _events;
     private Task<bool>? _next;
 
-    /// <summary>Takes reports that come while the role runs; it must be quick. Null if no reports are taken.</summary>
+    /// <summary>Handles reports that arrive while the role runs; it must be quick. If it is null, such reports are dropped.</summary>
     public Action<MessageArrived>? LateReport { get; set; }
 
     /// <summary>Called for peers that join while the role runs; it must be quick. May be null.</summary>
@@ -45,7 +44,7 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
     /// <summary>Keeps an event for the role.</summary>
     public void Hold(ChannelEvent item) => _held.Enqueue(item);
 
-    /// <summary>The next event; null when <paramref name="wait"/> is over first, or when the channel has ended.</summary>
+    /// <summary>Returns the next event; null if <paramref name="wait"/> is over first, or if the channel has ended.</summary>
     public async Task<ChannelEvent?> NextAsync(TimeSpan wait, CancellationToken cancellationToken)
     {
         _events ??= inner.ReceiveAsync(_stopping.Token).GetAsyncEnumerator(CancellationToken.None);
@@ -108,7 +107,7 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
         await (_next ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (_next is { IsCompletedSuccessfully: true, Result: true })
         {
-            (_events!.Current as IDisposable)?.Dispose(); // There is one where a next event was asked for.
+            (_events!.Current as IDisposable)?.Dispose(); // A read was started, so the enumerator is not null.
         }
 
         if (_events is not null)

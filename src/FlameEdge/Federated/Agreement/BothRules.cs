@@ -7,8 +7,8 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>Reports on a dataset before a worker knows the <see cref="DataRules"/> of its run. Ordinary files are read once.</summary>
 internal static class BothRules
 {
-    /// <summary>What a dataset holds by both sets of rules; null if its rows need no description.</summary>
-    /// <exception cref="DatasetException">Neither can read it.</exception>
+    /// <summary>Reports a dataset's content under both the current and the former rules; null if its rows need no description.</summary>
+    /// <exception cref="DatasetException">The dataset cannot be read under either set of rules.</exception>
     public static async Task<SourceReport?> SurveyAsync(
         IDescribedDatasets datasets,
         DatasetSpec dataset,
@@ -38,7 +38,9 @@ internal static class BothRules
         }
     }
 
-    /// <summary>Makes one description by a set of rules. Sources that these refuse have no part in it, unless there is no other.</summary>
+    /// <summary>
+    /// Merges reports into one description under the given rules. Sources that these rules reject are left out, unless all are rejected.
+    /// </summary>
     /// <exception cref="DatasetException">All reports contradict each other, or no column can be learned from.</exception>
     public static MergedData Merge(IReadOnlyList<SourceReport> reports, int rules)
     {

@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>The classes that a Canoe job names: a file that writes them as text is numbered by them.</summary>
+/// <summary>Numbers the text labels of a file by the list of classes in a Canoe job.</summary>
 internal static class CanoeClasses
 {
     /// <summary>

@@ -19,10 +19,9 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
         .Select(id => plan.Job.Datasets[id])
         .FirstOrDefault(HasFigures);
 
-    /// <summary>The description with the common figures.</summary>
-    /// <param name="description">Of all data.</param>
-    /// <param name="unreadable">Files that no device can read: they have no part in it.</param>
-    /// <param name="cancellationToken">Stops it.</param>
+    /// <summary>Adds the common mean and deviation to a description.</summary>
+    /// <param name="description">The merged description of all datasets.</param>
+    /// <param name="unreadable">Files that no agent can read. They are left out of the figures.</param>
     /// <exception cref="DatasetException">The figures cannot be found.</exception>
     public async Task<DataDescription> AddToAsync(
         DataDescription description,

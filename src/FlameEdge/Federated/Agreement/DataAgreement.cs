@@ -44,10 +44,10 @@ internal sealed partial class DataAgreement(
     /// <summary>The model that this worker is to start from; null for none.</summary>
     public IStartModel? Start { get; init; }
 
-    /// <summary>What the datasets of those below hold, as far as they have reported.</summary>
+    /// <summary>The data reports that have arrived from the workers below.</summary>
     public IReadOnlyList<SourceReport> Reports => [.. (_group?.Reports ?? []).Select(report => report.By(Rules))];
 
-    /// <summary>Workers that did not come in time.</summary>
+    /// <summary>The workers that did not join in time.</summary>
     public IReadOnlySet<WorkerId> Missed => _group?.Missed ?? new HashSet<WorkerId>();
 
     private JobSpec Job => plan.Job;
@@ -104,7 +104,7 @@ internal sealed partial class DataAgreement(
         }
     }
 
-    /// <summary>Loads a dataset by what was agreed.</summary>
+    /// <summary>Loads a dataset by the agreed description.</summary>
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken)
     {
         var loaded = await _scale.LoadAsync(dataset, Description, cancellationToken);
@@ -146,7 +146,7 @@ internal sealed partial class DataAgreement(
         return found;
     }
 
-    // No single agent may have all files of a pool, so each reports the sums of its own.
+    // It is possible that no agent has all files of a pool, so each agent reports the sums of its own files.
     private async Task<SourceReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         (await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = !dataset.IsScored && !IsSecret }, cancellationToken))?.With(
             report => CanoeClasses.AddTo(report, Job)
@@ -193,7 +193,7 @@ internal sealed partial class DataAgreement(
         Adopt(await _request.AskAsync(card, IsSecret ? [] : [report], DataRules.Current, cancellationToken));
         if (Description is null && (Job.Training.PredictsNumbers || Job.Model is { IsTrees: true }))
         {
-            // Without a description files are read by the rules of a version that knew neither numbers nor trees.
+            // Without a description, files would be read by the former rules, which support neither measured labels nor trees.
             await DescribeAloneAsync(cancellationToken);
         }
     }
@@ -280,7 +280,7 @@ internal sealed partial class DataAgreement(
         _group.Answer(answer.Description, answer.Refused);
     }
 
-    // In a ring the lowest member merges, or asks above for all where there is a server.
+    // The lowest member of a ring merges the reports. If there is an aggregator above, that member asks it on behalf of the ring.
     private async Task AgreeAmongEqualsAsync(IChannel ring, IChannel? above, CancellationToken cancellationToken)
     {
         if (await OpenReportAsync(cancellationToken) is not { } report)
@@ -312,7 +312,7 @@ internal sealed partial class DataAgreement(
         _group.Answer(answer.Description, answer.Refused);
     }
 
-    // A run that was begun earlier keeps what was decided then.
+    // A resumed run keeps its earlier decision. Returns false if the run is new.
     private async Task<bool> GoOnAsync(GroupReports members, CancellationToken cancellationToken)
     {
         if (await _store.ReadAsync(cancellationToken) is { } stored)

@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>What a worker learns from.</summary>
+/// <summary>An event that describes the data that a worker learns from.</summary>
 /// <param name="Event">Always <c>data</c>.</param>
 /// <param name="Worker">Name of the worker.</param>
 /// <param name="Rows">Number of its rows.</param>
@@ -22,7 +22,7 @@ internal sealed record DataEvent(
     IReadOnlyDictionary<string, string> LeftOut
 )
 {
-    // The limit of FlameEdge's retained messages, which events also keep.
+    // Events have the same size limit as FlameEdge's retained messages.
     private const int MaxBytes = 4096;
 
     /// <summary>The event, with as many names as fit.</summary>
@@ -51,7 +51,7 @@ internal sealed record DataEvent(
     }
 }
 
-/// <summary>JSON of events on data, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for data events.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(DataEvent))]
 internal sealed partial class DataEventJson : JsonSerializerContext;

@@ -9,7 +9,8 @@ internal static class DataLine
     private const int NamesShown = 12;
 
     /// <summary>
-    /// Such as <c>press-1: 1200 rows; healthy 900, worn 300; features temperature, vibration; left out time (time stamp)</c>.
+    /// Builds the line, such as <c>press-1: 1200 rows; healthy 900, worn 300; features temperature, vibration; left out time (time
+    /// stamp)</c>.
     /// </summary>
     public static string Of(SourceReport source, DataDescription? description)
     {

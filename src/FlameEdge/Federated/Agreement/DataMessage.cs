@@ -8,20 +8,22 @@ using FlameEdge.Models.Description;
 namespace FlameEdge.Federated.Agreement;
 
 /// <summary>Head of a <see cref="MessageKind.Data"/>.</summary>
-/// <param name="Step">What the body is: <see cref="Report"/> or <see cref="Description"/>. Roles use others of their own.</param>
+/// <param name="Step">
+/// The kind of body: <see cref="Report"/> or <see cref="Description"/>. Roles may use other values for their own messages.
+/// </param>
 internal sealed record DataHead(string Step)
 {
-    /// <summary>Upwards: what the senders' sources hold.</summary>
+    /// <summary>The step of a message to the tier above, with reports on the senders' data.</summary>
     public const string Report = "report";
 
-    /// <summary>Downwards: what all workers learn from.</summary>
+    /// <summary>The step of a message to the tier below, with the common data description.</summary>
     public const string Description = "description";
 
-    /// <summary>True if the run has no common description: each device goes by its own file.</summary>
+    /// <summary>True if the run has no common description, so each agent uses only its own file.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Own { get; init; }
 
-    /// <summary>Of a report: the newest <see cref="DataRules"/> that the sender and all workers below it know.</summary>
+    /// <summary>In a report, the newest <see cref="DataRules"/> that the sender and all workers below it support.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Rules { get; init; }
 
@@ -29,13 +31,13 @@ internal sealed record DataHead(string Step)
     public IReadOnlyDictionary<string, string>? Refused { get; init; }
 }
 
-/// <summary>Messages about data, read and written.</summary>
+/// <summary>Reads and writes the messages of the data agreement.</summary>
 internal static class DataMessage
 {
     /// <summary>The maximum number of bytes of the reports of one group.</summary>
     public const int MaxReportBytes = 64 << 20;
 
-    /// <summary>A message with reports, upwards.</summary>
+    /// <summary>Creates a message with reports, for the tier above.</summary>
     public static Message Of(IReadOnlyList<SourceReport> reports, int rules = DataRules.Current) =>
         new()
         {
@@ -56,7 +58,7 @@ internal static class DataMessage
             Body = new(description),
         };
 
-    /// <summary>The step of a message; null if it is no message about data.</summary>
+    /// <summary>The head of a message; null if it is not a readable data message.</summary>
     public static DataHead? HeadOf(Message message)
     {
         try
@@ -100,7 +102,7 @@ internal static class DataMessage
     }
 }
 
-/// <summary>JSON of messages about data, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for the messages of the data agreement.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

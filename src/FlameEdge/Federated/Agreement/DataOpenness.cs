@@ -15,7 +15,7 @@ internal static class DataOpenness
     /// <summary>True if the job's text does not settle what one worker learns from.</summary>
     public static bool MayBeOpen(JobSpec job, WorkerPlan worker) => worker.Dataset is { } id && MayBeOpen(job.Datasets[id]);
 
-    /// <summary>True if a worker has to ask, having read its file.</summary>
+    /// <summary>True if a worker that has read its file still needs the common description.</summary>
     public static bool IsOpen(JobSpec job, DatasetSpec dataset, DataReport report) =>
         LacksShape(job)
         || (report.Shape is null && !report.HasNamedFeatures)
@@ -36,17 +36,17 @@ internal static class DataOpenness
         || IsPooled(dataset)
         || (source.Format == "csv" && (source.Features.Count == 0 || source.Window is not null || !HasSettledLabel(source)));
 
-    // Classes that are named or cut, or a scale that is given.
+    // True if the job names the classes, gives bands, or gives the scale of each measured label.
     private static bool HasSettledLabel(SourceSpec source) =>
         source.PredictsNumbers
             ? source.Numbers.All(static label => label.Mean is not null)
             : source.Bands.Count > 0 || source.ClassNames.Count > 0;
 
-    // Devices may hold different files for one scale; generated data are the same everywhere, but for what is held out of them.
+    // Agents may hold different files of one pool. Generated data are the same everywhere, unless rows are held out.
     private static bool IsPooled(DatasetSpec dataset) =>
         dataset.Standardize.Kind == "pooled" && (dataset.Source?.Format != "vibration" || dataset.HoldOut > 0);
 
-    // Without evaluation data the aggregator learns the model's shape from the devices.
+    // Without evaluation data, the aggregator learns the model's shape from the trainers' reports.
     private static bool LacksShape(JobSpec job) =>
         job.Evaluation is null
         && !job.Graph.Roles.Any(role => role.Program == Programs.Site)

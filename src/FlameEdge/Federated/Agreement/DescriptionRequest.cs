@@ -9,17 +9,19 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Federated.Agreement;
 
 /// <summary>
-/// The lower side of an agreement: reports what this worker's data, or its group's, hold, and waits for the common description.
+/// The lower side of an agreement. It reports on the data of this worker or its group, and waits for the common description.
 /// </summary>
 internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec rounds, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
-    // A report or its answer may be lost with a connection; both are small.
+    // A report or its answer may be lost when a connection breaks. Both are small, so the report is sent again.
     private static readonly TimeSpan s_repeatAfter = TimeSpan.FromSeconds(10);
     private readonly BackgroundSends _sends = new(channel, time, logger, CancellationToken.None);
 
     /// <summary>Asks until there is an answer.</summary>
-    /// <returns>The answer; null if those above know no descriptions, or the job is over.</returns>
-    /// <exception cref="JobFailedException">No worker is above for <see cref="RoundSpec.Patience"/>, or it stays silent.</exception>
+    /// <returns>The answer; null if the workers above do not support descriptions, or the job is over.</returns>
+    /// <exception cref="JobFailedException">
+    /// No worker above joins within <see cref="RoundSpec.Patience"/>, or it does not answer.
+    /// </exception>
     public async Task<DataAnswer?> AskAsync(
         PeerCard card,
         IReadOnlyList<SourceReport> reports,

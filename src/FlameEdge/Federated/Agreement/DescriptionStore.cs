@@ -10,13 +10,13 @@ internal sealed class DescriptionStore(IStateStore state, string key)
     /// <summary>The collection of descriptions, by worker.</summary>
     public const string Collection = "descriptions";
 
-    // Every worker writes one when it starts, whatever its role.
+    // Every worker, whatever its role, writes to this collection when it starts.
     private const string Incarnations = "incarnations";
 
     // The rules of a worker's first start. Versions up to 59fe7813 stored none.
     private const string Rules = "rules";
 
-    /// <summary>What a worker stores when it starts for the first time in a run.</summary>
+    /// <summary>The state change that records the current rules. A worker commits it at its first start in a run.</summary>
     public static StateChange FirstStartOf(string worker) => new(Rules, worker, Encoding.ASCII.GetBytes($"{DataRules.Current}"));
 
     /// <summary>The <see cref="DataRules"/> that the worker began its run with.</summary>
@@ -30,7 +30,9 @@ internal sealed class DescriptionStore(IStateStore state, string key)
     public async Task WriteAsync(byte[] description, CancellationToken cancellationToken) =>
         await state.CommitAsync([new StateChange(Collection, key, description, IsManifest: true)], cancellationToken);
 
-    /// <summary>True if workers ran here before there were descriptions: the run goes on by the rules it began with.</summary>
+    /// <summary>
+    /// True if the state has earlier starts but no description, as older versions leave it. Such a run keeps the rules that it began with.
+    /// </summary>
     public async Task<bool> IsOlderAsync(CancellationToken cancellationToken) =>
         await ReadAsync(cancellationToken) is null && (await state.ListAsync(Incarnations, cancellationToken)).Count > 0;
 

@@ -16,7 +16,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     private readonly Dictionary<WorkerId, Peer> _present = [];
     private readonly BackgroundSends _sends = new(channel, time, logger, CancellationToken.None);
 
-    /// <summary>What was reported, in the order of the plan's workers.</summary>
+    /// <summary>The received reports, in the order of the plan's workers.</summary>
     public IReadOnlyList<SourceReport> Reports =>
         [
             .. plan
@@ -27,20 +27,22 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
                 .OfType<SourceReport>(),
         ];
 
-    /// <summary>Rows, or workers, that the group's members announced.</summary>
+    /// <summary>
+    /// The total sample count that the group's members announced. It counts rows, or workers if all have the same weight.
+    /// </summary>
     public long Samples => _present.Values.Sum(peer => peer.Card.Samples);
 
-    /// <summary>Members that did not come while the group was waited for.</summary>
+    /// <summary>The members that did not join before the wait for the group ended.</summary>
     public IReadOnlySet<WorkerId> Missed { get; private set; } = new HashSet<WorkerId>();
 
-    /// <summary>The newest <see cref="DataRules"/> that all members know, as far as they have come.</summary>
+    /// <summary>The newest <see cref="DataRules"/> that all members seen so far support.</summary>
     public int Rules
     {
         get => Silent.Any() ? DataRules.Former : field;
         private set;
     } = DataRules.Current;
 
-    // Members of the first release, which report nothing.
+    // Members that run the first release, which sends no reports.
     private IEnumerable<WorkerPlan> Silent =>
         Cohort.Where(worker =>
             DataOpenness.MayBeOpen(plan.Job, worker) && _present.TryGetValue(worker.Id, out var peer) && peer.Card.Data is null
@@ -75,7 +77,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         }
     }
 
-    /// <summary>Takes a report; keeps every other event for the role.</summary>
+    /// <summary>Handles a report, and keeps every other event for the role.</summary>
     public void Take(ChannelEvent? item)
     {
         if (item is MessageArrived arrived && DataMessage.HeadOf(arrived.Message)?.Step == DataHead.Report)
@@ -112,7 +114,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
             return TimeSpan.Zero;
         }
 
-        // Sites that borrow from each other work without the others too.
+        // Canoe sites can work without the other sites, so one is enough.
         var isChosen = plan.Job.Graph.Channels.Any(spec =>
             spec.Name == channel.Endpoint.Channel
             && (spec.Selector.Kind != SelectorSpec.All || spec.Has(channel.Endpoint.Role, FunctionTags.Exchange))
@@ -129,7 +131,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     }
 
     /// <summary>Sends the description to all workers that have reported, and to each that reports later.</summary>
-    /// <param name="description">The bytes as they were merged; empty if each device goes by its own file.</param>
+    /// <param name="description">The merged description; empty if each agent uses only its own file.</param>
     /// <param name="refused">Datasets that cannot take part, with the reason.</param>
     public void Answer(byte[] description, IReadOnlyDictionary<string, string> refused)
     {
@@ -151,7 +153,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         }
     }
 
-    /// <summary>Adds what this worker itself holds.</summary>
+    /// <summary>Adds this worker's own report.</summary>
     public void Add(SourceReport report) => _reports[report.From] = report;
 
     /// <summary>Sends to a member for as long as it is present.</summary>
@@ -174,7 +176,7 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         }
         catch (PayloadException error)
         {
-            // Its sender gets the answer as well, and then shows whether its file fits.
+            // The sender still gets the answer, and then checks whether its file fits the description.
             LogUnreadable(logger, arrived.Worker.Value, error.Message);
         }
 

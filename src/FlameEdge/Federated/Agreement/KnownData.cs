@@ -2,12 +2,14 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>Whether a model that was made for one description of data can go on with data of another.</summary>
+/// <summary>Checks whether a model that was trained under one data description can continue under another.</summary>
 internal static class KnownData
 {
-    /// <summary>What the present data have and the model does not know; null if it knows all.</summary>
-    /// <param name="known">What the model was made for.</param>
-    /// <param name="present">What the devices hold now.</param>
+    /// <summary>
+    /// Names a part of the present data that the model does not know, such as a class or a feature; null if there is none.
+    /// </summary>
+    /// <param name="known">The description that the model was trained with.</param>
+    /// <param name="present">The description of the agents' current data.</param>
     public static string? Lack(DataDescription known, DataDescription present)
     {
         if (known.Measured is not null && LabelsOf(present).Except(LabelsOf(known), StringComparer.Ordinal).FirstOrDefault() is { } label)

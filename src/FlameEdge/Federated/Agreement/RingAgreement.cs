@@ -15,8 +15,8 @@ internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group,
 
     private WorkerId Self => channel.Endpoint.Self;
 
-    /// <summary>Reports, and waits for the answer or gives it.</summary>
-    /// <exception cref="JobFailedException">Neither came in time.</exception>
+    /// <summary>Sends this member's report and waits for the answer. The lowest member collects the reports and decides instead.</summary>
+    /// <exception cref="JobFailedException">The members did not agree in time.</exception>
     public async Task<DataAnswer> AgreeAsync(
         PeerCard card,
         SourceReport own,

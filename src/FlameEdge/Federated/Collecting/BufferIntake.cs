@@ -47,7 +47,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
     /// <summary>Records that the buffer has been emptied.</summary>
     public void Consume() => Consumed = Taken.ToDictionary(StringComparer.Ordinal);
 
-    /// <summary>The changes that delete a step's updates. Commit them with what replaces the updates.</summary>
+    /// <summary>The state changes that delete a step's updates. Commit them together with the result that replaces the updates.</summary>
     public IEnumerable<StateChange> Forget(CollectedRound round) => _store.Forget(round.Counted);
 
     /// <summary>Continues from a stored state, or begins another run.</summary>
@@ -178,7 +178,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
             return Refuse(step, worker, $"{Divergence.OutOfRange} not finite, or larger than rounds.largestValue ({largest})");
         }
 
-        // Null after a restart between report and update; the update still counts.
+        // The report is null if this worker restarted between report and update. The update still counts.
         var report = _reports.Take(worker, number);
         var staleness = step.Terms.Round - number;
         if (staleness > (settings.MaxStaleness ?? int.MaxValue))
@@ -187,7 +187,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
             return Refuse(step, worker, reason);
         }
 
-        // Stored first, so that the state holds all that the buffer holds.
+        // The update is stored first, so that every update in the buffer is also in the state.
         var since = step.Updates.Choice is null ? null : sinceSent(worker);
         var update = new StoredUpdate
         {

@@ -14,7 +14,7 @@ internal sealed record BufferSettings(int Goal, int? MaxStaleness, int? Concurre
     private const string StalenessKey = "maxStaleness";
     private const string ConcurrencyKey = "concurrency";
 
-    /// <summary>The settings of a role; without <c>buffer</c> half of the cohort, rounded up, makes a step.</summary>
+    /// <summary>Reads the settings of a role. The default of <c>buffer</c> is half of the cohort, rounded up.</summary>
     /// <exception cref="TopologyException">A value is not a whole number in its range.</exception>
     public static BufferSettings Of(RoleSpec role, int cohort)
     {

@@ -53,10 +53,8 @@ internal sealed class BufferedCollector : IAsyncDisposable
     }
 
     /// <summary>Fills the buffer with stored and new updates until it is full or the deadline is over.</summary>
-    /// <param name="terms">The round; its number is the model's.</param>
+    /// <param name="terms">The round. Its number is also the number of the model.</param>
     /// <param name="model">The model that workers start from.</param>
-    /// <param name="buffer">The buffer to fill.</param>
-    /// <param name="layout">The model's layout.</param>
     /// <param name="cohort">The workers that could take part.</param>
     /// <param name="superseded">Ends the waiting, but not the storing of an update.</param>
     /// <param name="cancellationToken">Ends both the waiting and the storing.</param>

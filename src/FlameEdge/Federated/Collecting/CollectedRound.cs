@@ -43,7 +43,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     /// <summary>The workers chosen for the round; null if all take part.</summary>
     public Choice? Choice { get; init; }
 
-    /// <summary>In an asynchronous step, seconds for which each worker has had a model without an answer; else null.</summary>
+    /// <summary>In an asynchronous step, the seconds for which each worker has had a model without answering; otherwise null.</summary>
     public IReadOnlyDictionary<string, double>? Unanswered { get; set; }
 
     /// <summary>The number of updates that ends the round, even if workers are still training; null to wait for all.</summary>
@@ -120,7 +120,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         UpdateBytes = UpdateBytes.Plus(UpdateCodec.Plain.LargestBytesOf(length), bytes);
     }
 
-    /// <summary>A replica adds nothing to this round, and the quorum does not need it.</summary>
+    /// <summary>Records that a replica adds nothing to this round, so the quorum does not need it.</summary>
     public void Abstain(WorkerId worker, string reason)
     {
         lock (_gate)
@@ -129,7 +129,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         }
     }
 
-    /// <summary>The round waits again for a replica that has abstained.</summary>
+    /// <summary>Makes the round wait again for a replica that has abstained.</summary>
     public void WithdrawAbstention(WorkerId worker)
     {
         lock (_gate)

@@ -12,7 +12,6 @@ internal interface IRoundCollector
     /// <param name="layout">The layout of the updates.</param>
     /// <param name="deadline">How long the round may take.</param>
     /// <param name="minimum">The lowest quorum, even if the job sets a lower one.</param>
-    /// <param name="cancellationToken">Stops the round.</param>
     Task<CollectedRound> CollectAsync(
         RoundTerms terms,
         OutgoingModel model,

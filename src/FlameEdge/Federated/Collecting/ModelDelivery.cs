@@ -10,12 +10,9 @@ namespace FlameEdge.Federated.Collecting;
 /// Sends the model of one round to its workers, and again to those that join later or have lost it. Also sends the verdicts on their
 /// updates.
 /// </summary>
-/// <param name="context">The aggregator's context.</param>
 /// <param name="inbox">Lists the workers that are online.</param>
 /// <param name="idle">Notifies workers that have no part in the round.</param>
 /// <param name="pace">Records when a worker was sent the model; null if rounds have no pace.</param>
-/// <param name="model">The model.</param>
-/// <param name="clock">The round's clock.</param>
 /// <param name="cancellationToken">Cancels pending sends, as the end of the round does.</param>
 internal sealed class ModelDelivery(
     RoleContext context,
@@ -42,7 +39,7 @@ internal sealed class ModelDelivery(
     /// <summary>Sends the model to all workers at once. <paramref name="cohort"/> is the number of expected workers.</summary>
     public void Broadcast(RoundTerms terms, int cohort)
     {
-        // Taken before the broadcast starts, so a worker that joins in between gets the model twice rather than never.
+        // The peers are listed before the broadcast starts, so a worker that joins in between gets the model twice rather than never.
         _covered = [.. inbox.Source.Peers.Select(peer => (peer.Worker, peer.Incarnation))];
         _sends.Broadcast(
             MessageOf(terms, model.Against, model.Body),
@@ -83,7 +80,6 @@ internal sealed class ModelDelivery(
     /// <summary>
     /// Sends the model to each chosen worker separately. A broadcast would also cost traffic for the workers that were not chosen.
     /// </summary>
-    /// <param name="round">The round.</param>
     /// <param name="chosen">The workers that get the model.</param>
     /// <param name="isCovered">True for a worker that needs no further model when its join event arrives.</param>
     public void SendTo(CollectedRound round, IEnumerable<WorkerId> chosen, Func<WorkerId, bool> isCovered)

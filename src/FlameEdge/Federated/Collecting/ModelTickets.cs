@@ -9,11 +9,9 @@ namespace FlameEdge.Federated.Collecting;
 /// Sends models and verdicts to the workers of an asynchronous job. Each model carries a numbered ticket, which its worker keeps until it
 /// answers, leaves or restarts.
 /// </summary>
-/// <param name="context">The aggregator's context.</param>
 /// <param name="inbox">Lists the workers that are online.</param>
 /// <param name="participation">Decides which workers take part.</param>
 /// <param name="concurrency">The maximum number of open tickets; null for no limit.</param>
-/// <param name="cancellationToken">Ends all sends.</param>
 internal sealed class ModelTickets(
     RoleContext context,
     ChannelInbox inbox,
@@ -42,7 +40,6 @@ internal sealed class ModelTickets(
         _open.ToDictionary(entry => entry.Key.Value, entry => AgeOf(entry.Value).TotalSeconds, StringComparer.Ordinal);
 
     /// <summary>Sends the step's model to the workers that take part and have none, up to the concurrency.</summary>
-    /// <param name="step">The step.</param>
     /// <param name="taken">The order of each worker's last counted update.</param>
     public void TopUp(OpenStep step, IReadOnlyDictionary<string, long> taken)
     {

@@ -17,11 +17,9 @@ internal sealed class OpenRound
     private readonly int _minimum;
     private int _quorum;
 
-    /// <param name="context">The aggregator's context.</param>
     /// <param name="inbox">Lists the workers that are online.</param>
     /// <param name="members">The aggregator's cohort.</param>
     /// <param name="participation">Decides which workers take part.</param>
-    /// <param name="clock">The round's clock.</param>
     /// <param name="updates">The round's updates, still empty.</param>
     /// <param name="minimum">The lowest quorum.</param>
     public OpenRound(

@@ -35,11 +35,9 @@ internal abstract class Participation : IAsyncDisposable
     public virtual int? NeededOf(int expected) => null;
 
     /// <summary>Chooses the workers of a round. After a crash, it chooses the same workers again.</summary>
-    /// <param name="terms">The round.</param>
     /// <param name="members">The workers that could take part.</param>
     /// <param name="model">The model that the chosen workers will be sent.</param>
     /// <param name="deadline">How long the round may take.</param>
-    /// <param name="cancellationToken">Stops the choice.</param>
     public abstract Task<Participants> ChooseAsync(
         RoundTerms terms,
         CohortMembers members,

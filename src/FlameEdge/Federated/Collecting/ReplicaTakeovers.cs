@@ -4,8 +4,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>Asks replicas that had no trainers again when no other replica of their group can answer the round.</summary>
-/// <param name="round">The round.</param>
+/// <summary>
+/// Sends the model again to replicas that abstained for lack of trainers, if no other replica of their group can answer the round.
+/// </summary>
 /// <param name="inbox">Lists the workers that are online.</param>
 /// <param name="delivery">Sends the round's model.</param>
 internal sealed class ReplicaTakeovers(OpenRound round, ChannelInbox inbox, ModelDelivery delivery)

@@ -1,7 +1,6 @@
 namespace FlameEdge.Federated.Collecting;
 
 /// <summary>Measures the time of a round, starting when this object is created.</summary>
-/// <param name="time">The clock.</param>
 /// <param name="deadline">How long the round may take.</param>
 internal sealed class RoundClock(TimeProvider time, TimeSpan deadline)
 {

@@ -93,7 +93,9 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         return round.Updates;
     }
 
-    /// <summary>The changes that delete the round's updates. Commit them with what replaces the updates.</summary>
+    /// <summary>
+    /// The state changes that delete the round's updates. Commit them together with the result that replaces the updates.
+    /// </summary>
     public IEnumerable<State.StateChange> Forget(CollectedRound round) => [.. _intake.Forget(round), .. Learn(round)];
 
     /// <summary>The changes that store a round's measurements of its workers; empty if no feature uses them.</summary>
@@ -220,7 +222,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
                 delivery.SendOnce(round.Updates, joined.Peer);
                 break;
             case PeerJoined when !round.Updates.IsCounted(item.Worker):
-                // It works with another replica.
+                // This trainer now works with another replica.
                 round.Remove([item.Worker]);
                 delivery.Forget(item.Worker);
                 break;

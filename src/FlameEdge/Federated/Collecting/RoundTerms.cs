@@ -10,7 +10,7 @@ namespace FlameEdge.Federated.Collecting;
 /// <param name="Step">The fixed-point scale of the sum.</param>
 /// <param name="Ticket">Below an asynchronous top aggregator, the number of the request that the round answers; otherwise 0.</param>
 /// <param name="Plan">The number of the coordinator's plan that the round follows; 0 without a coordinator.</param>
-/// <param name="Pace">What a sampler asks of the clients; null without one.</param>
+/// <param name="Pace">The loss threshold and deadline that a sampler sets for the clients; null without a sampler.</param>
 internal sealed record RoundTerms(string Run, int Round, string Base, SumStep Step, int Ticket = 0, int Plan = 0, Pace? Pace = null)
 {
     /// <summary>The trace that the round belongs to; null if the round is not traced.</summary>

@@ -22,9 +22,8 @@ internal sealed class ServerStep
     private readonly double? _rate;
     private float[]? _mean;
 
-    /// <param name="job">The job.</param>
-    /// <param name="model">Its model's tensors.</param>
-    /// <param name="updates">The model's own way to learn; null if updates are changes of the model.</param>
+    /// <param name="model">The layout of the job's model.</param>
+    /// <param name="updates">The model's own learning method; null if updates are changes of the model.</param>
     public ServerStep(JobSpec job, ParameterLayout model, IOwnUpdates? updates = null)
     {
         _model = model;
@@ -111,8 +110,7 @@ internal sealed class ServerStep
     /// <param name="updates">The stored updates, for a rule that must read each one.</param>
     /// <param name="participation">Share of the job's clients that was counted.</param>
     /// <param name="travel">The values that the round started from.</param>
-    /// <param name="next">Has the same layout, and is overwritten.</param>
-    /// <param name="cancellationToken">Stops it.</param>
+    /// <param name="next">Receives the result. It has the layout of <paramref name="travel"/>.</param>
     public async Task StepAsync(
         CollectedRound collected,
         UpdateRows updates,

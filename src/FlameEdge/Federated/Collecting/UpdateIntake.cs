@@ -56,13 +56,10 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
         );
 
     /// <summary>Adds an update to the round or rejects it, and returns the verdict.</summary>
-    /// <param name="round">The round.</param>
     /// <param name="layout">The layout of the updates.</param>
     /// <param name="required">The workers that should take part.</param>
-    /// <param name="arrived">The update.</param>
-    /// <param name="modelBytes">Bytes of the model it answers.</param>
+    /// <param name="modelBytes">The size of the model that the update answers, in bytes.</param>
     /// <param name="sinceSent">The time since the worker was sent the model; null without a sampler.</param>
-    /// <param name="cancellationToken">Stops it.</param>
     public async Task<VerdictHead> JudgeAsync(
         CollectedRound round,
         ParameterLayout layout,

@@ -11,9 +11,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Collecting;
 
 /// <summary>Reads the stored updates of a round, for rules that need each update and not only the sum.</summary>
-/// <param name="state">The aggregator's state.</param>
 /// <param name="owner">The aggregator.</param>
-/// <param name="codec">The codec of the updates.</param>
 internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec codec)
 {
     /// <summary>Writes the rule's mean of the counted updates. They are sorted by worker, so the order of arrival changes no bit.</summary>

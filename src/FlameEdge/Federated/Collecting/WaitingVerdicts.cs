@@ -18,7 +18,9 @@ internal sealed class WaitingVerdicts(UpdateIntake intake, ModelDelivery deliver
     /// <summary>Holds a verdict.</summary>
     public void Add(WorkerId worker, int number, VerdictHead verdict) => _verdicts.Add((worker, number, verdict));
 
-    /// <summary>Call it after each event. It confirms unless another event waits.</summary>
+    /// <summary>
+    /// Stores the updates and sends their verdicts, unless another event waits and the batch has room. Call it after each event.
+    /// </summary>
     public Task ReviewAsync(bool hasNext, CancellationToken cancellationToken) =>
         IsEmpty || (hasNext && ++_events < MaxEvents) ? Task.CompletedTask : ConfirmAsync(cancellationToken);
 

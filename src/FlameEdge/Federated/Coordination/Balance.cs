@@ -4,7 +4,7 @@ namespace FlameEdge.Federated.Coordination;
 
 /// <summary>An aggregator that can be assigned trainers.</summary>
 /// <param name="Worker">The aggregator.</param>
-/// <param name="Pace">Seconds it is busy with an average update: transfers, checks, sums; above 0.</param>
+/// <param name="Pace">The seconds that the aggregator spends on an average update (transfer, checks and sum); above 0.</param>
 internal sealed record Host(WorkerId Worker, double Pace);
 
 /// <summary>The load that a trainer puts on its aggregator.</summary>
@@ -40,7 +40,7 @@ internal static class Balance
                 .ThenBy(guest => guest.Worker.Value, StringComparer.Ordinal)
         )
         {
-            lanes.MinBy(lane => (lane.EndWith(guest), lane.Count))!.Add(guest); // Not null: there is a host.
+            lanes.MinBy(lane => (lane.EndWith(guest), lane.Count))!.Add(guest); // There is at least one aggregator, so this is not null.
         }
 
         return lanes.ToDictionary(lane => lane.Host.Worker, lane => lane.Guests);

@@ -110,7 +110,7 @@ internal sealed class CoordinatedPlan : Participation
                         update.Effort.Trained,
                         update.Effort.Bytes
                     )),
-            ], // Not null: filtered above.
+            ], // Updates without an effort are filtered out above, so it is not null.
         }.ToMessage();
         foreach (var peer in _channel.Peers)
         {
@@ -125,7 +125,7 @@ internal sealed class CoordinatedPlan : Participation
     /// <inheritdoc/>
     public override async Task EndAsync(Message end, CancellationToken cancellationToken)
     {
-        // The top aggregator reports a failure as part of its own farewell.
+        // If this fails, the top aggregator logs it together with its own failures to announce the end.
         using var deadline = new Deadline(Farewell.Short, _context.Time, cancellationToken);
         await _channel.BroadcastAsync(end, _channel.Peers.Count, deadline.Token);
         await _channel.LeaveAsync(deadline.Token);
@@ -209,7 +209,7 @@ internal sealed class CoordinatedPlan : Participation
 
     private IReadOnlyList<WorkerId> Members(IReadOnlyList<WorkerId> cohort)
     {
-        var named = _plan!.Members.ToHashSet(StringComparer.Ordinal); // Not null: the callers check for a plan.
+        var named = _plan!.Members.ToHashSet(StringComparer.Ordinal); // The callers check that there is a plan.
         return [.. cohort.Where(worker => named.Contains(worker.Value))];
     }
 

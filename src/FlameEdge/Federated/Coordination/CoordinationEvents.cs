@@ -50,17 +50,17 @@ internal static class CoordinationEvents
             : new(trainer, null, null);
 }
 
-/// <summary>Which trainers a coordinator gives to an aggregator.</summary>
+/// <summary>An event that lists the trainers that a coordinator assigns to an aggregator.</summary>
 /// <param name="Event">Always <c>assignment</c>.</param>
 /// <param name="Round">Round for which the plan was made.</param>
 /// <param name="Plan">Number of the plan.</param>
 /// <param name="Aggregator">The aggregator.</param>
-/// <param name="Why">Why it has these trainers, or none.</param>
+/// <param name="Why">The reason why the aggregator has these trainers, or none.</param>
 /// <param name="Count">Number of its trainers.</param>
-/// <param name="SecondsPerUpdate">Time that it takes for an update.</param>
-/// <param name="DelaySeconds">Time of a message to it and back.</param>
+/// <param name="SecondsPerUpdate">Seconds that the aggregator needs for one update.</param>
+/// <param name="DelaySeconds">Round-trip time of a message to the aggregator, in seconds.</param>
 /// <param name="From">First round in which an aggregator that was left out may take part again.</param>
-/// <param name="Trainers">Its trainers, at most 100 a message.</param>
+/// <param name="Trainers">The aggregator's trainers, at most 100 per message.</param>
 internal sealed record AssignmentEvent(
     string Event,
     int Round,
@@ -76,11 +76,11 @@ internal sealed record AssignmentEvent(
 
 /// <summary>A trainer of an aggregator.</summary>
 /// <param name="Trainer">Name of the trainer.</param>
-/// <param name="TrainsSeconds">Time that it trains in a round.</param>
-/// <param name="BytesPerSecond">Speed of its model and update together, waiting included.</param>
+/// <param name="TrainsSeconds">The trainer's training time per round, in seconds.</param>
+/// <param name="BytesPerSecond">Transfer rate of the model and the update together, including waiting time.</param>
 internal sealed record AssignedTrainer(string Trainer, double? TrainsSeconds, double? BytesPerSecond);
 
-/// <summary>JSON of a coordinator's events, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for a coordinator's events.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

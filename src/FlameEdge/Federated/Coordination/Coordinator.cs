@@ -81,7 +81,7 @@ public sealed class Coordinator(RoleContext context) : IRole
         {
             using (arrived)
             {
-                await TakeAsync(channel!, arrived, cancellationToken); // Not null: the event came from a channel.
+                await TakeAsync(channel!, arrived, cancellationToken); // The event came from a channel, so the channel is not null.
             }
         }
     }

@@ -33,16 +33,16 @@ internal sealed record CoordinatorState
 /// <summary>The measurements and status of an aggregator.</summary>
 internal sealed record KnownAggregator
 {
-    /// <summary>Seconds it is busy with an average update; null before it was measured.</summary>
+    /// <summary>The seconds that the aggregator spends on an average update; null before it was measured.</summary>
     public double? Pace { get; init; }
 
     /// <summary>Seconds that its group took in the last measured round; null before it was measured.</summary>
     public double? Seconds { get; init; }
 
-    /// <summary>Times in a row it was left out.</summary>
+    /// <summary>How many times in a row the aggregator was left out.</summary>
     public int Strikes { get; init; }
 
-    /// <summary>The first round it may take part in again.</summary>
+    /// <summary>The first round in which the aggregator may take part again.</summary>
     public int From { get; init; }
 
     /// <summary>The reason for the aggregator's status, as text for people.</summary>
@@ -52,10 +52,10 @@ internal sealed record KnownAggregator
 /// <summary>The measurements of a trainer.</summary>
 internal sealed record KnownTrainer
 {
-    /// <summary>Seconds it trains.</summary>
+    /// <summary>The trainer's training time per round, in seconds.</summary>
     public double Trained { get; init; }
 
-    /// <summary>Bytes it moves in a round.</summary>
+    /// <summary>The bytes that the trainer receives and sends in a round.</summary>
     public double Bytes { get; init; }
 
     /// <summary>Bytes per second to its last aggregator, including waiting time.</summary>

@@ -31,7 +31,7 @@ internal sealed class Planner(CoordinationSettings settings)
     /// <param name="state">The state after the round's plan was made.</param>
     /// <param name="seconds">Each aggregator's time as the top aggregator measured it; null if it was not counted.</param>
     /// <param name="measured">Each aggregator's own report.</param>
-    /// <param name="waiting">By aggregator of an asynchronous job: seconds for which it has had a model and not answered.</param>
+    /// <param name="waiting">In an asynchronous job, the seconds for which each aggregator has had a model without answering.</param>
     public CoordinatorState Learn(
         CoordinatorState state,
         IReadOnlyDictionary<string, double?> seconds,
@@ -69,7 +69,7 @@ internal sealed class Planner(CoordinationSettings settings)
         foreach (var name in state.Assignment.Keys.Where(name => !(aggregators.GetValueOrDefault(name)?.From > state.Round)))
         {
             var known = aggregators.GetValueOrDefault(name) ?? new();
-            // Not null: filtered above.
+            // Entries without a measurement are filtered out above, so Last is not null.
             List<(double Seconds, double Pace)> others = [.. latest.Where(other => other.Name != name).Select(other => other.Last!.Value)];
             if (took.TryGetValue(name, out var own))
             {

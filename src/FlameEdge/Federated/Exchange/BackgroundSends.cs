@@ -29,7 +29,7 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
     public void Send(WorkerId to, Func<Message> message, Func<bool> isWanted) =>
         _sends.Add(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, token), stopping).AsTask());
 
-    /// <summary>Broadcasts once. The channel serves workers that lag.</summary>
+    /// <summary>Broadcasts a message once. The channel itself delivers it to workers that lag behind.</summary>
     public void Broadcast(Message message, int quorum) =>
         _sends.Add(async stopping =>
         {
@@ -66,7 +66,7 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
         }
         catch (ChannelException error)
         {
-            // An unwanted send is not logged: a dead device would cause a line for each round that it was sent.
+            // A send that is no longer wanted is not logged. Otherwise an offline worker would cause a log line for every round.
             if (isWanted())
             {
                 LogRepeated(_logger, to, error.Message);

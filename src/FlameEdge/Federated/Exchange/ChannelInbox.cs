@@ -25,8 +25,6 @@ internal sealed class ChannelInbox : IAsyncDisposable
     private readonly HeldScores? _scores;
     private readonly TaskGroup _pump;
 
-    /// <param name="channel">The channel to read.</param>
-    /// <param name="time">The clock for timeouts.</param>
     /// <param name="scores">Receives scores in any step of the role; null if none are sent.</param>
     public ChannelInbox(IChannel channel, TimeProvider time, HeldScores? scores = null)
     {
@@ -54,7 +52,9 @@ internal sealed class ChannelInbox : IAsyncDisposable
     /// <summary>True if <see cref="NextAsync"/> would not wait: an event is queued, or the channel has ended.</summary>
     public bool HasNext => _queue.Reader.Count > 0 || _queue.Reader.Completion.IsCompleted;
 
-    /// <summary>Completes at the latest when <see cref="HasNext"/> becomes true. For a role that also waits for other things.</summary>
+    /// <summary>
+    /// Completes at the latest when <see cref="HasNext"/> becomes true. A role uses it to wait for this channel and other events together.
+    /// </summary>
     public Task Arrival
     {
         get

@@ -40,7 +40,8 @@ internal sealed record Checkpoint
     public ConfusionMatrix? Matrix { get; init; }
 
     /// <summary>
-    /// The round's errors in measured values, with the matrices that its record lacks for the same reason; null in other jobs.
+    /// The round's errors in measured values; null in jobs that predict classes. They include the confusion matrices, which the round's
+    /// record omits to stay small.
     /// </summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 }
@@ -63,7 +64,6 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
     /// </summary>
     /// <param name="layout">The layout of a checkpoint's values.</param>
     /// <param name="held">The layout of the model that the workers below hold.</param>
-    /// <param name="cancellationToken">Stops it.</param>
     public async Task<StoredRun?> LoadAsync(ParameterLayout layout, ParameterLayout held, CancellationToken cancellationToken)
     {
         var found = new List<Checkpoint>();

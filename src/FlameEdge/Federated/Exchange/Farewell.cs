@@ -13,11 +13,9 @@ internal static class Farewell
     public static readonly TimeSpan Long = TimeSpan.FromSeconds(10);
 
     /// <summary>Runs <paramref name="leave"/> until it ends, a channel fails or the time is over.</summary>
-    /// <param name="limit">How long it may take.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="leave">Sends the last messages and leaves the channels.</param>
-    /// <param name="onFailure">Gets the cause if it does not succeed.</param>
-    /// <param name="cancellationToken">Gives up; this throws.</param>
+    /// <param name="onFailure">Receives the cause if a channel fails or the time is over.</param>
+    /// <param name="cancellationToken">Cancels the sending. Unlike a timeout, this throws.</param>
     public static async Task SendAsync(
         TimeSpan limit,
         TimeProvider time,

@@ -68,11 +68,11 @@ internal sealed record UpdateHead
     /// <summary>SHA-256 of the model the delta starts from.</summary>
     public required string Base { get; init; }
 
-    /// <summary>The ticket of the request it answers.</summary>
+    /// <summary>The ticket of the request that the update answers.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Ticket { get; init; }
 
-    /// <summary>The plan of that request.</summary>
+    /// <summary>The plan number of the request that the update answers.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Plan { get; init; }
 
@@ -120,7 +120,7 @@ internal sealed record VerdictHead(string Answer, string? Reason)
 /// <summary>Head of a <see cref="MessageKind.End"/>.</summary>
 internal sealed record EndHead(string Run, string State, string? Reason);
 
-/// <summary>JSON of the heads, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for the heads of messages and for stored state.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

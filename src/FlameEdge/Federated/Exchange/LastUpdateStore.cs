@@ -46,7 +46,7 @@ internal sealed class LastUpdateStore(IStateStore state, WorkerId owner)
 {
     public const string Collection = "outbox";
 
-    // The file of the update that this instance saved last, if no other document can name it.
+    // The file of the update that this instance saved last; null if another document could refer to it.
     private string? _ownFile;
 
     /// <summary>The kept update with its bytes, if it answers exactly this request.</summary>
@@ -75,7 +75,7 @@ internal sealed class LastUpdateStore(IStateStore state, WorkerId owner)
             ? FederatedJson.Read(json, FederatedJson.Default.OutboxEntry)
             : null;
 
-    /// <summary>Keeps an update in place of the former one, together with <paramref name="also"/>.</summary>
+    /// <summary>Stores an update in place of the previous one, and commits <paramref name="also"/> with it.</summary>
     public async Task<OutboxEntry> SaveAsync(
         int round,
         UpdateHead head,

@@ -49,7 +49,6 @@ internal sealed class ModelFeed : IAsyncDisposable
     private long _lastReceivedAt;
 
     /// <param name="channel">The lower end of a channel.</param>
-    /// <param name="time">The clock for timeouts.</param>
     /// <param name="onVerdict">Called with each verdict. It must return quickly.</param>
     /// <param name="onMessage">Optional. Called with each message before it is read here. It must return quickly.</param>
     /// <param name="onPeers">Optional. Called when an aggregator joins or leaves. It must return quickly.</param>
@@ -326,7 +325,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         }
     }
 
-    // An update cannot be delivered to an aggregator that has left, so turn to the waiting requests.
+    // An update cannot be delivered to an aggregator that has left, so the work on it is cancelled if another request waits.
     private void Lose(WorkerId worker)
     {
         lock (_gate)

@@ -3,7 +3,7 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>The layout of a round's updates, for a middle aggregator, if it is not that of the model.</summary>
+/// <summary>Describes the layout of a round's updates to a middle aggregator, if it differs from the model's layout.</summary>
 /// <param name="Length">Number of values.</param>
 /// <param name="Signature">The layout's signature.</param>
 internal sealed record UpdateForm(int Length, string Signature)

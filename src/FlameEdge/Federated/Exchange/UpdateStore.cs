@@ -37,7 +37,9 @@ internal sealed record StoredUpdate
 
     public required string Blob { get; init; }
 
-    /// <summary>The bytes of a small update, only in its row. A round holds its updates without them.</summary>
+    /// <summary>
+    /// The bytes of a small update. They are set only in the database row, not in the updates that a round keeps in memory.
+    /// </summary>
     public byte[]? Body { get; init; }
 
     /// <summary>The reported mean of the squared losses of the worker's rows; null if none was reported.</summary>
@@ -126,7 +128,7 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
     /// <summary>Drops the updates that were added and not committed.</summary>
     public void DropWaiting() => _waiting.Clear();
 
-    /// <summary>The changes that delete a round's updates. Commit them with what replaces the updates.</summary>
+    /// <summary>The state changes that delete a round's updates. Commit them together with the result that replaces the updates.</summary>
     public IEnumerable<StateChange> Forget(IEnumerable<StoredUpdate> updates) =>
         state is NoState ? [] : updates.Select(update => new StateChange(Collection, KeyOf(update), null));
 

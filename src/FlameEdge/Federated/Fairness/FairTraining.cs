@@ -31,11 +31,11 @@ internal sealed class FairTraining : IDisposable
     private readonly float[] _slopes;
 
     /// <param name="spec">The job's fairness settings.</param>
-    /// <param name="trainer">Opened for <paramref name="data"/>.</param>
-    /// <param name="data">At least one row.</param>
+    /// <param name="trainer">A trainer that was opened for <paramref name="data"/>.</param>
+    /// <param name="data">The training rows, at least one.</param>
     /// <param name="column">The column of the feature that separates the groups.</param>
     /// <param name="training">This worker's training settings. The loss is the cross-entropy.</param>
-    /// <exception cref="TopologyException">The engine does not support it, or the data lacks the positive class.</exception>
+    /// <exception cref="TopologyException">The engine does not support FedGFT, or the data lacks the positive class.</exception>
     public FairTraining(FairnessSpec spec, ITrainer trainer, Dataset data, int column, TrainingSpec training)
     {
         if (spec.Positive >= data.ClassCount)
@@ -92,7 +92,6 @@ internal sealed class FairTraining : IDisposable
     /// <summary>Measures the terms, then trains with the job's training settings.</summary>
     /// <param name="known">The terms of all clients from the previous round.</param>
     /// <param name="seed">Decides the batches.</param>
-    /// <param name="cancellationToken">Stops it.</param>
     public TrainingResult Train(FairnessTerms known, ulong seed, CancellationToken cancellationToken)
     {
         Measure(cancellationToken);

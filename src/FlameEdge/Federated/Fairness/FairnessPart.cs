@@ -8,7 +8,9 @@ namespace FlameEdge.Federated.Fairness;
 internal sealed class FairnessPart(FairTraining training) : TrainerPart
 {
     /// <summary>Creates the part; null if the job uses another optimizer.</summary>
-    /// <exception cref="TopologyException">The engine does not support it, or the data lacks the class or the feature.</exception>
+    /// <exception cref="TopologyException">
+    /// The engine does not support FedGFT, or the data lacks the positive class or the feature.
+    /// </exception>
     public static FairnessPart? For(LocalModel local)
     {
         var job = local.Context.Job;
@@ -22,7 +24,7 @@ internal sealed class FairnessPart(FairTraining training) : TrainerPart
                     FairTraining.ColumnOf(spec, job.Datasets[worker.Dataset!.Value]),
                     local.Context.Training
                 )
-            ) // Not null: a trainer has a dataset.
+            ) // A trainer always has a dataset.
             : null;
     }
 

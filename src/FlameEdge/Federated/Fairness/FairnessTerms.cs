@@ -30,10 +30,10 @@ public readonly record struct FairnessTerms(double A, double B, double C, double
         values.Length == Count ? new(values[0], values[1], values[2], values[3]) : default;
 
     /// <summary>Computes the terms of a set of rows.</summary>
-    /// <param name="fair">The measure.</param>
+    /// <param name="fair">The name of the fairness measure.</param>
     /// <param name="scores">Probability of the positive class, by row; at least one.</param>
-    /// <param name="isPositive">Whether a row's label is that class.</param>
-    /// <param name="isInGroup">Whether it belongs to the group.</param>
+    /// <param name="isPositive">For each row, true if its label is the positive class.</param>
+    /// <param name="isInGroup">For each row, true if it belongs to the group.</param>
     public static FairnessTerms Of(string fair, ReadOnlySpan<double> scores, ReadOnlySpan<bool> isPositive, ReadOnlySpan<bool> isInGroup)
     {
         var a = 0.0;

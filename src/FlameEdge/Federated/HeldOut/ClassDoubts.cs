@@ -10,13 +10,15 @@ namespace FlameEdge.Federated.HeldOut;
 /// </summary>
 internal static class ClassDoubts
 {
-    /// <summary>Fewest scored rows to judge a class by. A model with a recall of 0.5 misses all five in 3 % of the runs.</summary>
+    /// <summary>
+    /// The minimum number of scored rows for judging a class. A model with a recall of 0.5 misses all five in 3 % of the runs.
+    /// </summary>
     public const int MinRows = 5;
 
-    // A mean recall this near to that of guessing is of no use.
+    // A model is useless if its mean recall is within this margin of guessing.
     private const double Margin = 0.05;
 
-    // The sum of recalls is rounded.
+    // A tolerance for rounding errors in the sum of recalls.
     private const double Rounding = 1e-9;
     private const int MaxNamed = 3;
     private const int LongestName = 30;
@@ -27,20 +29,18 @@ internal static class ClassDoubts
         Listed("the model never finds", matrix.Classes.Where(static one => one is { Rows: >= MinRows, Right: 0 }));
 
     /// <summary>Names the classes with too few scored rows; null if there is none.</summary>
-    /// <param name="matrix">The scores.</param>
-    /// <param name="data">What was learned from, if that is known.</param>
+    /// <param name="data">The description of the training data; null if it is not known.</param>
     public static string? HardlyScored(ConfusionMatrix matrix, DescribedData? data)
     {
-        // Labels that are numbers may leave gaps, such as 0 below the labels 1 and 2. A gap is no class.
+        // Numeric labels may leave gaps, such as 0 below the labels 1 and 2. A gap is not a class.
         var labels = data?.Datasets.Values.SelectMany(static dataset => dataset.Classes.Keys).ToHashSet(StringComparer.Ordinal) ?? [];
         var named = data?.Description is { Labels: LabelKind.Names } description ? description.Classes.Count : 0;
         var classes = matrix.Classes.Where((one, index) => one.Rows + one.Predicted > 0 || index < named || labels.Contains(one.Name));
         return Listed("too few rows were scored to judge", classes.Where(static one => one.Rows < MinRows));
     }
 
-    /// <summary>Reports a model that guesses; null for a better one, and if only one class was scored.</summary>
-    /// <param name="matrix">The scores.</param>
-    /// <param name="mayBeSamples">True if windows could be made of the rows.</param>
+    /// <summary>Warns of a model that is hardly better than guessing; null for a better model, or if only one class was scored.</summary>
+    /// <param name="mayBeSamples">True if the rows may be samples of a signal, from which windows could be made.</param>
     public static string? Guessing(ConfusionMatrix matrix, bool mayBeSamples)
     {
         double[] recalls = [.. matrix.Classes.Select(static one => one.Recall).OfType<double>()];

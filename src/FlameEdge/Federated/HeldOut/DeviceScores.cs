@@ -15,7 +15,7 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
     public static async Task<DeviceScores?> ForAsync(LocalModel local, IChannel channel, CancellationToken cancellationToken)
     {
         var context = local.Context;
-        var dataset = context.Job.Datasets[context.Worker.Dataset!.Value]; // Not null: a trainer has a dataset.
+        var dataset = context.Job.Datasets[context.Worker.Dataset!.Value]; // A trainer always has a dataset.
         return
             dataset.HoldOut > 0
             && context.Job.Evaluation is null
@@ -49,7 +49,7 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // The next model is scored as well.
+            // This model was superseded. The next model gets its own score.
         }
     }
 

@@ -20,7 +20,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     private const string Step = "score";
     private const int MaxLabels = 8;
 
-    // 256 classes have 65 536 counts.
+    // The limit leaves room for a confusion matrix of 256 classes, which has 65 536 counts.
     private const int MaxBytes = 4 << 20;
     private const long MaxRows = 1L << 40;
 
@@ -44,12 +44,12 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
             Right + other.Right,
             Loss + other.Loss,
             Matrix?.Classes.Count == other.Matrix?.Classes.Count ? Matrix?.Plus(other.Matrix!) : null
-        ) // Equally many classes: both have one, or none has.
+        ) // The class counts are equal, so either both scores have a matrix or neither has.
         {
             Numbers = Numbers?.Count == other.Numbers?.Count ? Numbers?.Zip(other.Numbers!, static (a, b) => a.Plus(b)).ToList() : [],
         };
 
-    /// <summary>A message with the score of the model that came in a round.</summary>
+    /// <summary>Creates the message with this score, for the model that was received in the given round.</summary>
     public Message ToMessage(int round) =>
         new()
         {
@@ -91,7 +91,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     }
 }
 
-/// <summary>JSON of scores, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for scores.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -32,7 +32,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     /// <summary>True if trainers must send nothing about their data. Each trainer then only logs its score.</summary>
     public static bool IsSecret(JobSpec job) => job.Privacy is not null || job.SecureAggregation is not null;
 
-    /// <summary>Takes a message if it is a score, on any thread.</summary>
+    /// <summary>Consumes a message if it is a score, and returns true then. Safe to call from any thread.</summary>
     public bool Take(MessageArrived arrived)
     {
         if (!HeldScore.IsIn(arrived.Message))

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.HeldOut;
 
-/// <summary>Why the model of a completed job may be of no use, or why its score means little.</summary>
+/// <summary>Builds warnings that the model of a completed job may be useless, or that its score means little.</summary>
 internal static class ModelDoubts
 {
     // On fewer rows an accuracy of 0.9 is uncertain by more than 0.1, at a confidence of 95 %.
@@ -16,7 +16,7 @@ internal static class ModelDoubts
     private const string NoneArrived =
         "the last model has no score, because no held-back row was scored: add rows, or name an 'evaluation'";
 
-    /// <summary>The doubts about the model that a run ends with.</summary>
+    /// <summary>The warnings about the final model of a run.</summary>
     /// <param name="context">The worker that reports the end.</param>
     /// <param name="last">The last round, if there was one.</param>
     public static IReadOnlyList<string> Of(RoleContext context, RoundResult? last)
@@ -39,12 +39,12 @@ internal static class ModelDoubts
         return ofPlan is null ? ofScores : [ofPlan, .. ofScores];
     }
 
-    /// <summary>The doubts that scores alone show.</summary>
+    /// <summary>The warnings that follow from the scores alone.</summary>
     /// <param name="rows">Number of scored rows, if it is known.</param>
     /// <param name="matrix">Scores of classes.</param>
     /// <param name="numbers">Errors in measured values.</param>
-    /// <param name="data">What was learned from, if that is known.</param>
-    /// <param name="mayBeSamples">True if windows could be made of the rows.</param>
+    /// <param name="data">The description of the training data; null if it is not known.</param>
+    /// <param name="mayBeSamples">True if the rows may be samples of a signal, from which windows could be made.</param>
     public static IReadOnlyList<string> Of(
         int? rows,
         ConfusionMatrix? matrix,
@@ -71,10 +71,13 @@ internal static class ModelDoubts
         return [.. doubts.OfType<string>()];
     }
 
-    /// <summary>False with <c>fedper</c>: its shared model is only a part of each device's own.</summary>
+    /// <summary>
+    /// True if the shared model is checked for warnings. False with <c>fedper</c>, whose shared model is only a part of each trainer's
+    /// model.
+    /// </summary>
     public static bool IsJudged(JobSpec job) => job.Personal?.Kind != PersonalSpec.FedPer;
 
-    /// <summary>The reason of a job's end, followed by the doubts; null if there is neither.</summary>
+    /// <summary>The reason for a job's end, followed by the warnings; null if there is neither.</summary>
     public static string? After(string? reason, IReadOnlyList<string> doubts) =>
         doubts.Count == 0 ? reason : string.Join("; ", reason is null ? doubts : doubts.Prepend(reason));
 }

@@ -61,7 +61,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     public long Samples => _training.Samples;
 
     /// <summary>Loads the training data and this member's last stored state of the group.</summary>
-    /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
+    /// <exception cref="TopologyException">The job uses a feature that a ring does not support.</exception>
     public static async Task<GroupLearner> OpenAsync(RoleContext context, IChannel upper, CancellationToken cancellationToken)
     {
         var learner = new GroupLearner(context, await LocalTraining.OpenAsync(context, cancellationToken), new GroupUplink(context, upper));
@@ -71,7 +71,8 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
 
     /// <inheritdoc/>
     public Task<RingChange> TrainAsync(CancellationToken cancellationToken) =>
-        _training.TrainAsync(_values, _state!.Round, cancellationToken); // not null: it can train.
+        // This is called only if CanTrain is true, so the state is not null.
+        _training.TrainAsync(_values, _state!.Round, cancellationToken);
 
     /// <inheritdoc/>
     public ReadOnlySequence<byte> Snapshot() => _state is null ? default : GroupSnapshot.Write(_state, _values);
@@ -121,7 +122,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     /// <inheritdoc/>
     public async Task<(string Hash, byte[] Body)> AgreeAsync(RingOutcome outcome, CancellationToken cancellationToken)
     {
-        var terms = _state!.Terms; // not null: the sum is of changes of its model.
+        var terms = _state!.Terms; // The changes in the sum were trained from the state's model, so the state is not null.
         var head = new UpdateHead
         {
             Run = terms.Run,
@@ -140,7 +141,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     public async Task FollowAsync(RingOutcome outcome, string hash, ReadOnlySequence<byte> body, CancellationToken cancellationToken)
     {
         var part = FederatedJson.Read(body.ToArray(), HybridJson.Default.GroupPart);
-        var terms = _state!.Terms; // not null: the sum is of changes of its model.
+        var terms = _state!.Terms; // The changes in the sum were trained from the state's model, so the state is not null.
         if (
             hash != outcome.Attempt.Hash()
             || part.Head.Run != terms.Run
@@ -196,7 +197,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
                 Standing = Standing with { Round = outcome.Round, Base = outcome.Attempt.Hash() },
                 Part = part.Head,
                 Report = part.Report,
-            }, // not null: it was summed.
+            }, // A sum was made, so the state is not null.
             new ParameterSet(_training.Layout, outcome.Attempt.Mean.ToArray()),
             cancellationToken
         );

@@ -84,7 +84,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         {
             if (!await _sending.TakeAsync())
             {
-                // A piece of it may still be under way.
+                // A piece of the update may still be in transit.
                 _writer.Abandon();
             }
 
@@ -110,7 +110,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
     /// </summary>
     public async Task<ParameterSet?> ReadAsync(ParameterLayout layout, CancellationToken cancellationToken)
     {
-        var asked = _request!; // not null: LookAsync gave it.
+        var asked = _request!; // PollAsync has returned this request, so it is not null.
         try
         {
             if (_reader.TryRead(asked.Head, asked.Arrived.Message.Body, layout) is { } model)
@@ -134,7 +134,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
     /// <summary>Sends the group's update until it has arrived or is no longer wanted. The codec's error stays with this leader.</summary>
     public void Send(UpdateHead head, ParameterSet mean, List<WorkerVerdict> report)
     {
-        var asked = _request!; // Not null: the update answers this request.
+        var asked = _request!; // The update answers this request, so it is not null.
         _sending.Start(SendAsync);
 
         async Task<bool> SendAsync(CancellationToken cancellationToken)

@@ -43,9 +43,9 @@ public sealed class MaskedRing
     }
 
     /// <summary>Writes values as numbers of the ring.</summary>
-    /// <param name="values">Finite, of magnitude at most <see cref="LargestValue"/> of the clients.</param>
+    /// <param name="values">Finite values. Their magnitude must not exceed <see cref="LargestValue"/> for this number of clients.</param>
     /// <param name="clients">The number of clients whose values are added.</param>
-    /// <param name="encoded">As long as the values.</param>
+    /// <param name="encoded">Receives the numbers. It must have the same length as the values.</param>
     /// <exception cref="ArgumentException">A value is not finite, or so large that the sum could wrap around.</exception>
     public void Encode(ReadOnlySpan<float> values, int clients, Span<ulong> encoded)
     {

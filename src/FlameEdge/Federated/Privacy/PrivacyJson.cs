@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>JSON of a client's privacy ledger, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for a client's privacy ledger.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

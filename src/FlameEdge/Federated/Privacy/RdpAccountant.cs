@@ -27,7 +27,7 @@ public sealed class RdpAccountant
         _perStep = [.. _orders.Select(order => Divergence(samplingRate, noiseMultiplier, order))];
     }
 
-    /// <summary>1.1 to 10.9 by tenths, 11 to 64 by ones, and some up to 1024.</summary>
+    /// <summary>The default Rényi orders: 1.1 to 10.9 in steps of 0.1, 11 to 64 in steps of 1, and eight more up to 1024.</summary>
     public static IReadOnlyList<double> DefaultOrders { get; } =
     [
         .. Enumerable.Range(11, 99).Select(tenths => tenths / 10.0),

@@ -9,6 +9,6 @@ public enum RdpConversion
     /// </summary>
     Improved,
 
-    /// <summary>ε = rdp + ln(1/δ)/(α−1): Mironov 2017, proposition 3. Larger; what older tables print.</summary>
+    /// <summary>ε = rdp + ln(1/δ)/(α−1): Mironov 2017, proposition 3. It gives a larger ε, and matches older published tables.</summary>
     Classic,
 }

@@ -2,10 +2,9 @@ namespace FlameEdge.Federated.Privacy;
 
 /// <summary>The moment A = E over z ~ N(0, σ²) of (1 − q + q e^((2z − 1) / (2σ²)))^α, for any order α above 1.</summary>
 /// <remarks>
-/// By the trapezoidal rule, one method for whole and fractional orders: for a smooth integrand that fades at both ends its error falls
-/// exponentially with the step.
-/// What is summed is A − 1 = E[(1 + x)^α − 1 − αx], x = q (e^w − 1), E[x] = 0: every term is at least 0, so small divergences keep their
-/// digits.
+/// The trapezoidal rule computes it for both whole and fractional orders. The integrand is smooth and fades at both ends, so the error
+/// falls exponentially as the step shrinks. The code sums A − 1 = E[(1 + x)^α − 1 − αx], with x = q (e^w − 1) and E[x] = 0. Every term is
+/// then at least 0, so small divergences keep their digits.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1908.10530">Mironov, Talwar and Zhang 2019, section 3.3, definition of A_α</seealso>
 internal static class SampledGaussian
@@ -52,7 +51,7 @@ internal static class SampledGaussian
             return Math.Log(Series(x, order));
         }
 
-        // ln(1 + x), also where e^w overflows.
+        // Computes α ln(1 + x) in a way that also works if e^w overflows.
         var power = order * (w > 500 ? Math.Log(q) + w : LogOnePlus(x));
         if (power < 30)
         {
@@ -82,7 +81,8 @@ internal static class SampledGaussian
         return sum;
     }
 
-    // The usual cures of cancellation near 0: Kahan's for the logarithm, and e^x − 1 = tanh(x/2) (e^x + 1) for the exponential.
+    // These two functions avoid cancellation near 0. The logarithm uses Kahan's method, and the exponential uses e^x − 1 = tanh(x/2) (e^x +
+    // 1).
     private static double LogOnePlus(double x)
     {
         var one = 1 + x;

@@ -18,7 +18,7 @@ public static class SecretShares
     /// <summary>Cuts a secret into shares with indices 1..count.</summary>
     /// <param name="secret">Not empty.</param>
     /// <param name="threshold">t, in 1..count.</param>
-    /// <param name="count">At most 255: the field has no more points.</param>
+    /// <param name="count">The number of shares. At most 255, because the field has only 255 nonzero points.</param>
     public static IReadOnlyList<SecretShare> Split(ReadOnlySpan<byte> secret, int threshold, int count)
     {
         ArgumentOutOfRangeException.ThrowIfZero(secret.Length, nameof(secret));

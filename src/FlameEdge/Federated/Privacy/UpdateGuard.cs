@@ -68,7 +68,7 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
         }
     }
 
-    // New for every release, and not reproducible.
+    // Draws new, irreproducible noise for every release.
     private double[] Normals(int count)
     {
         if (_normals?.Length != count)

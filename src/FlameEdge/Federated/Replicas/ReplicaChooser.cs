@@ -129,7 +129,7 @@ internal sealed class ReplicaChooser : AggregatorChoice
 
     private async Task KeepAnnouncingAsync(CancellationToken stopping)
     {
-        // While the broker is offline, so are all replicas: each attempt chooses again.
+        // While the broker is offline, all replicas are offline too, so each attempt chooses again.
         var retry = ChannelRetry.On(_context.Time);
         while (true)
         {
@@ -158,7 +158,7 @@ internal sealed class ReplicaChooser : AggregatorChoice
                 return;
             }
 
-            // A replica that has just started may not be ready. It names itself in its presence when it is.
+            // A replica that has just started may not be ready. Once it is ready, it names itself in its presence.
             _with = Rendezvous.Of(
                 _context.Worker.Id,
                 present.Where(peer => peer.Card.Replica?.With == peer.Worker.Value).Select(peer => peer.Worker)
@@ -171,7 +171,7 @@ internal sealed class ReplicaChooser : AggregatorChoice
     {
         lock (_gate)
         {
-            // A lost replica that comes back must see that the update has moved, or it would wait for it.
+            // A lost replica that returns must see that the update has moved. Otherwise it would wait for the update.
             var isRebound =
                 _card.Replica?.Given is { } shown
                 && _given is { } last

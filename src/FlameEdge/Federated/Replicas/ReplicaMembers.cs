@@ -93,7 +93,7 @@ internal sealed class ReplicaMembers : Participation
             (item as IDisposable)?.Dispose();
         } while (item is not null);
 
-        // No trainer is awaited twice. One that trains long for another replica would delay every round.
+        // No trainer is awaited twice. Otherwise a trainer that works for a long time for another replica would delay every round.
         _awaitedInVain = [.. Coming(terms).Select(peer => (peer.Worker, peer.Incarnation))];
         var chosen = _inbox.Present.Values.Select(peer => ReplicaOf(peer, terms)).OfType<WorkerId>().ToHashSet();
         return chosen.Contains(Self)
@@ -143,7 +143,7 @@ internal sealed class ReplicaMembers : Participation
             ? Had(worker, terms.Round)
             : _inbox.Present.TryGetValue(worker, out var peer) && ReplicaOf(peer, terms) == Self;
 
-    // The trainers that work with another replica but, as far as this one knows, would choose this one.
+    // The trainers that work with another replica, but would choose this replica from those that it knows.
     private List<Peer> Coming(RoundTerms terms)
     {
         var replicas = _inbox.Present.Values.Select(peer => ReplicaOf(peer, terms)).OfType<WorkerId>().Append(Self).ToHashSet();

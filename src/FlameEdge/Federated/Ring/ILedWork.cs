@@ -26,6 +26,5 @@ internal interface ILedWork : IRingWork
     /// group's update.
     /// </summary>
     /// <param name="samples">The group's number of samples; null if this member does not lead.</param>
-    /// <param name="cancellationToken">Stops it.</param>
     Task LeadAsync(long? samples, CancellationToken cancellationToken);
 }

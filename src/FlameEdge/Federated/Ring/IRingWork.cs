@@ -4,8 +4,8 @@ using FlameEdge.Rounds;
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>
-/// The state that the members of a ring agree on, driven by a <see cref="RingCircle"/>. All members except <see cref="TrainAsync"/> are
-/// called from one task.
+/// The state that the members of a ring agree on, driven by a <see cref="RingCircle"/>. All methods and properties except
+/// <see cref="TrainAsync"/> are called from one task.
 /// </summary>
 internal interface IRingWork
 {

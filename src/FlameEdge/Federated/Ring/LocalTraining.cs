@@ -33,7 +33,7 @@ internal sealed class LocalTraining : IDisposable
     public long Samples => _local.WeightOf(_local.Rows.Count);
 
     /// <summary>Loads the model and the training data.</summary>
-    /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
+    /// <exception cref="TopologyException">The job uses a feature that a ring does not support.</exception>
     public static async Task<LocalTraining> OpenAsync(RoleContext context, CancellationToken cancellationToken) =>
         new(await LocalModel.OpenAsync(context, cancellationToken));
 

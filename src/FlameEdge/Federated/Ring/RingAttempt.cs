@@ -52,7 +52,7 @@ internal sealed class RingAttempt
     /// <summary>The members whose sum is complete, as far as the coordinator knows.</summary>
     public HashSet<WorkerId> Done { get; } = [];
 
-    /// <summary>The hashes that these members reported.</summary>
+    /// <summary>The hash that each member reported for its complete sum.</summary>
     public Dictionary<WorkerId, string> Hashes { get; } = [];
 
     public bool IsComplete => _ring.IsComplete;

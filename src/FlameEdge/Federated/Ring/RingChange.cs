@@ -1,7 +1,7 @@
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>A member's contribution to a sum.</summary>
-/// <param name="Values">Its change.</param>
+/// <param name="Values">The member's change to the model.</param>
 /// <param name="Samples">The weight of the change.</param>
 /// <param name="Loss">Mean training loss, in nats; null if there is none.</param>
 internal sealed record RingChange(float[] Values, long Samples, double? Loss);

@@ -12,7 +12,8 @@ namespace FlameEdge.Federated.Ring;
 /// a sum, the others begin another with their own changes, so nothing counts twice.
 /// </summary>
 /// <remarks>
-/// A few members may commit a sum and then die. When they return, the most advanced state wins, then the one that most members have.
+/// A few members may commit a sum and then die. When they return, the most advanced state wins. In a tie, the state that most members have
+/// wins.
 /// </remarks>
 internal sealed class RingCircle : IAsyncDisposable
 {
@@ -63,7 +64,7 @@ internal sealed class RingCircle : IAsyncDisposable
     public Task JoinAsync(long samples, CancellationToken cancellationToken) => _gathering.JoinAsync(samples, cancellationToken);
 
     /// <summary>Runs until this member's state changes or the group has ended.</summary>
-    /// <exception cref="JobFailedException">Too few members came, or the coordinator is silent.</exception>
+    /// <exception cref="JobFailedException">Too few members joined, or the coordinator is silent.</exception>
     public async Task MoveAsync(CancellationToken cancellationToken)
     {
         await OpenRoundAsync();
@@ -89,7 +90,6 @@ internal sealed class RingCircle : IAsyncDisposable
 
     /// <summary>Waits until all members have this member's state, or the coordinator ends the job. Then leaves the ring.</summary>
     /// <param name="reportEnd">Reports the job's end; only the coordinator calls it.</param>
-    /// <param name="cancellationToken">Stops it.</param>
     public async Task FinishAsync(Func<EndHead> reportEnd, CancellationToken cancellationToken)
     {
         await OpenRoundAsync();
@@ -221,7 +221,8 @@ internal sealed class RingCircle : IAsyncDisposable
         }
     }
 
-    // Waits for an event, the end of training, news from above or the next deadline, and handles the first two.
+    // Waits for an event, the end of training, news from the aggregator or the next deadline. It handles only events and the end of
+    // training.
     private async Task WaitAsync(CancellationToken cancellationToken)
     {
         Task?[] events = [_link.Inbox.Arrival, _training.Completion, Led?.News];

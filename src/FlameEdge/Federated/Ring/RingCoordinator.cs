@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>What only the coordinator of a ring does: it begins a sum, gives it up when it takes too long, or commits it.</summary>
+/// <summary>The coordinator's part in a ring. It begins each sum, and then commits it or abandons it after a timeout.</summary>
 internal sealed class RingCoordinator(
     RoleContext context,
     RingLink link,
@@ -52,7 +52,6 @@ internal sealed class RingCoordinator(
     /// <summary>Takes the next steps that are possible without waiting for a member.</summary>
     /// <param name="change">This member's change; null if it has none.</param>
     /// <param name="hasGathered">True if the ring no longer waits for members that are offline.</param>
-    /// <param name="cancellationToken">Stops it.</param>
     public async Task StepAsync(RingChange? change, bool hasGathered, CancellationToken cancellationToken)
     {
         if (work.CanTrain)
@@ -159,7 +158,8 @@ internal sealed class RingCoordinator(
     {
         _begunAt = context.Time.GetTimestamp();
         var body = new ReadOnlySequence<byte>(JsonSerializer.SerializeToUtf8Bytes(weights, RingJson.Default.DictionaryStringInt64));
-        var values = weights[link.Self.Value] > 0 ? change!.Values : new float[work.Length]; // Not null: a member with weight is ready.
+        // A member with a weight is ready, so its change is not null.
+        var values = weights[link.Self.Value] > 0 ? change!.Values : new float[work.Length];
         var attempt = new RingAttempt(link.NextOrder(), link.Self, weights, link.Self, values);
         sum.Open(attempt);
         foreach (var member in attempt.Members.Where(member => member != link.Self))
@@ -191,7 +191,7 @@ internal sealed class RingCoordinator(
         foreach (var member in whole.Members.Where(member => member != link.Self && link.Present.ContainsKey(member)))
         {
             link.Send(member, head with { Hash = result }, new ReadOnlySequence<byte>(body), () => work.Standing == standing);
-            var place = table[member]!; // Not null: it took part.
+            var place = table[member]!; // The member took part in the sum, so the table has its status.
             table[member] = place with { Standing = standing, IsReady = false, Refusal = null, IsReported = false };
         }
 

@@ -27,7 +27,7 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
         _handed.Clear();
     }
 
-    /// <summary>A member has left or restarted.</summary>
+    /// <summary>Forgets the transfers to and from a member that has left or restarted.</summary>
     public void Lose(WorkerId member)
     {
         _passingSince = null;
@@ -78,7 +78,8 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
     /// <summary>At the leader: starts a new model on its way through the ring.</summary>
     public void BeginPassing()
     {
-        // A member that has not reported yet may not know this leader and would reject the model. It gets it after its report.
+        // A member that has not reported yet may not know this leader and would reject the model. That member gets the model after its
+        // report.
         _passingSince = null;
         if (Next is { } next && table[next] is not null)
         {

@@ -77,7 +77,7 @@ internal sealed record RingHead
     public double? Loss { get; init; }
 }
 
-/// <summary>JSON of the ring's messages, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for the ring's messages.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

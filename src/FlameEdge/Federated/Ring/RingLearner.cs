@@ -62,7 +62,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
     private ITrainer Trainer => _training.Trainer;
 
     /// <summary>Loads the training data, and resumes from the last checkpoint if there is one.</summary>
-    /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
+    /// <exception cref="TopologyException">The job uses a feature that a ring does not support.</exception>
     public static async Task<RingLearner> OpenAsync(RoleContext context, IChannel channel, CancellationToken cancellationToken)
     {
         var learner = new RingLearner(

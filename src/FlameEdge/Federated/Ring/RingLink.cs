@@ -13,7 +13,7 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
     /// <summary>The largest weight of a member, so that sums of weights cannot overflow.</summary>
     public const long LargestWeight = 1L << 48;
 
-    // The largest step in the numbers of sums, so that they cannot overflow.
+    // The largest accepted jump in the sequence numbers of sums, so that they cannot overflow.
     private const int LargestLeap = 1 << 20;
     private readonly BackgroundSends _sends = new(channel, context.Time, context.Logger, stopping);
 
@@ -42,7 +42,7 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
     public int NextOrder() => ++NewestOrder;
 
     /// <summary>Records the number of a sum that another member has sent.</summary>
-    /// <exception cref="PayloadException">It is out of range.</exception>
+    /// <exception cref="PayloadException">The number is negative, or too far ahead.</exception>
     public void NoteOrder(int order)
     {
         if (order < 0 || order - NewestOrder > LargestLeap)

@@ -20,7 +20,7 @@ public sealed class RingMember
 
     /// <param name="schedule">The ring's schedule.</param>
     /// <param name="position">This member's position, in 0..n−1.</param>
-    /// <param name="values">Its values; copied.</param>
+    /// <param name="values">This member's values. They are copied.</param>
     /// <param name="weight">The weight of the values, such as the number of samples; at least 0.</param>
     /// <param name="total">Weights of all members together, above 0.</param>
     /// <exception cref="ArgumentException">A number is out of range, or a value is not finite.</exception>

@@ -23,8 +23,8 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
     public bool IsCallDue => link.IsCoordinator && _receiver?.Worker != link.Self;
 
     /// <summary>Sets this member's status. The next <see cref="ReportIfDue"/> sends it.</summary>
-    /// <param name="change">Its change; null if it has none that can be summed.</param>
-    /// <param name="refusal">Why it has none, if training has ended.</param>
+    /// <param name="change">This member's change; null if it has none that can be summed.</param>
+    /// <param name="refusal">The reason why training has ended without a usable change; otherwise null.</param>
     public void Place(RingChange? change, string? refusal)
     {
         var incarnation = link.Inbox.Source.Endpoint.Incarnation;
@@ -68,7 +68,7 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
     /// <summary>Sends this member's status.</summary>
     public void ReportTo(WorkerId to)
     {
-        var place = Table[link.Self]!; // Not null: it is set when a round begins.
+        var place = Table[link.Self]!; // This member's status is set when a round begins, so it is not null.
         var head = link.Head(RingHead.Here) with
         {
             Order = link.NewestOrder,

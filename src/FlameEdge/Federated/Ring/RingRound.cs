@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>The time of a ring's current round, and what became of each member in it.</summary>
+/// <summary>Tracks the time of a ring's current round, and the outcome for each member.</summary>
 internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? led)
 {
     private readonly HashSet<WorkerId> _seen = [];
@@ -33,7 +33,7 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
     public void SetTimeLeft(TimeSpan left) =>
         _openedAt = context.Time.GetTimestamp() - (long)((Deadline - left).TotalSeconds * context.Time.TimestampFrequency);
 
-    /// <summary>A member has come online.</summary>
+    /// <summary>Records that a member has come online.</summary>
     public void Saw(WorkerId member) => _seen.Add(member);
 
     /// <summary>Excludes a member from the round's further sums.</summary>

@@ -41,10 +41,13 @@ public sealed class RingSchedule
     /// <summary>True for a step in which received values are added. In later steps, they replace the member's values.</summary>
     public bool IsReduce(int step) => step < Members - 1;
 
-    /// <summary>The chunk a member sends to its right neighbour in a step, from 0: (i − s) mod n, then (i + 1 − s′) mod n.</summary>
+    /// <summary>
+    /// The chunk that member i sends to its right neighbour in step s, counted from 0. It is (i − s) mod n in the first phase. In step s′
+    /// of the second phase, it is (i + 1 − s′) mod n.
+    /// </summary>
     public int SentChunk(int member, int step) => IsReduce(step) ? Wrap(member - step) : Wrap(member + 1 - (step - (Members - 1)));
 
-    /// <summary>The chunk it gets from its left neighbour in that step.</summary>
+    /// <summary>The chunk that a member receives from its left neighbour in a step.</summary>
     public int ReceivedChunk(int member, int step) => SentChunk(Wrap(member - 1), step);
 
     private int Wrap(int index) => ((index % Members) + Members) % Members;

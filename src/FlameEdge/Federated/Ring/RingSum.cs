@@ -21,13 +21,15 @@ internal sealed class RingSum(RingLink link, IRingWork work, RingRound round) : 
     public bool IsCurrent(RingHead head) =>
         Attempt is { } attempt && head.Order == attempt.Order && head.Coordinator == attempt.Coordinator.Value;
 
-    /// <summary>True if a sum replaces the current one. Of two with the same number, the lower coordinator's wins.</summary>
+    /// <summary>
+    /// True if a sum replaces the current one. If both have the same number, the sum of the coordinator with the lower name wins.
+    /// </summary>
     public bool IsNewer(int order, WorkerId coordinator) =>
         Attempt is not { } attempt
         || order > attempt.Order
         || (order == attempt.Order && string.CompareOrdinal(coordinator.Value, attempt.Coordinator.Value) < 0);
 
-    /// <summary>Makes a sum the current one. <see cref="Start"/> follows.</summary>
+    /// <summary>Makes a sum the current one. Call <see cref="Start"/> next.</summary>
     public void Open(RingAttempt attempt) => Attempt = attempt;
 
     /// <summary>Gives up the current sum.</summary>
@@ -46,7 +48,7 @@ internal sealed class RingSum(RingLink link, IRingWork work, RingRound round) : 
     /// <summary>Sends the first part, and takes the parts that arrived before this member knew of the sum.</summary>
     public void Start()
     {
-        SendPart(Attempt!); // Not null: it was just opened.
+        SendPart(Attempt!); // The sum was just opened, so it is not null.
         CrashPoint.Reach("ring-part-sent");
         foreach (var early in _early.ToList())
         {

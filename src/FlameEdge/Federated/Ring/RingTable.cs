@@ -33,8 +33,8 @@ internal sealed class RingTable
     }
 
     /// <summary>
-    /// The state that all members should adopt: that of the latest round. If a split group has several, the most common one wins, then that
-    /// of the lowest name.
+    /// The state that all members should adopt, which is the state of the latest round. If a split group has several, the most common one
+    /// wins. In a tie, the state of the member with the lowest name wins.
     /// </summary>
     public RingStanding Target()
     {

@@ -31,7 +31,7 @@ internal sealed class BalancedSamples : IDisposable
     private int _rows;
 
     /// <param name="spec">The job's sampler settings.</param>
-    /// <param name="trainer">Opened for <paramref name="data"/>.</param>
+    /// <param name="trainer">A trainer that was opened for <paramref name="data"/>.</param>
     /// <param name="data">All rows that may be learned from.</param>
     /// <param name="training">This worker's training settings.</param>
     public BalancedSamples(SamplerSpec spec, ITrainer trainer, Dataset data, TrainingSpec training)
@@ -44,7 +44,7 @@ internal sealed class BalancedSamples : IDisposable
         State = [new StateVector("sample-losses", _losses), new StateVector("sample-speed", _speedState)];
     }
 
-    /// <summary>What a client carries from round to round.</summary>
+    /// <summary>The vectors that a client keeps between rounds.</summary>
     public IReadOnlyList<StateVector> State { get; }
 
     /// <summary>The losses of the last training; null if one is not finite.</summary>
@@ -64,7 +64,6 @@ internal sealed class BalancedSamples : IDisposable
     /// <param name="threshold">The aggregator's loss threshold.</param>
     /// <param name="left">The time until the round's deadline; null for none.</param>
     /// <param name="seed">The seed of this training.</param>
-    /// <param name="cancellationToken">Stops it.</param>
     public TrainingResult Train(ITrainer trainer, double threshold, TimeSpan? left, ulong seed, CancellationToken cancellationToken)
     {
         var isFirst = _speedState[Measured] == 0;

@@ -13,7 +13,7 @@ public sealed class FedBalancerControl
     private double _low;
     private double _high;
 
-    /// <param name="settings">Its constants.</param>
+    /// <param name="settings">FedBalancer's constants.</param>
     /// <param name="state">A saved state to continue from; null to start anew.</param>
     /// <exception cref="ArgumentException">A setting is out of its range.</exception>
     public FedBalancerControl(FedBalancerSettings settings, FedBalancerState? state = null)
@@ -51,7 +51,8 @@ public sealed class FedBalancerControl
     /// The most efficient deadline for that many epochs: the time at which (clients done) / time is largest, the earliest on ties.
     /// </summary>
     /// <param name="speeds">
-    /// Each client's time for both transfers and for one epoch over its chosen samples; at least one, above zero together.
+    /// Each client's time for both transfers, and for one epoch over its chosen samples. At least one client is needed, and its two times
+    /// must add up to more than zero.
     /// </param>
     /// <param name="epochs">At least 1.</param>
     public static TimeSpan MostEfficient(IReadOnlyCollection<(TimeSpan Transfer, TimeSpan Epoch)> speeds, int epochs)

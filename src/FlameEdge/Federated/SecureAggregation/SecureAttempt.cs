@@ -134,7 +134,7 @@ internal sealed class SecureAttempt
             Attempt = _name,
             Counted = [.. _sum!.Counted.Order()],
             Dropped = [.. _sum.Dropped],
-        }; // Shares are closed.
+        }; // CloseShares has created the sum, so it is not null.
 
     /// <summary>Stops waiting for a member that has left. The data that it has sent is kept.</summary>
     public void Lose(WorkerId worker) => _lost.Add(worker);
@@ -218,7 +218,7 @@ internal sealed class SecureAttempt
 
             if (_failure is null)
             {
-                Count(_sum!.Finish(_reveals)); // Closed without a failure.
+                Count(_sum!.Finish(_reveals)); // All steps were closed without a failure, so the sum is not null.
             }
         }
         catch (Exception error) when (error is PayloadException or CryptographicException or ArgumentException)

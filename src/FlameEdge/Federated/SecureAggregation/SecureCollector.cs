@@ -16,7 +16,7 @@ namespace FlameEdge.Federated.SecureAggregation;
 internal sealed partial class SecureCollector(RoleContext context, ChannelInbox inbox, RoundCollector plain, SecureAggregationSpec spec)
     : IRoundCollector
 {
-    // Shares of the round's time. A member that has not answered by then is left out of the later steps.
+    // The deadline of each step, as a fraction of the round's time. A member that has not answered by then is left out of the later steps.
     private const double KeysBy = 0.2;
     private const double SharesBy = 0.4;
     private const double UpdatesBy = 0.9;

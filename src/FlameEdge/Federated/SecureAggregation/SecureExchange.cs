@@ -10,10 +10,9 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Federated.SecureAggregation;
 
 /// <summary>Sends and receives the aggregator's messages of one secure attempt. The round's time starts when it is created.</summary>
-/// <param name="context">The aggregator's context.</param>
 /// <param name="inbox">The channel to the members.</param>
 /// <param name="members">Records what members announce.</param>
-/// <param name="attempt">Gets what members send.</param>
+/// <param name="attempt">Receives the members' messages.</param>
 /// <param name="model">The round's model.</param>
 /// <param name="deadline">How long the round may take.</param>
 /// <param name="stopping">Ends all sends.</param>
@@ -118,7 +117,7 @@ internal sealed partial class SecureExchange(
                 Invite(item.Worker);
                 break;
             case PeerJoined or PeerLeft:
-                // Its secrets were lost with its process.
+                // The member's secrets were lost with its process.
                 attempt.Lose(item.Worker);
                 break;
             case MessageArrived arrived:

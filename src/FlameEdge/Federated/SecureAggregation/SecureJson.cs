@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Federated.SecureAggregation;
 
-/// <summary>JSON of a masked round's messages, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for the messages of secure aggregation.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -16,7 +16,6 @@ internal sealed class SecureSession : IDisposable
     private byte[]? _masked;
 
     /// <param name="begin">The aggregator's first message.</param>
-    /// <param name="round">Its round.</param>
     /// <param name="self">This member.</param>
     /// <param name="spec">The job's settings for secure aggregation.</param>
     /// <exception cref="PayloadException">This member is not named, or the threshold is below what the job asks for.</exception>
@@ -53,7 +52,7 @@ internal sealed class SecureSession : IDisposable
     public static string ContextOf(string run, int round, string attempt) => $"{run} {round} {attempt}";
 
     /// <summary>Answers a step; null if the step needs no answer.</summary>
-    /// <exception cref="PayloadException">An honest aggregator does not send this.</exception>
+    /// <exception cref="PayloadException">The step is invalid or out of order, which an honest aggregator never causes.</exception>
     public SecureMessage? Answer(SecureMessage message)
     {
         switch (message)

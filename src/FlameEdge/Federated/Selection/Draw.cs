@@ -33,7 +33,7 @@ internal static class Draw
             var mark = random.NextDouble() * left.Sum(item => item.Weight);
             var index = 0;
 
-            // The last one takes what rounding leaves over.
+            // If rounding leaves a remainder, the last candidate is drawn.
             while (index < left.Count - 1 && (mark -= left[index].Weight) >= 0)
             {
                 index++;

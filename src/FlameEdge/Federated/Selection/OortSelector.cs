@@ -42,7 +42,7 @@ public sealed class OortSelector : ISelector
     /// <summary>U(i) = |B| √(mean of squared losses).</summary>
     public static double StatisticalUtility(long samples, double meanSquareLoss) => samples * Math.Sqrt(meanSquareLoss);
 
-    /// <summary>ε in a round, from 1.</summary>
+    /// <summary>The exploration share ε in a round. Rounds are counted from 1.</summary>
     public double ExplorationOf(int round) =>
         Math.Max(_settings.LeastExploration, _settings.Exploration * Math.Pow(_settings.ExplorationDecay, round - 1));
 
@@ -98,7 +98,7 @@ public sealed class OortSelector : ISelector
 
     private Dictionary<Candidate, double> Utilities(int round, List<Candidate> explored)
     {
-        // Not null for an explored client.
+        // An explored client always has a mean square loss.
         double[] utilities = [.. explored.Select(candidate => StatisticalUtility(candidate.Samples, candidate.MeanSquareLoss!.Value))];
         var clip = double.PositiveInfinity;
         if (_settings.ClipQuantile is { } quantile && utilities.Length > 0)
@@ -112,7 +112,7 @@ public sealed class OortSelector : ISelector
                 pair => pair.First,
                 pair =>
                 {
-                    // Not null for an explored client.
+                    // An explored client always has a last round.
                     var uncertainty = Math.Sqrt(0.1 * Math.Log(Math.Max(1, round)) / Math.Max(1, pair.First.LastRound!.Value));
                     return (Math.Min(pair.Second, clip) + uncertainty) * Penalty(pair.First.Duration);
                 }

@@ -2,7 +2,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>Oort's constants; the defaults are the paper's and its authors'.</summary>
+/// <summary>Oort's constants. The defaults come from the paper and its authors.</summary>
 public sealed record OortSettings
 {
     /// <summary>K, clients per round; at least 1.</summary>
@@ -11,19 +11,19 @@ public sealed record OortSettings
     /// <summary>ε of the first round: the share of the choice that explores, in [0, 1].</summary>
     public double Exploration { get; init; } = 0.9;
 
-    /// <summary>What ε is multiplied by after each round, in (0, 1].</summary>
+    /// <summary>The factor by which ε is multiplied after each round, in (0, 1].</summary>
     public double ExplorationDecay { get; init; } = 0.98;
 
-    /// <summary>ε never falls below this.</summary>
+    /// <summary>The lower limit of ε.</summary>
     public double LeastExploration { get; init; } = 0.2;
 
-    /// <summary>c: clients of at least this share of the cut-off utility are drawn from, in (0, 1].</summary>
+    /// <summary>c, in (0, 1]: a client can be drawn if its utility reaches this share of the cut-off utility.</summary>
     public double CutOff { get; init; } = 0.95;
 
-    /// <summary>α: how hard a client slower than preferred is punished; at least 0.</summary>
+    /// <summary>α, at least 0: the strength of the penalty for a client that is slower than the preferred duration.</summary>
     public double StragglerPenalty { get; init; } = 2;
 
-    /// <summary>Utilities are clipped at this quantile of them, in (0, 1]; null for no clipping.</summary>
+    /// <summary>The quantile at which utilities are clipped, in (0, 1]; null for no clipping.</summary>
     public double? ClipQuantile { get; init; } = 0.95;
 
     /// <summary>Clients chosen more often than this are no longer exploited; null for no limit.</summary>
@@ -32,7 +32,7 @@ public sealed record OortSettings
     /// <summary>The initial preferred duration T. A client whose round takes longer gets a penalty.</summary>
     public TimeSpan PreferredDuration { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>What the pacer adds to T when utility falls.</summary>
+    /// <summary>The time that the pacer adds to T when utility falls.</summary>
     public TimeSpan PacerStep { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>W: the pacer compares the last W rounds with the W before them; at least 1.</summary>

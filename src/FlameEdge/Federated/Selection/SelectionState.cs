@@ -30,7 +30,7 @@ internal sealed record SelectionState
     /// <summary>The measurements of each worker, by name.</summary>
     public IReadOnlyDictionary<string, KnownWorker> Known { get; init; } = new Dictionary<string, KnownWorker>(StringComparer.Ordinal);
 
-    /// <summary>T, as Oort's pacer left it; null for another selector.</summary>
+    /// <summary>The preferred duration T in seconds, as Oort's pacer last set it; null for another selector.</summary>
     public double? PreferredSeconds { get; init; }
 
     /// <summary>Utility achieved in the last rounds, as far back as Oort's pacer looks.</summary>
@@ -52,7 +52,7 @@ internal sealed record KnownWorker
     /// <summary>Bytes of the model it was sent and of its update.</summary>
     public long? Bytes { get; init; }
 
-    /// <summary>Number of the last choice it was among.</summary>
+    /// <summary>The number of the last choice that included the worker.</summary>
     public int? LastRound { get; init; }
 
     /// <summary>How many times it was chosen.</summary>

@@ -19,7 +19,7 @@ internal static class Selectors
     };
 
     /// <summary>Creates the selector that a channel asks for.</summary>
-    /// <exception cref="TopologyException">There is none of this kind.</exception>
+    /// <exception cref="TopologyException">There is no selector of this kind.</exception>
     public static ISelector Of(SelectorSpec spec, ulong seed, TimeSpan deadline) =>
         spec.Own is { } own ? new OwnSelector(own, seed)
         : s_kinds.TryGetValue(spec.Kind, out var create) ? create(spec, seed, deadline)

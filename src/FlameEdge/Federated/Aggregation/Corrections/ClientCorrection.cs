@@ -7,7 +7,7 @@ public abstract class ClientCorrection : IClientCorrection
 {
     private readonly List<StateVector> _state = [];
 
-    /// <summary>For models of <paramref name="layout"/>.</summary>
+    /// <summary>Creates the client's part for models of <paramref name="layout"/>.</summary>
     protected ClientCorrection(ParameterLayout layout) => (Layout, Runs) = (layout, LayoutRun.Of(layout));
 
     /// <inheritdoc/>

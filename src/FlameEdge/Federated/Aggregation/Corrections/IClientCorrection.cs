@@ -15,21 +15,23 @@ public interface IClientCorrection
     /// <summary>True if every update carries a second vector beside the change.</summary>
     bool SendsSecond { get; }
 
-    /// <summary>What this client must keep from round to round; empty for nothing.</summary>
+    /// <summary>The vectors that this client keeps between rounds; empty if there are none.</summary>
     IReadOnlyList<StateVector> State { get; }
 
-    /// <summary>Before the local steps: writes the vector added to each gradient. False if it is zero, so that none need be set.</summary>
+    /// <summary>
+    /// Writes the vector that is added to each gradient. Call it before the local steps. Returns false if no correction is needed.
+    /// </summary>
     /// <param name="shared">
-    /// What came beside the model (<see cref="IServerOptimizer.Shared"/>); may be empty if the algorithm shares nothing.
+    /// The values that were sent with the model (<see cref="IServerOptimizer.Shared"/>); may be empty if the algorithm shares nothing.
     /// </param>
-    /// <param name="correction">Of the model's length.</param>
+    /// <param name="correction">Receives the vector, which has the model's length.</param>
     bool Begin(ReadOnlySpan<float> shared, Span<float> correction);
 
     /// <summary>
     /// After the local steps: writes the update, advances the state, and returns the update's work (‖a‖₁ of FedNova, else 1).
     /// </summary>
-    /// <param name="work">The local steps.</param>
+    /// <param name="work">The result of the local steps.</param>
     /// <param name="change">The first vector of the update, of the model's length.</param>
-    /// <param name="second">The second one where the algorithm has one, else empty.</param>
+    /// <param name="second">The second vector of the update; empty if the algorithm has none.</param>
     double Complete(in LocalWork work, Span<float> change, Span<float> second);
 }

@@ -3,12 +3,12 @@ namespace FlameEdge.Federated.Aggregation.Corrections;
 /// <summary>The result of a client's local training in one round.</summary>
 public readonly ref struct LocalWork
 {
-    /// <summary>The model it received.</summary>
+    /// <summary>The model that the client received.</summary>
     public required ReadOnlySpan<float> Received { get; init; }
 
-    /// <summary>Its model after the local steps.</summary>
+    /// <summary>The client's model after the local steps.</summary>
     public required ReadOnlySpan<float> Trained { get; init; }
 
-    /// <summary>Steps it made, at least 1.</summary>
+    /// <summary>The number of local steps, at least 1.</summary>
     public required int Steps { get; init; }
 }

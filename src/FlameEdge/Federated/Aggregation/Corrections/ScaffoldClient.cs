@@ -4,10 +4,10 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Federated.Aggregation.Corrections;
 
 /// <summary>
-/// The client's part of SCAFFOLD: gradient − cᵢ + c, and by option II cᵢ⁺ = cᵢ − c + (x − y) / (K lr); it sends cᵢ⁺ − cᵢ too.
+/// The client's part of SCAFFOLD: gradient − cᵢ + c, and by option II cᵢ⁺ = cᵢ − c + (x − y) / (K lr). The client also sends cᵢ⁺ − cᵢ.
 /// </summary>
 /// <remarks>
-/// The local steps must be plain SGD of one step size: with momentum (x − y) / (K lr) is no mean of gradients. Goes with
+/// The local steps must be plain SGD with one step size. With momentum, (x − y) / (K lr) is not the mean of the gradients. Use it with
 /// <see cref="ScaffoldServer"/>.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1910.06378">Karimireddy et al. 2020, algorithm 1, equations 3 and 4</seealso>

@@ -4,7 +4,8 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Federated.Aggregation.Personal;
 
 /// <summary>
-/// A personal model beside the shared one, held near it: v ← v − lr (∇F(v) + λ (v − w)), w the model received this round.
+/// A personal model v that is trained beside the shared model and kept near it: v ← v − lr (∇F(v) + λ (v − w)). Here w is the model
+/// received in this round.
 /// </summary>
 /// <remarks>
 /// A trainer's proximal term pulls towards the model that it loaded, which is v here. So the trainer also needs the constant λ (v − w),
@@ -17,7 +18,7 @@ public sealed class Ditto
     private readonly float[] _personal;
 
     /// <param name="layout">The model's layout.</param>
-    /// <param name="lambda">λ, at least 0; 0 is training alone.</param>
+    /// <param name="lambda">λ, at least 0. With 0, the personal model ignores the shared one.</param>
     /// <param name="start">The personal model at the start.</param>
     public Ditto(ParameterLayout layout, double lambda, ReadOnlySpan<float> start)
     {
@@ -35,10 +36,12 @@ public sealed class Ditto
     /// <summary>The personal model. The trainer loads it, predictions use it, and a checkpoint stores it.</summary>
     public ReadOnlySpan<float> Personal => _personal;
 
-    /// <summary>What a checkpoint keeps.</summary>
+    /// <summary>The vectors that a checkpoint stores.</summary>
     public IReadOnlyList<StateVector> State { get; }
 
-    /// <summary>Writes the vector added to each gradient of the personal steps: λ (v − w), with v as it is before them.</summary>
+    /// <summary>
+    /// Writes the vector that is added to each gradient of the personal steps: λ (v − w). It uses v from before these steps.
+    /// </summary>
     public void Begin(ReadOnlySpan<float> received, Span<float> correction)
     {
         _layout.RequireLength(received);
@@ -47,7 +50,7 @@ public sealed class Ditto
         TensorPrimitives.Multiply(correction, (float)Lambda, correction);
     }
 
-    /// <summary>Takes the personal model after its steps.</summary>
+    /// <summary>Stores the personal model after its training steps.</summary>
     public void Complete(ReadOnlySpan<float> trained)
     {
         _layout.RequireLength(trained);

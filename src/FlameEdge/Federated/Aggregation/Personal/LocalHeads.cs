@@ -2,8 +2,11 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Personal;
 
-/// <summary>Personal layers: named tensors of the model stay on the client, the rest is shared. The change sent is zero at them.</summary>
-/// <remarks>Not thread-safe; one per client. The server's values at personal layers stay what they were at the start.</remarks>
+/// <summary>
+/// Keeps named tensors of the model on the client as personal layers, and shares the rest. The change that is sent is zero for these
+/// layers.
+/// </summary>
+/// <remarks>Not thread-safe; use one per client. On the server, the personal layers keep their initial values.</remarks>
 /// <seealso href="https://arxiv.org/abs/1912.00818">Arivazhagan et al. 2019, FedPer, algorithms 1 and 2</seealso>
 public sealed class LocalHeads
 {
@@ -13,10 +16,10 @@ public sealed class LocalHeads
 
     /// <param name="layout">The model's layout.</param>
     /// <param name="names">
-    /// Personal tensors: each name is a tensor's, or the beginning of names before a dot (<c>head</c> for <c>head.weight</c>).
+    /// The personal tensors. Each entry is a tensor's name, or a prefix that ends before a dot (<c>head</c> for <c>head.weight</c>).
     /// </param>
-    /// <param name="start">The model at the start, of which the personal layers are taken.</param>
-    /// <exception cref="ArgumentException">A name means no tensor, or nothing is left to share.</exception>
+    /// <param name="start">The initial model, from which the personal layers are copied.</param>
+    /// <exception cref="ArgumentException">A name matches no tensor, or nothing is left to share.</exception>
     public LocalHeads(ParameterLayout layout, IReadOnlyCollection<string> names, ReadOnlySpan<float> start)
     {
         layout.RequireLength(start);
@@ -39,7 +42,7 @@ public sealed class LocalHeads
         State = [new StateVector("personal", _values)];
     }
 
-    /// <summary>What a checkpoint keeps: of the model's length, used at the personal layers only.</summary>
+    /// <summary>The vector that a checkpoint stores. It has the model's length, but only its personal layers are used.</summary>
     public IReadOnlyList<StateVector> State { get; }
 
     /// <summary>Copies the client's personal layers into a received model, for training and for local predictions.</summary>

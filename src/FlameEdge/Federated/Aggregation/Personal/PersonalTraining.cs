@@ -22,7 +22,7 @@ internal sealed class PersonalTraining : IDisposable
         OwnLoss = 4,
         Numbers = 5;
 
-    // Of each measured value: mae, rmse and r2 of the shared model, then of the own one.
+    // Each measured value has three figures (mae, rmse and r2), first for the shared model, then for the personal model.
     private const int NumberFigures = 3;
     private readonly PersonalSpec _spec;
     private readonly RoleContext _context;
@@ -37,11 +37,9 @@ internal sealed class PersonalTraining : IDisposable
     private readonly Memory<float> _own;
 
     /// <param name="spec">The job's settings for personal models.</param>
-    /// <param name="context">The client's context.</param>
-    /// <param name="layout">The model's layout.</param>
-    /// <param name="data">The rows that are learned from.</param>
-    /// <param name="heldOut">Those that score the models; null for none.</param>
-    /// <param name="open">Opens another trainer for them.</param>
+    /// <param name="data">The training rows.</param>
+    /// <param name="heldOut">The rows that score the models; null for none.</param>
+    /// <param name="open">Opens a second trainer, for the personal model.</param>
     /// <exception cref="TopologyException">The model has no such tensor, or the engine does not support the method.</exception>
     public PersonalTraining(
         PersonalSpec spec,
@@ -87,10 +85,12 @@ internal sealed class PersonalTraining : IDisposable
         }
     }
 
-    /// <summary>What a client carries from round to round.</summary>
+    /// <summary>The vectors that a client keeps between rounds.</summary>
     public IReadOnlyList<StateVector> State { get; }
 
-    /// <summary>What the shared model's trainer loads in place of the received one; empty for the received one itself.</summary>
+    /// <summary>
+    /// Begins a round. Returns the values that the shared model's trainer must load, or empty if it loads the received model unchanged.
+    /// </summary>
     public ReadOnlyMemory<float> Begin(ReadOnlySpan<float> received)
     {
         if (_scores[Begun] == 0)
@@ -136,7 +136,7 @@ internal sealed class PersonalTraining : IDisposable
         Score(_apart ?? trainer, received, cancellationToken);
     }
 
-    /// <summary>The own model as the last durable round left it; null if the client never took part.</summary>
+    /// <summary>Returns the personal model after the last stored round; null if the client never took part.</summary>
     public PersonalModel? Finish(ITrainer trainer, CancellationToken cancellationToken)
     {
         if (_scores[Begun] == 0)
@@ -197,7 +197,7 @@ internal sealed class PersonalTraining : IDisposable
 
     private IReadOnlyList<NumberScore> NumbersAt(int at)
     {
-        return [.. _data.Measured!.Labels.Select((label, index) => Of(label, PlaceOf(at, index)))]; // It has numbers.
+        return [.. _data.Measured!.Labels.Select((label, index) => Of(label, PlaceOf(at, index)))]; // Called only for measured labels.
 
         NumberScore Of(NumberLabel label, int place) =>
             new(
@@ -207,7 +207,7 @@ internal sealed class PersonalTraining : IDisposable
                 _scores[place],
                 _scores[place + 1],
                 float.IsNaN(_scores[place + 2]) ? null : _scores[place + 2]
-            ); // Not null: scores are reported only if there are held-out rows.
+            ); // Scores are reported only if there are held-out rows, so these are not null.
     }
 
     private int PlaceOf(int at, int label) => Numbers + (NumberFigures * ((2 * label) + (at == OwnAccuracy ? 1 : 0)));

@@ -1,13 +1,12 @@
 namespace FlameEdge.Federated.Aggregation.Robust;
 
 /// <summary>
-/// First n − 2f updates are picked one by one by Krum, with scores computed anew among those left; then per value the mean of the θ − 2f
-/// picks nearest to their median.
+/// The Bulyan rule. Krum picks θ = n − 2f updates one by one, and scores the remaining updates again after each pick. Each value of the
+/// result is then the mean of the θ − 2f picked values nearest to their median.
 /// </summary>
 /// <remarks>
-/// Late picks have few neighbours to be scored by: n_left − f − 2, which for f = 1 would be none at the last one. At least one is used, so
-/// that the last pick
-/// is not merely the lowest index.
+/// Late picks are scored by few neighbours: n_left − f − 2. For f = 1, the last pick would have none. So at least one neighbour is used,
+/// and the last pick is not merely the lowest index.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1802.07927">El Mhamdi, Guerraoui and Rouault 2018, the Bulyan rule; n ≥ 4f + 3</seealso>
 public sealed class Bulyan : IRobustRule

@@ -1,7 +1,8 @@
 namespace FlameEdge.Federated.Aggregation.Robust;
 
 /// <summary>
-/// The median of each value over all updates; for an even number the mean of the two in the middle. Every update counts alike.
+/// The median of each value over all updates. For an even number of updates, it is the mean of the two middle values. All updates have the
+/// same weight.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1803.01498">Yin et al. 2018, definition 1</seealso>
 public sealed class CoordinateMedian : IRobustRule

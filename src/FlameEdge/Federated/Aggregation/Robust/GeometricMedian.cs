@@ -4,8 +4,8 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Federated.Aggregation.Robust;
 
 /// <summary>
-/// The point whose weighted distances to all updates add up to least, by smoothed Weiszfeld steps: z ← Σ bᵢ xᵢ / Σ bᵢ, bᵢ = aᵢ / max(ν, ‖z
-/// − xᵢ‖₂), from the weighted mean.
+/// The point with the smallest sum of weighted distances to all updates. Smoothed Weiszfeld steps find it, starting from the weighted mean:
+/// z ← Σ bᵢ xᵢ / Σ bᵢ, bᵢ = aᵢ / max(ν, ‖z − xᵢ‖₂).
 /// </summary>
 /// <remarks>
 /// Each step reads the updates twice. It ends when no value moves by more than the tolerance, or after the given number of steps.
@@ -18,9 +18,9 @@ public sealed class GeometricMedian : IRobustRule
     private readonly double _tolerance;
     private readonly int _steps;
 
-    /// <param name="weights">a, how much each update counts; null for alike.</param>
-    /// <param name="smoothing">ν, above 0: distances below it count as it.</param>
-    /// <param name="steps">The most steps made; the authors find a handful enough.</param>
+    /// <param name="weights">a, the weight of each update; null for equal weights.</param>
+    /// <param name="smoothing">ν, above 0. Smaller distances are raised to ν.</param>
+    /// <param name="steps">The maximum number of steps. The paper's authors find that a few are enough.</param>
     /// <param name="tolerance">A step that moves no value by more than this is the last; at least 0.</param>
     public GeometricMedian(IReadOnlyList<long>? weights = null, double smoothing = 1e-6, int steps = 100, double tolerance = 1e-6)
     {

@@ -4,7 +4,7 @@ namespace FlameEdge.Federated.Aggregation.Robust;
 /// <remarks>Memory is one tile of values per update, however long they are. Stateless and thread-safe.</remarks>
 public interface IRobustRule
 {
-    /// <summary>The fewest updates the rule is defined for; with fewer the round has no result.</summary>
+    /// <summary>The minimum number of updates that the rule needs. With fewer, the round has no result.</summary>
     int MinimumCount { get; }
 
     /// <summary>Writes the round's change; <paramref name="result"/> has the length of a row.</summary>

@@ -6,7 +6,7 @@ public interface IUpdateRows
     /// <summary>Number of updates.</summary>
     int Count { get; }
 
-    /// <summary>Values of each.</summary>
+    /// <summary>The number of values in each update.</summary>
     int Length { get; }
 
     /// <summary>Copies the values of one update that begin at <paramref name="offset"/>.</summary>

@@ -1,9 +1,8 @@
 namespace FlameEdge.Federated.Aggregation.Robust;
 
 /// <summary>
-/// The plain mean of the m updates with the smallest Krum scores: score(i) = sum of squared distances to the n − f − 2 nearest others; the
-/// lowest index wins ties.
-/// m = 1 is Krum itself.
+/// The plain mean of the m updates with the smallest Krum scores. An update's score is the sum of its squared distances to the n − f − 2
+/// nearest others. The lowest index wins a tie. With m = 1, this is Krum itself.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1703.02757">Blanchard et al. 2017, section 4 (Krum) and section 5 (Multi-Krum); n ≥ 2f +
 /// 3</seealso>
@@ -25,14 +24,14 @@ public sealed class MultiKrum : IRobustRule
     /// <inheritdoc/>
     public int MinimumCount => Math.Max((2 * _attackers) + 3, _kept);
 
-    /// <summary>The indices of the updates it would average, best score first.</summary>
+    /// <summary>The indices of the updates that the rule would average, best score first.</summary>
     /// <exception cref="ArgumentException">There are fewer updates than <see cref="MinimumCount"/>, or a value is not finite.</exception>
     public IReadOnlyList<int> Select(IUpdateRows rows)
     {
         var distances = new PairDistances(rows, rows.Length, MinimumCount);
         int[] all = [.. Enumerable.Range(0, rows.Count)];
         var scores = distances.Scores(all, rows.Count - _attackers - 2);
-        return [.. all.OrderBy(i => scores[i]).Take(_kept)]; // a stable order: the lowest index first among equals
+        return [.. all.OrderBy(i => scores[i]).Take(_kept)]; // The sort is stable, so the lowest index wins a tie.
     }
 
     /// <inheritdoc/>

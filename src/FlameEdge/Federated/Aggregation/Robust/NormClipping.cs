@@ -3,8 +3,8 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Robust;
 
-/// <summary>The mean of updates scaled down to a norm where they are longer: each times min(1, C / ‖update‖₂).</summary>
-/// <remarks>Where updates are folded into a running sum, <see cref="Clip"/> alone does it, one update at a time.</remarks>
+/// <summary>The mean of the updates after their norms are limited to C. Each update is multiplied by min(1, C / ‖update‖₂).</summary>
+/// <remarks>If updates are added to a running sum, it is enough to call <see cref="Clip"/> on each one.</remarks>
 /// <seealso href="https://arxiv.org/abs/1911.07963">Sun et al. 2019, norm clipping</seealso>
 public sealed class NormClipping : IRobustRule
 {
@@ -12,7 +12,7 @@ public sealed class NormClipping : IRobustRule
     private readonly IReadOnlyList<long>? _weights;
 
     /// <param name="limit">C, above 0.</param>
-    /// <param name="weights">How much each update counts, such as its samples; null for alike.</param>
+    /// <param name="weights">The weight of each update, such as its sample count; null for equal weights.</param>
     public NormClipping(double limit, IReadOnlyList<long>? weights = null)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
@@ -28,10 +28,10 @@ public sealed class NormClipping : IRobustRule
     /// <inheritdoc/>
     public int MinimumCount => 1;
 
-    /// <summary>What an update of this norm is multiplied by, in (0, 1].</summary>
+    /// <summary>The factor that scales an update of this norm down to the limit, in (0, 1].</summary>
     public static double Factor(double norm, double limit) => norm <= limit ? 1 : limit / norm;
 
-    /// <summary>Scales an update down to the limit and returns its norm before.</summary>
+    /// <summary>Scales an update down to the limit, and returns its original norm.</summary>
     public static double Clip(Span<float> update, double limit)
     {
         var norm = Parameters.ParameterMath.Norm(update);

@@ -10,8 +10,8 @@ internal sealed class OwnRobustRule : IRobustRule
     private readonly OwnKind _kind;
     private readonly IRobustRule _rule;
 
-    /// <exception cref="UserCodeException">The program's code cannot make it.</exception>
-    /// <exception cref="TopologyException">This program does not have it.</exception>
+    /// <exception cref="UserCodeException">The custom code cannot create the rule.</exception>
+    /// <exception cref="TopologyException">This program has not registered the rule.</exception>
     public OwnRobustRule(OwnKind kind)
     {
         _kind = kind;

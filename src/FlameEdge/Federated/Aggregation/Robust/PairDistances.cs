@@ -2,8 +2,8 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Robust;
 
-/// <summary>Squared Euclidean distances between all updates, and Krum's scores of any part of them.</summary>
-/// <remarks>Each pair is computed once and used for both, so that ties are exact ties.</remarks>
+/// <summary>The squared Euclidean distances between all updates, and Krum's scores for any subset of the updates.</summary>
+/// <remarks>Each distance is computed once and used for both updates of the pair, so that ties are exact.</remarks>
 internal sealed class PairDistances
 {
     private readonly double[,] _squares;

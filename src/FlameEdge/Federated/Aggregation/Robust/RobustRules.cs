@@ -20,10 +20,10 @@ internal static class RobustRules
     /// <summary>The rule that replaces the mean; null to use the mean.</summary>
     /// <param name="spec">The job's settings for the rule.</param>
     /// <param name="refused">
-    /// Updates that were refused for their content. The rule then expects so many fewer hostile ones among the rest; otherwise unreadable
-    /// updates could keep a round below the rule's minimum.
+    /// The number of updates that were refused for their content. The rule expects that many fewer hostile updates among the rest.
+    /// Otherwise unreadable updates could keep a round below the rule's minimum.
     /// </param>
-    /// <exception cref="TopologyException">There is none of this kind.</exception>
+    /// <exception cref="TopologyException">There is no rule of this kind.</exception>
     public static IRobustRule? Of(RobustSpec? spec, int refused = 0)
     {
         if (spec is null)

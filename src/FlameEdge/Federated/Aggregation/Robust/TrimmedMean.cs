@@ -1,12 +1,14 @@
 namespace FlameEdge.Federated.Aggregation.Robust;
 
-/// <summary>Per value, the mean of what is left when the b smallest and the b largest are dropped. Every update counts alike.</summary>
+/// <summary>
+/// The mean of each value over all updates, without its b smallest and b largest entries. All updates have the same weight.
+/// </summary>
 /// <seealso href="https://arxiv.org/abs/1803.01498">Yin et al. 2018, definition 2 and algorithm 1</seealso>
 public sealed class TrimmedMean : IRobustRule
 {
     private readonly int _trim;
 
-    /// <param name="trim">b, how many are dropped on each side: at least as many as attackers are feared.</param>
+    /// <param name="trim">b, how many entries are dropped on each side. It should be at least the expected number of attackers.</param>
     public TrimmedMean(int trim)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(trim);

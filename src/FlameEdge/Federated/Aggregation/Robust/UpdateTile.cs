@@ -31,13 +31,15 @@ internal sealed class UpdateTile
         _values = [.. Enumerable.Range(0, rows.Count).Select(_ => new double[width])];
     }
 
-    /// <summary>Where the window begins.</summary>
+    /// <summary>The index of the window's first value.</summary>
     public int Offset { get; private set; }
 
     /// <summary>Values of each row in the window.</summary>
     public int Length { get; private set; }
 
-    /// <summary>Moves to the next stretch; false behind the last one. Begins anew after that.</summary>
+    /// <summary>
+    /// Moves the window to the next range. Returns false after the last range; the next call then starts again at the first.
+    /// </summary>
     /// <exception cref="ArgumentException">A value is not finite.</exception>
     public bool MoveNext()
     {
@@ -133,7 +135,7 @@ internal sealed class UpdateTile
         TensorPrimitives.ConvertSaturating<double, float>(sum, result.Slice(Offset, Length));
     }
 
-    /// <summary>Σ factorᵢ · updateᵢ of the window, in the place of the first row.</summary>
+    /// <summary>Computes Σ factorᵢ · updateᵢ over the window. The result overwrites the first row.</summary>
     public ReadOnlySpan<double> Sum(ReadOnlySpan<double> factors)
     {
         var sum = this[0];
