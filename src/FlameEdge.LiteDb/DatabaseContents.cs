@@ -26,7 +26,7 @@ internal sealed class DatabaseContents(string folder)
         }
     }
 
-    /// <summary>Takes the collections of a database that was just opened.</summary>
+    /// <summary>Replaces the list with the collections of a database that was just opened.</summary>
     public void Set(IEnumerable<string> names)
     {
         _names = new(names, StringComparer.Ordinal);

@@ -13,7 +13,7 @@ internal sealed class DatabaseFile : IDisposable
     private const int ShortLogBytes = 4 * DatabaseStream.PageBytes;
     private const int LongLogBytes = 32 * DatabaseStream.PageBytes;
 
-    // After this time a commit waits in LiteDB's own way, with a checkpoint.
+    // If a commit is not on the disk after this time, a LiteDB checkpoint is used to wait for it.
     private static readonly TimeSpan s_slowWrite = TimeSpan.FromSeconds(10);
 
     private readonly WriteFault _fault = new();
@@ -22,9 +22,9 @@ internal sealed class DatabaseFile : IDisposable
     private long? _cutAt;
 
     /// <summary>Opens or creates a database.</summary>
-    /// <param name="path">Its data.</param>
+    /// <param name="path">The path of the data file.</param>
     /// <param name="flush">Waits until a file is on the disk; null for the system's call.</param>
-    /// <exception cref="IOException">It cannot be written.</exception>
+    /// <exception cref="IOException">The database cannot be written.</exception>
     public DatabaseFile(string path, Action<SafeFileHandle>? flush = null)
     {
         flush ??= RandomAccess.FlushToDisk;
@@ -46,7 +46,7 @@ internal sealed class DatabaseFile : IDisposable
                 throw new InvalidDataException("it is empty, and only its log is left");
             }
 
-            // Keys differ by letter case too. A file keeps the collation that it was made with.
+            // The binary collation makes keys case-sensitive. An existing file keeps the collation that it was made with.
             Database = new LiteDatabase(
                 new LiteEngine(
                     new EngineSettings
@@ -67,10 +67,9 @@ internal sealed class DatabaseFile : IDisposable
         }
     }
 
-    /// <summary>The database.</summary>
     public LiteDatabase Database { get; }
 
-    /// <summary>True after a failed commit or write: then it must be closed and opened anew.</summary>
+    /// <summary>True after a failed commit or write. The database must then be closed and opened again.</summary>
     public bool IsBroken => _cutAt is not null || _fault.First is not null;
 
     /// <summary>
@@ -78,7 +77,7 @@ internal sealed class DatabaseFile : IDisposable
     /// </summary>
     public bool MayFreeSpace => _cutAt > 0;
 
-    /// <summary>The log of a database.</summary>
+    /// <summary>Returns the path of a database's log file.</summary>
     public static string LogOf(string path) => Path.ChangeExtension(path, null) + "-log.db";
 
     /// <summary>Applies all changes atomically and durably.</summary>
@@ -111,7 +110,7 @@ internal sealed class DatabaseFile : IDisposable
         }
     }
 
-    /// <summary>Moves the log into the data. If that fails, the log stays and the database <see cref="IsBroken"/>.</summary>
+    /// <summary>Moves the log into the data file. If that fails, the log stays and <see cref="IsBroken"/> becomes true.</summary>
     public void Fold()
     {
         try

@@ -26,7 +26,7 @@ internal static class DocumentRow
     public static string Key(BsonDocument row) => row[Id].AsString;
 
     /// <summary>The document of a row.</summary>
-    /// <exception cref="InvalidDataException">It is damaged.</exception>
+    /// <exception cref="InvalidDataException">The row does not match its checksum.</exception>
     public static byte[] Json(BsonDocument row)
     {
         var json = Encoding.UTF8.GetBytes(row[Text].AsString);

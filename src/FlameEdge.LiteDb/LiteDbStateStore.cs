@@ -13,10 +13,10 @@ namespace FlameEdge.LiteDb;
 /// process can open it.
 /// </summary>
 /// <remarks>
-/// LiteDB corrupts its pages under concurrent writers and returns from a commit before the pages are on disk. So there is one writer, only
-/// the
-/// BsonDocument API is used (it also works ahead of time compiled), and every commit waits until it is in the log <c>state-log.db</c>.
-/// The log is part of the state. It is folded into the database when it has grown, and when the store is disposed.
+/// LiteDB corrupts its pages under concurrent writers, so there is only one writer. LiteDB also returns from a commit before the pages are
+/// on disk, so every commit waits until it is in the log <c>state-log.db</c>. Only the BsonDocument API is used, which also works with
+/// ahead-of-time compilation. The log is part of the state. It is merged into the database when it has grown, and when the store is
+/// disposed.
 /// </remarks>
 public sealed partial class LiteDbStateStore : IStateStore
 {
@@ -156,7 +156,7 @@ public sealed partial class LiteDbStateStore : IStateStore
 
     private static string CauseOf(Exception error) => (error.GetBaseException() is IOException cause ? cause : error).Message.TrimEnd('.');
 
-    // Earlier versions wrote no files for answers, and a kill may come between a row and its file.
+    // Writes missing manifests. Earlier versions wrote none for answers, and a process may be killed between a row and its manifest.
     private void UpdateManifestsAndContents(DatabaseFile file)
     {
         var names = file.Database.GetCollectionNames().ToList();

@@ -2,7 +2,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.LiteDb;
 
-/// <summary>The log of a database. It is flushed for each transaction, where LiteDB would flush it for each page.</summary>
+/// <summary>The log of a database. It is flushed once per transaction; LiteDB itself would flush it after each page.</summary>
 /// <remarks>
 /// LiteDB accepts a transaction if it finds its last page, and has no checksums. A power cut may keep any of the pages that were not
 /// flushed. So the last page is written only when all others are on the disk.
@@ -15,7 +15,7 @@ internal sealed class LogStream(string path, WriteFault fault, Action<SafeFileHa
     private readonly ManualResetEventSlim _ended = new();
     private bool _hasUnflushedPages;
 
-    /// <summary>A transaction begins.</summary>
+    /// <summary>Marks the start of a transaction.</summary>
     public void Begin() => _ended.Reset();
 
     /// <summary>Waits until the transaction is on the disk, or its writing has failed. Returns false on timeout.</summary>

@@ -4,13 +4,13 @@ using FlameEdge.State;
 
 namespace FlameEdge.LiteDb;
 
-/// <summary>The documents a broken database is rebuilt from, as one JSON file each: <c>{collection}/{key}.json</c>.</summary>
+/// <summary>Stores the documents from which a damaged database is rebuilt, each as a JSON file: <c>{collection}/{key}.json</c>.</summary>
 internal sealed class ManifestFolder(string folder)
 {
     private const string Extension = ".json";
     private readonly Dictionary<string, StateChange> _late = new(StringComparer.Ordinal);
 
-    /// <summary>Removes what interrupted writes left.</summary>
+    /// <summary>Deletes the temporary files of interrupted writes.</summary>
     public void Sweep()
     {
         if (Directory.Exists(folder))

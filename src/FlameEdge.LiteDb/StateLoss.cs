@@ -14,7 +14,7 @@ internal static class StateLoss
         "all that had no file beside the database. "
         + "On an agent these are collected rows, the history of devices, what is usual for them, their alarms and pauses";
 
-    /// <summary>What was lost; null for nothing.</summary>
+    /// <summary>Describes the lost data; null if nothing was lost.</summary>
     /// <param name="collections">The collections that only the database held; null if they are not known.</param>
     /// <param name="restored">The documents that had files.</param>
     public static string? Lost(IReadOnlyCollection<string>? collections, IReadOnlyList<StateChange> restored)
@@ -36,7 +36,7 @@ internal static class StateLoss
         return words.Count == 0 ? null : string.Join("; ", words);
     }
 
-    /// <summary>What was restored.</summary>
+    /// <summary>Describes the restored data.</summary>
     public static string Kept(IReadOnlyList<StateChange> restored) =>
         restored.Where(IsAnswers).Where(IsWhole).Select(static answers => answers.Key).Order(StringComparer.Ordinal).ToList()
             is [_, ..] names
@@ -52,11 +52,11 @@ internal static class StateLoss
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The log has the same words.
+            // The loss is also logged.
         }
     }
 
-    /// <summary>The newest note of a folder whose damaged file is still there, with what to do; null for none.</summary>
+    /// <summary>Returns the newest note about a damaged file that is still in the folder, with a remedy; null if there is none.</summary>
     public static string? Find(string folder)
     {
         try

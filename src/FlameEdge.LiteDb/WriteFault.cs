@@ -1,6 +1,6 @@
 namespace FlameEdge.LiteDb;
 
-/// <summary>The first write to a database's files that has failed. From then on neither file is changed.</summary>
+/// <summary>Records the first failed write to a database's files. After that, neither file is changed.</summary>
 internal sealed class WriteFault
 {
     /// <summary>The file and the cause of the failure; null if no write has failed.</summary>

@@ -3,7 +3,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>A broker's address as people write it.</summary>
+/// <summary>Parses and describes broker addresses.</summary>
 internal static class BrokerAddress
 {
     /// <summary>How an address is written, for messages.</summary>
@@ -22,28 +22,28 @@ internal static class BrokerAddress
     /// <summary>True if the address is absolute and has a supported scheme.</summary>
     public static bool IsUsable(Uri broker) => broker is { IsAbsoluteUri: true, Scheme: "mqtt" or "mqtts" or "ws" or "wss" };
 
-    /// <summary>Whether it is reached by WebSockets.</summary>
+    /// <summary>True if the broker is reached over WebSockets.</summary>
     public static bool IsWebSocket(Uri broker) => broker.Scheme is "ws" or "wss";
 
     /// <summary>Whether the connection is encrypted.</summary>
     public static bool IsTls(Uri broker) => broker.Scheme is "mqtts" or "wss";
 
-    /// <summary>Its port, or the usual one of MQTT.</summary>
+    /// <summary>The port in the address, or else MQTT's default port.</summary>
     public static int PortOf(Uri broker) =>
         broker.Port > 0 ? broker.Port
         : IsTls(broker) ? 8883
         : 1883;
 
-    /// <summary>Its host and port, for messages.</summary>
+    /// <summary>The broker's host and port, for messages.</summary>
     public static string NameOf(Uri broker) => $"{broker.Host}:{PortOf(broker)}";
 
-    /// <summary>The address of its WebSocket, with the usual path if it has none; null for plain MQTT.</summary>
+    /// <summary>The broker's WebSocket address, with <c>/mqtt</c> as the default path; null for plain MQTT.</summary>
     public static string? WebSocketOf(Uri broker) =>
         IsWebSocket(broker)
             ? $"{broker.Scheme}://{broker.Authority}{(broker.AbsolutePath.Length > 1 ? broker.AbsolutePath : "/mqtt")}"
             : null;
 
-    /// <summary>The same address with TLS.</summary>
+    /// <summary>The broker's host with the matching TLS scheme.</summary>
     public static string WithTls(Uri broker) => IsWebSocket(broker) ? $"wss://{broker.Host}" : $"mqtts://{broker.Host}";
 
     /// <summary>Hides the password in an invalid address, for messages. The password may contain spaces.</summary>

@@ -3,13 +3,13 @@ using System.Diagnostics.CodeAnalysis;
 namespace FlameEdge.Mqtt;
 
 /// <summary>The address of a broker, or those of a cluster's nodes.</summary>
-/// <param name="addresses">At least one.</param>
+/// <param name="addresses">At least one address.</param>
 internal sealed class BrokerList(IReadOnlyList<Uri> addresses)
 {
     /// <summary>How a list is written, for messages.</summary>
     public const string Form = $"{BrokerAddress.Form}; several addresses of a cluster with commas";
 
-    /// <summary>The most addresses in a list.</summary>
+    /// <summary>The maximum number of addresses in a list.</summary>
     public const int MaxAddresses = 32;
 
     /// <summary>The addresses, in the order in which they are tried.</summary>

@@ -12,14 +12,14 @@ public sealed record BrokerProfile
     // A profile is written by a tool and read whole. A larger file is rejected.
     private const int LongestBytes = 64 * 1024;
 
-    /// <summary>Version of MQTT: <c>5</c>, <c>3.1.1</c>, or <c>auto</c> to find out.</summary>
+    /// <summary>Version of MQTT: <c>5</c>, <c>3.1.1</c>, or <c>auto</c> to detect it.</summary>
     public string Protocol
     {
         get;
         init => field = value ?? "auto";
-    } = "auto"; // The generated reader gives null where a file lacks the key.
+    } = "auto"; // The generated reader passes null if a file lacks the key.
 
-    /// <summary>Largest packet that the broker accepts, in bytes. By default what it announces.</summary>
+    /// <summary>Largest packet that the broker accepts, in bytes. By default the limit that the broker announces.</summary>
     public int? MaximumPacketBytes { get; init; }
 
     /// <summary>Messages that may wait for an acknowledgement at the same time. By default what the broker announces.</summary>
@@ -71,7 +71,7 @@ public sealed record BrokerProfile
     }
 }
 
-/// <summary>JSON of broker profiles, generated ahead of time. Unknown fields, such as what else a probe measured, are ignored.</summary>
+/// <summary>Source-generated JSON for broker profiles. Unknown fields, such as a probe's other measurements, are ignored.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -9,10 +9,10 @@ internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttO
 {
     private static readonly Oid s_serverAuthentication = new("1.3.6.1.5.5.7.3.1");
 
-    /// <summary>Why the certificate was refused; null while it was not.</summary>
+    /// <summary>The reason why the certificate was rejected; null if it was not rejected.</summary>
     public string? Refusal { get; private set; }
 
-    /// <summary>True once the broker's certificate was found good.</summary>
+    /// <summary>True once the broker's certificate was accepted.</summary>
     public bool HasAccepted { get; private set; }
 
     /// <summary>True if the broker's certificate is trusted and names its host.</summary>
@@ -49,7 +49,7 @@ internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttO
     {
         using var chain = new X509Chain();
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
-        chain.ChainPolicy.CustomTrustStore.AddRange(authorities!); // Only called with authorities of our own.
+        chain.ChainPolicy.CustomTrustStore.AddRange(authorities!); // This method is called only if authorities are configured.
         foreach (var element in presented?.ChainElements ?? Enumerable.Empty<X509ChainElement>())
         {
             chain.ChainPolicy.ExtraStore.Add(element.Certificate);

@@ -10,7 +10,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>Turns an agent's options into those of the client library, for one connection at a time.</summary>
 internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, TimeProvider time)
 {
-    // ConnectionWatch keeps connections alive. The longest period keeps the library from doing so too.
+    // ConnectionWatch sends the keep-alive packets. The longest possible period stops the library from sending its own.
     private static readonly TimeSpan s_libraryKeepAlive = TimeSpan.FromSeconds(ushort.MaxValue);
 
     private readonly Credentials _credentials = new(options, time);
@@ -24,8 +24,6 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
     public CertificateLife? BrokerLife { get; private set; }
 
     /// <summary>Builds a connection whose session ends with it.</summary>
-    /// <param name="clientId">The MQTT client id.</param>
-    /// <param name="version">The version of MQTT.</param>
     /// <param name="will">The topic and the retained message that the broker posts when the connection breaks; null for none.</param>
     public ConnectAttempt Passing(string clientId, MqttProtocolVersion version, (string Topic, byte[] Message)? will = null) =>
         Build(clientId, version, builder =>
@@ -37,11 +35,7 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
         Build(clientId, MqttProtocolVersion.V311, static builder => builder.WithCleanStart(false));
 
     /// <summary>Builds a connection with a last will and a persistent session.</summary>
-    /// <param name="clientId">The MQTT client id.</param>
-    /// <param name="version">The version of MQTT.</param>
     /// <param name="isFirst">True for the first connection of a run that needs nothing of a former session.</param>
-    /// <param name="willTopic">Where the broker posts the will.</param>
-    /// <param name="will">The will.</param>
     public ConnectAttempt Lasting(string clientId, MqttProtocolVersion version, bool isFirst, string willTopic, byte[] will) =>
         Build(clientId, version, builder =>
         {
@@ -99,7 +93,7 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
         var issuer = certificate?.Issuer;
         builder.WithTlsOptions(tls =>
         {
-            // None leaves the version to the system, which knows what is still safe.
+            // With SslProtocols.None, the operating system chooses a TLS version that is still safe.
             tls.UseTls()
                 .WithSslProtocols(SslProtocols.None)
                 .WithTargetHost(host)

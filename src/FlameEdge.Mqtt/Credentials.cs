@@ -9,7 +9,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>An agent's certificate, key, password and trusted authorities. The files are read again at every connect.</summary>
 internal sealed class Credentials(MqttOptions options, TimeProvider time)
 {
-    /// <summary>Where renewed certificates are stored; null for a program that does not renew its own.</summary>
+    /// <summary>The files of renewed certificates; null if the program does not renew its own certificate.</summary>
     public RenewedFiles? Renewed { get; } =
         options is { RenewalFolder: { } folder, CertificateFile: not null, CaFile: not null } ? new(folder) : null;
 
@@ -37,7 +37,10 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
     /// </exception>
     public X509Certificate2? Certificate() => Choose()?.Certificate;
 
-    /// <summary>The file of the certificate in use, its life, and why a newer one is not used; null if none can be used.</summary>
+    /// <summary>
+    /// Returns the file and validity period of the certificate in use, and the reason why a newer one was skipped. Null if no certificate
+    /// is usable.
+    /// </summary>
     public (string File, CertificateLife Life, string? Skipped)? InUse()
     {
         try
@@ -58,7 +61,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         }
     }
 
-    /// <summary>How long the certificate in use is valid; null if none can be used.</summary>
+    /// <summary>The validity period of the certificate in use; null if no certificate is usable.</summary>
     public CertificateLife? Life() => InUse()?.Life;
 
     /// <summary>The first line of the password file; null if no file is configured.</summary>
@@ -156,7 +159,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
     {
         try
         {
-            // By way of PKCS#12: TLS on Windows cannot use a key that exists in memory alone.
+            // Export to PKCS#12 and load again, because TLS on Windows cannot use a key that exists only in memory.
             using var pem = X509Certificate2.CreateFromPemFile(file, keyFile == file ? null : keyFile);
             return X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), password: null);
         }

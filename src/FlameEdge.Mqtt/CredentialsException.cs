@@ -4,7 +4,6 @@ namespace FlameEdge.Mqtt;
 /// A certificate, key or password is unusable, or the broker's certificate is not trusted. The message is one line with a remedy.
 /// </summary>
 /// <param name="message">What is wrong with which file, and what to do next.</param>
-/// <param name="inner">Where it was noticed.</param>
 internal sealed class CredentialsException(string message, Exception? inner = null) : Exception(message, inner)
 {
     /// <summary>

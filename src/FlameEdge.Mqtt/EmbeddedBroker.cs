@@ -13,7 +13,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>A broker within this process. Retained messages and sessions are lost when it stops.</summary>
 public sealed partial class EmbeddedBroker : IAsyncDisposable
 {
-    // A free port found by asking the system may be taken before we listen on it; then another is tried.
+    // Another program may take a free port before the broker listens on it. Then the broker tries another port.
     private const int PortAttempts = 8;
 
     private readonly MqttServer _server;
@@ -48,7 +48,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         server.QueuedApplicationMessageOverwrittenAsync += OnOverwrittenAsync;
     }
 
-    /// <summary>The port it listens on.</summary>
+    /// <summary>The port on which the broker listens.</summary>
     public int Port { get; }
 
     /// <summary>The address for clients on this machine.</summary>
@@ -60,7 +60,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     /// <summary>The numbers of packets that were published, delivered and dropped so far.</summary>
     public BrokerTraffic Traffic => new(Interlocked.Read(ref _published), Interlocked.Read(ref _delivered), Interlocked.Read(ref _dropped));
 
-    /// <summary>Raised when a packet was dropped because a client's queue was full. Has the client's id.</summary>
+    /// <summary>Raised when a packet was dropped because a client's queue was full. The event data holds the client's id.</summary>
     public event EventHandler<PacketDroppedEventArgs>? PacketDropped;
 
     /// <summary>Starts a broker; it accepts connections when the task completes.</summary>
@@ -230,7 +230,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
             _routes is not null
             && publish.ApplicationMessage is { Retain: false, Topic: { } topic } message
             && topic.StartsWith(_options.IndexedTopics!, StringComparison.Ordinal)
-        ) // There are routes only for such topics.
+        ) // Routes exist only if IndexedTopics is set, so it is not null.
         {
             publish.ProcessPublish = false;
             Interlocked.Add(ref _delivered, _routes.Deliver(publish.ClientId, message));
@@ -278,16 +278,16 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     private partial void LogStopGivenUp(int port);
 }
 
-/// <summary>Packets that a broker has carried.</summary>
-/// <param name="Published">Packets taken from clients.</param>
+/// <summary>Counts of the packets that a broker has handled.</summary>
+/// <param name="Published">Packets received from clients.</param>
 /// <param name="Delivered">Packets queued for clients; one published packet counts once for each subscriber.</param>
 /// <param name="Dropped">Packets lost because a client's queue was full.</param>
 public readonly record struct BrokerTraffic(long Published, long Delivered, long Dropped);
 
 /// <summary>A packet that the broker has dropped.</summary>
-/// <param name="client">The client it was meant for.</param>
+/// <param name="client">The id of the client that should have received the packet.</param>
 public sealed class PacketDroppedEventArgs(string client) : EventArgs
 {
-    /// <summary>The client it was meant for.</summary>
+    /// <summary>The id of the client that should have received the packet.</summary>
     public string Client { get; } = client;
 }

@@ -7,7 +7,8 @@ namespace FlameEdge.Mqtt;
 public sealed class EmbeddedBrokerOptions
 {
     /// <summary>
-    /// The address to listen on. By default only this machine can connect, because the broker asks for no login without the files below.
+    /// The address to listen on. By default only this computer can connect, because without certificates or a password file the broker asks
+    /// for no login.
     /// </summary>
     public IPAddress Address { get; set; } = IPAddress.Loopback;
 
@@ -15,8 +16,9 @@ public sealed class EmbeddedBrokerOptions
     public int Port { get; set; }
 
     /// <summary>
-    /// PEM file with the authorities for clients' certificates. With it and the next two files, the broker accepts only TLS, and a
-    /// certificate's common name is the user. With <see cref="PasswordFile"/>, clients without a certificate can log in with a password.
+    /// PEM file with the authorities for clients' certificates. With this file, <c>CertificateFile</c> and <c>KeyFile</c>, the broker
+    /// accepts only TLS, and a certificate's common name is the user. With <see cref="PasswordFile"/>, clients without a certificate can
+    /// log in with a password.
     /// </summary>
     public string? CaFile { get; set; }
 
@@ -35,17 +37,19 @@ public sealed class EmbeddedBrokerOptions
     /// <summary>The topics that each user may write and read; null allows everything. Needs certificates or passwords.</summary>
     public AccessList? Access { get; set; }
 
-    /// <summary>Packets that wait for a client before the oldest is dropped.</summary>
+    /// <summary>The maximum number of packets that wait for one client. Beyond it, the broker drops the oldest.</summary>
     public int QueueLimit { get; set; } = 100_000;
 
     /// <summary>Largest message, in bytes. The broker disconnects a client that sends a larger one.</summary>
     public int MaximumPacketBytes { get; set; } = 1024 * 1024;
 
-    /// <summary>The start of the topics whose receivers are found by an index; null for none. Only for a broker without logins.</summary>
+    /// <summary>
+    /// The prefix of the topics whose receivers are found by an index; null for no index. Only for a broker without logins.
+    /// </summary>
     internal string? IndexedTopics { get; set; }
 
     internal bool IsTls => (CaFile ?? CertificateFile ?? KeyFile) is not null;
 
-    /// <summary>Longest time for a stop.</summary>
+    /// <summary>The longest time to wait for the broker to stop.</summary>
     public TimeSpan StopTimeout { get; set; } = TimeSpan.FromSeconds(5);
 }

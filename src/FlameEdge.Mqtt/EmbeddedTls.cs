@@ -14,7 +14,7 @@ internal static class EmbeddedTls
 {
     private static readonly Oid s_clientAuthentication = new("1.3.6.1.5.5.7.3.2");
 
-    /// <summary>Puts a TLS listener in the place of the plain one.</summary>
+    /// <summary>Replaces the plain listener with a TLS listener.</summary>
     /// <exception cref="CredentialsException">A file cannot be used.</exception>
     public static MqttServerOptionsBuilder AddListener(MqttServerOptionsBuilder builder, EmbeddedBrokerOptions options, int port)
     {

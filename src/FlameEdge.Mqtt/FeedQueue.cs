@@ -4,7 +4,9 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>The messages that wait for one reader of a feed. If it is too far behind, the oldest are dropped and counted.</summary>
+/// <summary>
+/// The messages that wait for one reader of a feed. If the reader falls too far behind, the oldest are dropped and counted.
+/// </summary>
 internal sealed class FeedQueue
 {
     // This number of messages always fits, whatever their size.
@@ -44,7 +46,7 @@ internal sealed class FeedQueue
     /// <summary>Ends the queue. Its reader gets the waiting messages, and then the error.</summary>
     public void Fail(Exception error) => _messages.Writer.TryComplete(error);
 
-    /// <summary>A message that was read, with the number of those that were dropped before it.</summary>
+    /// <summary>Records that a message was read. Returns it with the number of messages that were dropped before it.</summary>
     public TopicMessage Taken(TopicMessage message)
     {
         Interlocked.Add(ref _bytes, -BytesOf(message));

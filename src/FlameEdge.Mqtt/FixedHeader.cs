@@ -1,6 +1,6 @@
 namespace FlameEdge.Mqtt;
 
-/// <summary>What every MQTT packet begins with: its type and flags, and the length of the rest.</summary>
+/// <summary>The fixed header of an MQTT packet: its type and flags, and the length of the rest.</summary>
 /// <param name="First">Type in the upper four bits, flags in the lower.</param>
 /// <param name="Bytes">Bytes of this header.</param>
 /// <param name="BodyBytes">Bytes of the rest.</param>
@@ -8,7 +8,7 @@ internal readonly record struct FixedHeader(byte First, int Bytes, int BodyBytes
 {
     private const int LongestLength = 4;
 
-    /// <summary>Reads it; false while more bytes are needed.</summary>
+    /// <summary>Reads a header; false if more bytes are needed.</summary>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out FixedHeader header)
     {
         header = default;

@@ -19,7 +19,7 @@ internal sealed class GuestListener(IMqttServerAdapter listener) : IMqttServerAd
         }
     }
 
-    /// <summary>A name that no agent has.</summary>
+    /// <summary>Returns a random client id that no agent has.</summary>
     public static string NewName() => $"guest-{Guid.NewGuid():n}";
 
     public Task StartAsync(MqttServerOptions options, IMqttNetLogger logger) => listener.StartAsync(options, logger);

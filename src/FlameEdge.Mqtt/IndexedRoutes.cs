@@ -7,7 +7,10 @@ using MQTTnet.Server;
 namespace FlameEdge.Mqtt;
 
 /// <summary>Finds the receivers of the embedded broker's messages by an index of the subscriptions. Thread-safe.</summary>
-/// <remarks>The server library asks each client about each message, so a round of a job would cost the square of its workers.</remarks>
+/// <remarks>
+/// The server library checks each message against each client. Without the index, the cost of a round would grow with the square of the
+/// number of workers.
+/// </remarks>
 internal sealed class IndexedRoutes
 {
     // The key of all filters that end with a wildcard.

@@ -7,7 +7,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>The bulletin board over a session's control connection.</summary>
+/// <summary>Publishes and watches the fleet's retained messages and events over a session's control connection.</summary>
 /// <remarks>An unchanged retained message is delivered once, even if it arrives again after a reconnect or for another watcher.</remarks>
 internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, TimeProvider time) : IBulletin
 {

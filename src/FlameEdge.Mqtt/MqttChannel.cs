@@ -13,13 +13,13 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>A worker's end of a channel over MQTT: presence and transfer, tied to topics.</summary>
+/// <summary>A worker's end of a channel over MQTT. It maps the worker's presence and packets to topics.</summary>
 internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, IChannelDiagnostics, IPacketPort
 {
-    // Subscriptions that are added at a time to read retained messages again.
+    // The number of subscriptions that are added at a time to read retained messages again.
     private const int AskedAtOnce = 16;
 
-    // What a topic of up to 256 bytes and the packet's properties may add to a payload.
+    // The bytes that a topic of up to 256 bytes and the packet's properties may add to a payload.
     private const int PacketOverhead = 512;
 
     private readonly MqttSession _session;
@@ -163,7 +163,8 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             await _session.Control.UnsubscribeAsync([.. former.Except(_presenceFilters, StringComparer.Ordinal)], cancellationToken);
         }
 
-        // A note that came through a wildcard was ignored while its worker had no place.
+        // Read the presence notes of the new peers again. Notes that came through a wildcard were ignored while these peers were not
+        // placed.
         await AskAsync(_filters.Of(added, _presenceFilters).Except(fresh, StringComparer.Ordinal), cancellationToken);
     }
 
@@ -214,7 +215,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     /// <summary>The presence notes of an agent's workers on this channel.</summary>
     internal IReadOnlyList<HereNote> NotesOf(AgentId agent) => _presence.NotesOf(agent);
 
-    /// <summary>Takes a packet if it is meant for this worker or its role.</summary>
+    /// <summary>Accepts a packet if it is addressed to this worker or its role.</summary>
     internal void Take(DataTopic topic, ReadOnlySequence<byte> packet)
     {
         var isMine =
@@ -260,10 +261,10 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     /// <summary>Called when the control connection is new, before the retained presence notes arrive again.</summary>
     internal void Connecting() => _presence.Reconnected();
 
-    /// <summary>One of the connections may be used again.</summary>
+    /// <summary>Called when one of the connections is usable again.</summary>
     internal void Reconnected() => _exchange.Reconnected();
 
-    // A link holds its filters from the call on, also if the broker refuses one. After a failure the channel can join again.
+    // The link keeps the filters of a failed subscribe too, so they are released after a failure. The channel can then join again.
     private async Task ListenAsync(CancellationToken cancellationToken)
     {
         _session.Listen(this);
@@ -313,7 +314,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         _recheck.Hurry();
     }
 
-    // A peer is missing too if a newer run of it has sent packets.
+    // A peer also counts as missing if packets have arrived from a newer incarnation than the one in its presence note.
     private string[] MissingFilters()
     {
         var here = _exchange

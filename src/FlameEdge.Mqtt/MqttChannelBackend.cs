@@ -2,9 +2,7 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>
-/// The channels of one agent, over an MQTT broker or straight between agents. Several workers of an agent share its session.
-/// </summary>
+/// <summary>The channels of one agent, over an MQTT broker or directly between agents. All workers of an agent share its session.</summary>
 /// <param name="session">The agent's session.</param>
 /// <param name="isDirect">True for the backend <c>tcp</c>.</param>
 public sealed class MqttChannelBackend(MqttSession session, bool isDirect = false) : IChannelBackend, IIncarnationMemory
@@ -12,7 +10,7 @@ public sealed class MqttChannelBackend(MqttSession session, bool isDirect = fals
     private readonly Lock _gate = new();
     private readonly List<MqttChannel> _opened = [];
 
-    /// <summary>The name of the backend that goes straight from agent to agent.</summary>
+    /// <summary>The name of the backend that connects agents directly.</summary>
     public const string DirectName = "tcp";
 
     /// <inheritdoc/>
@@ -44,7 +42,7 @@ public sealed class MqttChannelBackend(MqttSession session, bool isDirect = fals
     public async ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
         await session.SeenIncarnationAsync(ends, cancellationToken);
 
-    /// <summary>Disposes the channels it opened: their workers leave.</summary>
+    /// <summary>Disposes all channels that this backend has opened, so that their workers leave.</summary>
     public async ValueTask DisposeAsync()
     {
         MqttChannel[] channels;

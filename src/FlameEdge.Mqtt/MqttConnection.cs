@@ -11,11 +11,11 @@ namespace FlameEdge.Mqtt;
 /// <summary>A single connection of a link. Its client connects once and is not reused after a loss.</summary>
 internal sealed class MqttConnection : IAsyncDisposable
 {
-    // mosquitto and AWS count filters per SUBSCRIBE; eight is what every broker takes.
+    // mosquitto and AWS count filters per SUBSCRIBE. Every broker accepts eight.
     private const int FiltersPerSubscribe = 8;
 
-    // Exceeding the broker's announced number of pending publishes is a protocol error that ends the connection. More than this number
-    // gains nothing.
+    // The limit of pending publishes; a higher one gains nothing. A broker may announce a lower limit, and ends the connection if that is
+    // exceeded.
     private const int MaximumUnderWay = 32;
 
     // Time for an answer that was read before the connection ended to reach its caller.
@@ -39,13 +39,13 @@ internal sealed class MqttConnection : IAsyncDisposable
     private long? _refusedAt;
     private long _largestSent;
 
-    /// <param name="number">Counts the connections of a link from 1.</param>
+    /// <param name="number">The number of this connection within its link, from 1.</param>
     /// <param name="received">Called with every message on the reading thread. It must be quick, and copy what it keeps.</param>
     /// <param name="onActivity">Called whenever the broker sends anything.</param>
     /// <param name="traffic">Counts the messages of all the link's connections.</param>
     /// <param name="time">The clock; the system's by default.</param>
     /// <param name="skipped">Called with topic and bytes of a message that is too large to accept.</param>
-    /// <param name="refused">What the broker refused on earlier connections.</param>
+    /// <param name="refused">The topics that the broker refused on earlier connections.</param>
     /// <param name="speed">Measures the link's speed.</param>
     public MqttConnection(
         int number,
@@ -79,10 +79,10 @@ internal sealed class MqttConnection : IAsyncDisposable
         _client.DisconnectedAsync += OnDisconnectedAsync;
     }
 
-    /// <summary>Gets the sizes that the broker refuses.</summary>
+    /// <summary>Records the packet sizes that the broker refuses.</summary>
     public PacketLimit? Limit { get; init; }
 
-    /// <summary>Counts the connections of a link from 1.</summary>
+    /// <summary>The number of this connection within its link, from 1.</summary>
     public int Number { get; }
 
     /// <summary>Cancelled when the connection is lost.</summary>
@@ -100,7 +100,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>The timestamp at which the connection was created.</summary>
     public long Opened { get; }
 
-    /// <summary>Why it was lost.</summary>
+    /// <summary>The reason why the connection was lost.</summary>
     public ConnectionEnd End => _end ?? new(LossKind.Line, "a request failed");
 
     /// <summary>
@@ -112,7 +112,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>True if the connection uses MQTT 3.1.1, in which the broker gives no reasons.</summary>
     public bool IsOldVersion { get; private set; }
 
-    /// <summary>The broker's answer to the connect; null before it.</summary>
+    /// <summary>The broker's answer to CONNECT; null until it arrives.</summary>
     public MqttClientConnectResult? Answer { get; private set; }
 
     /// <summary>True if this client closed the connection.</summary>
@@ -185,8 +185,8 @@ internal sealed class MqttConnection : IAsyncDisposable
         _tasks.Add(WatchAsync);
     }
 
-    /// <summary>Subscribes; retained messages come again even where the filter was subscribed before.</summary>
-    /// <exception cref="MqttRefusedException">The broker refuses one of them.</exception>
+    /// <summary>Subscribes to filters. The broker sends retained messages again, even if a filter was already subscribed.</summary>
+    /// <exception cref="MqttRefusedException">The broker refuses one of the filters.</exception>
     public async Task SubscribeAsync(IEnumerable<string> filters, CancellationToken cancellationToken)
     {
         if ((await TrySubscribeAsync(filters, cancellationToken)).MinBy(static refusal => refusal.IsTemporary) is { } gravest)
@@ -195,7 +195,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
     }
 
-    /// <summary>Subscribes to what the broker allows, and returns what it refuses and why.</summary>
+    /// <summary>Subscribes to filters, and returns those that the broker refuses, with its reasons.</summary>
     public async Task<IReadOnlyList<RefusedFilter>> TrySubscribeAsync(IEnumerable<string> filters, CancellationToken cancellationToken)
     {
         List<RefusedFilter> refused = [];
@@ -231,7 +231,6 @@ internal sealed class MqttConnection : IAsyncDisposable
         return answer.Items.Single().ResultCode;
     }
 
-    /// <summary>Unsubscribes.</summary>
     public async Task UnsubscribeAsync(IEnumerable<string> filters, CancellationToken cancellationToken)
     {
         foreach (var batch in filters.Chunk(FiltersPerSubscribe))
@@ -265,7 +264,7 @@ internal sealed class MqttConnection : IAsyncDisposable
             _traffic.CountSent(message);
             NoteSize(message.Payload.Length);
 
-            // Not cancelled: a packet cut off in the middle would spoil the stream.
+            // The publish cannot be cancelled, because a partly written packet would corrupt the stream.
             var answer = await AnswerAsync(_client.PublishAsync(message, CancellationToken.None));
             acknowledged = message.Payload.Length;
             if (answer.ReasonCode is not (MqttClientPublishReasonCode.Success or MqttClientPublishReasonCode.NoMatchingSubscribers))
@@ -306,7 +305,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
     }
 
-    /// <summary>Gives the connection up after a failure.</summary>
+    /// <summary>Records the cause of a failure and disposes the connection.</summary>
     public async ValueTask GiveUpAsync(Exception cause)
     {
         Interlocked.CompareExchange(ref _end, ConnectionEnd.Of(cause), null);
@@ -331,7 +330,7 @@ internal sealed class MqttConnection : IAsyncDisposable
 
     private MqttRefusedException Refused(string topic, MqttClientPublishReasonCode code)
     {
-        // Brokers also answer with codes that the standard has only for the end of a connection.
+        // Some brokers answer with codes that the standard defines only for DISCONNECT.
         var refusal = $"a packet on {topic} ({(Enum.IsDefined(code) ? code.ToString() : ((MqttClientDisconnectReason)code).ToString())})";
         _refusedAt = _time.GetTimestamp();
         if (code is not (MqttClientPublishReasonCode.NotAuthorized or MqttClientPublishReasonCode.TopicNameInvalid))
@@ -361,7 +360,7 @@ internal sealed class MqttConnection : IAsyncDisposable
 
     private Task OnDisconnectedAsync(MqttClientDisconnectedEventArgs disconnected)
     {
-        // The broker does not name the packet. Had it accepted the largest, it would have accepted all.
+        // The broker does not report which packet was too large. The largest packet sent so far must be above its limit.
         if (disconnected.Reason == MqttClientDisconnectReason.PacketTooLarge)
         {
             _refusedAt = _time.GetTimestamp();
@@ -437,7 +436,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
         catch (NullReferenceException exception)
         {
-            // The library drops what a request needs when the connection ends in the same instant.
+            // The library throws this if the connection ends just as a request begins.
             throw new MqttCommunicationException("the connection ended while a request began", exception);
         }
     }

@@ -18,7 +18,7 @@ public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFac
     /// <inheritdoc/>
     public string Name => "mqtt";
 
-    /// <summary>The same agents, for channels with the backend <c>tcp</c>.</summary>
+    /// <summary>The backend for <c>tcp</c> channels. It uses the same agents and sessions.</summary>
     public IChannelBackend Direct => new DirectEnds(this);
 
     /// <inheritdoc/>
@@ -33,7 +33,7 @@ public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFac
             .Session.SeenIncarnationAsync(ends, cancellationToken)
             .ConfigureAwait(false);
 
-    /// <summary>The messages of an agent.</summary>
+    /// <summary>Returns an agent's access to job and fleet messages. The agent connects first if needed.</summary>
     public async Task<IBulletin> BulletinOfAsync(AgentId agent, CancellationToken cancellationToken) =>
         (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session.Bulletin;
 

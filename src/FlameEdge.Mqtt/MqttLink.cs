@@ -19,7 +19,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     // Each topic with an oversized message is logged once, up to this number of topics.
     private const int MaxSkipped = 100;
 
-    // A refused message may wait for a quota.
+    // The pauses are long, because a refused message may have to wait for a quota.
     private static readonly TimeSpan s_messageAgain = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_messageAtMost = TimeSpan.FromMinutes(5);
 
@@ -42,16 +42,13 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private long _lastActivity;
     private int _hasLoggedRefusal;
 
-    /// <param name="clientId">The MQTT client id.</param>
     /// <param name="options">The broker and the connection settings.</param>
     /// <param name="name">Detects other clients with the agent's name.</param>
     /// <param name="configure">Makes the options of the n-th connection in a version of MQTT.</param>
-    /// <param name="connecting">Called before a new connection subscribes, that is before retained messages come again.</param>
+    /// <param name="connecting">Called before a new connection subscribes and receives the retained messages again.</param>
     /// <param name="connectedFirst">Runs on a new connection before other callers may use it.</param>
     /// <param name="connected">Called when a new connection may be used.</param>
     /// <param name="received">Called with every message; must be quick.</param>
-    /// <param name="time">The clock of retries.</param>
-    /// <param name="logger">Where losses and returns are logged.</param>
     /// <param name="leads">False for a link that follows another one from node to node of a cluster.</param>
     public MqttLink(
         string clientId,
@@ -98,7 +95,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         _keeper = new ConnectionKeeper(clientId, options, name, connector, _current, refusedTopics, time, logger, _tasks);
     }
 
-    /// <summary>The last time a connection was lost; null for never.</summary>
+    /// <summary>The last loss of a connection; null if none was lost.</summary>
     public ConnectionLoss? LastLoss => _keeper.LastLoss;
 
     /// <inheritdoc cref="ConnectionKeeper.LastFailure"/>
@@ -116,7 +113,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>True while there is a connection that may be used.</summary>
     public bool IsConnected => _current.Live is not null;
 
-    /// <summary>How long there has been a connection, or how long there has been none.</summary>
+    /// <summary>The time since the link last connected or lost its connection.</summary>
     public TimeSpan Lasted => _time.GetElapsedTime(_current.ChangedAt);
 
     /// <summary>Time since any byte came from the broker, an answer to a ping included.</summary>
@@ -125,7 +122,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Bytes of messages so far, over all connections.</summary>
     public MqttTraffic Traffic => _traffic.Total;
 
-    /// <summary>How fast the broker accepts what is sent.</summary>
+    /// <summary>Measures how fast the broker acknowledges packets.</summary>
     public LineSpeed Speed { get; }
 
     /// <summary>The time from the first to the last byte of the last large packet.</summary>
@@ -176,7 +173,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     public void Ping() => _current.Live?.Ping();
 
     /// <summary>
-    /// Subscribes again to those of <paramref name="held"/> that are still held, so that the messages retained there come again.
+    /// Subscribes again to the given filters that are still held, so that the broker sends their retained messages again.
     /// </summary>
     public Task RenewAsync(IReadOnlyCollection<string> held, CancellationToken cancellationToken)
     {
@@ -254,7 +251,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         }
     }
 
-    /// <summary>A message as every part of FlameEdge publishes it.</summary>
+    /// <summary>Builds a message with QoS 1, which all parts of FlameEdge use.</summary>
     public static MqttApplicationMessage ToMessage(string topic, System.Buffers.ReadOnlySequence<byte> payload, bool retain) =>
         new()
         {

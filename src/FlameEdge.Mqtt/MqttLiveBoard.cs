@@ -10,7 +10,9 @@ using MQTTnet;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Messages about live data over a session's control connection, which keeps answers for an agent that is away.</summary>
+/// <summary>
+/// Sends and receives messages about live data. It uses the control connection, so that the broker stores answers for an offline agent.
+/// </summary>
 internal sealed class MqttLiveBoard : ILiveBoard
 {
     // The retained messages of all devices come at once after a subscription.
@@ -22,7 +24,7 @@ internal sealed class MqttLiveBoard : ILiveBoard
     private readonly HeldRequests _held;
     private readonly StoredRequests? _stored;
 
-    /// <summary>Begins with the requests that the agent's last run has left.</summary>
+    /// <summary>Loads the stored requests that the agent's last run has not handled.</summary>
     public MqttLiveBoard(MqttSession session)
     {
         _session = session;
@@ -76,7 +78,7 @@ internal sealed class MqttLiveBoard : ILiveBoard
         {
             Remove(reader);
 
-            // The broker keeps requests for an agent that is away only while it is subscribed to them.
+            // Keep the subscriptions to requests, because without them the broker stores no requests for an offline agent.
             var ended = isRefused ? kinds : kinds.Where(kind => !IsRequest(agent, kind));
             await _session.Control.UnsubscribeAsync(FiltersOf(agent, ended), CancellationToken.None);
         }
@@ -93,12 +95,12 @@ internal sealed class MqttLiveBoard : ILiveBoard
     {
         var isRequest = !message.Retain && IsRequest(topic.Agent, topic.Kind);
 
-        // Copied: the client reuses its buffer.
+        // Copy the payload, because the client reuses its buffer.
         LiveMessage Copy() => new(topic, message.Payload.ToArray()) { IsRetained = message.Retain };
 
         lock (_gate)
         {
-            // The connection acknowledges a message after this call, so a request is at the broker or on disk.
+            // The connection acknowledges a message only after this call, so a request is always stored at the broker or on disk.
             var taken = isRequest ? _stored?.Add(Copy()) : null;
             var wanting = _readers.FindAll(reader => reader.Wants(topic));
             foreach (var reader in wanting)

@@ -11,7 +11,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>Address of the broker, login, and how to connect.</summary>
 public sealed class MqttOptions
 {
-    // A broker has few runs, and old brokers reject long client ids.
+    // Four bytes are enough for the few runs at one broker, and old brokers reject long client ids.
     private const int RunBytes = 4;
 
     /// <summary>The default of <see cref="KeepAlive"/> in a cluster, in seconds.</summary>
@@ -38,15 +38,19 @@ public sealed class MqttOptions
     /// </summary>
     public Uri Broker { get; set; } = new("mqtt://localhost:1883");
 
-    /// <summary>Addresses of the other nodes of a cluster. The program tries them in turn when its node is away.</summary>
+    /// <summary>Addresses of the other nodes of a cluster. The program tries them in turn when its node is unreachable.</summary>
     public IReadOnlyList<Uri> OtherBrokers
     {
         get;
         set => field = value ?? [];
     } = [];
 
-    /// <summary>True for a cluster: the broker keeps nothing for a program that is away, so any node can take it.</summary>
-    /// <remarks>It is always true with <see cref="OtherBrokers"/>. Set it for the one address of a load balancer.</remarks>
+    /// <summary>
+    /// True for a cluster. The broker then stores nothing for an offline program, so the program can connect to any node.
+    /// </summary>
+    /// <remarks>
+    /// It is always true with <see cref="OtherBrokers"/>. Set it yourself if the cluster has a single address behind a load balancer.
+    /// </remarks>
     public bool IsCluster
     {
         get => field || OtherBrokers.Count > 0;
@@ -57,12 +61,14 @@ public sealed class MqttOptions
     public string Prefix { get; set; } = "flameedge";
 
     /// <summary>
-    /// The job's name, for a process that runs a single job by itself; null for an agent. It makes the client ids differ from those of
-    /// other jobs and prefixes whose workers have the same names.
+    /// The job's name, for a process that runs a single job by itself; null for an agent. The client ids are derived from it, so that
+    /// workers with the same names in other jobs or prefixes get different ids.
     /// </summary>
     public string? Job { get; set; }
 
-    /// <summary>User name. If it is null, the agent's name is used with a password, and no name without one.</summary>
+    /// <summary>
+    /// The user name. If it is null and there is a password, the agent's name is used. Without a password, no name is sent then.
+    /// </summary>
     public string? User { get; set; }
 
     /// <summary>File whose first line is the password.</summary>
@@ -80,10 +86,12 @@ public sealed class MqttOptions
     /// <summary>PEM file with the private key of that certificate.</summary>
     public string? KeyFile { get; set; }
 
-    /// <summary>How often the program looks for new files.</summary>
+    /// <summary>How often the program checks whether the certificate, key or password files have changed.</summary>
     public TimeSpan CredentialsCheck { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Version of MQTT: <c>5</c>, <c>3.1.1</c>, or <c>auto</c> for 5, and 3.1.1 if the broker does not know 5.</summary>
+    /// <summary>
+    /// Version of MQTT: <c>5</c>, <c>3.1.1</c> or <c>auto</c>. With <c>auto</c>, the program tries 5 and falls back to 3.1.1.
+    /// </summary>
     public string Protocol { get; set; } = "auto";
 
     /// <summary>
@@ -119,25 +127,25 @@ public sealed class MqttOptions
         set => (field, _isReconnectSet) = (value, true);
     } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long the broker keeps messages for an agent that is away. A cluster keeps none.</summary>
+    /// <summary>How long the broker keeps messages for an offline agent. A cluster keeps none.</summary>
     public TimeSpan SessionExpiry { get; set; } = TimeSpan.FromHours(1);
 
     /// <summary>True for an agent of a fleet: the broker posts the state <c>lost</c> if its connection breaks.</summary>
     public bool PostsState { get; set; }
 
-    /// <summary>Where answers and commands for this agent are stored until they have taken effect; null for nowhere.</summary>
+    /// <summary>The folder that stores answers and commands for this agent until they have taken effect; null to store none.</summary>
     internal string? RequestFolder { get; set; }
 
-    /// <summary>Where this member stores the certificates that it has asked for; null if it does not ask.</summary>
+    /// <summary>The folder for this program's renewed certificates; null if the program does not request any.</summary>
     internal string? RenewalFolder { get; set; }
 
-    /// <summary>True for a short visit: nothing of this client stays at the broker.</summary>
+    /// <summary>True for a short-lived connection that leaves nothing at the broker.</summary>
     public bool IsVisit { get; set; }
 
     /// <summary>Settings for splitting large messages into chunks and sending them.</summary>
     public TransferOptions Transfer { get; set; } = new();
 
-    /// <summary>How other agents are reached without the broker.</summary>
+    /// <summary>Settings for direct connections to other agents, without the broker.</summary>
     public DirectOptions Direct { get; set; } = new();
 
     /// <summary>How long an agent may be silent before it counts as gone.</summary>
@@ -149,7 +157,7 @@ public sealed class MqttOptions
     /// <summary>The MQTT version to use: the configured one, or the profile's if that is <c>auto</c>.</summary>
     internal string ProtocolWanted => Protocol == "auto" ? Profile.Protocol : Protocol;
 
-    /// <summary>What this process has learned of the broker's version.</summary>
+    /// <summary>Tracks which MQTT version the broker accepts.</summary>
     internal ProtocolChoice Versions { get; } = new();
 
     /// <summary>
@@ -185,10 +193,10 @@ public sealed class MqttOptions
     /// <summary>The address in use.</summary>
     internal Uri Address => (int)(Turn.Number % (OtherBrokers.Count + 1)) is > 0 and var place ? OtherBrokers[place - 1] : Broker;
 
-    /// <summary>True if the broker keeps subscriptions and messages for this program while it is away.</summary>
+    /// <summary>True if the broker keeps subscriptions and messages for this program while it is offline.</summary>
     internal bool KeepsSession => SessionExpiry > TimeSpan.Zero && !IsCluster;
 
-    /// <summary>True for one address of a load balancer, which only a setting marks as a cluster.</summary>
+    /// <summary>True for a cluster with a single address, which is that of a load balancer.</summary>
     internal bool IsBalanced => IsCluster && OtherBrokers.Count == 0;
 
     /// <summary>The broker's host.</summary>

@@ -1,7 +1,7 @@
 namespace FlameEdge.Mqtt;
 
-/// <summary>The broker answered and refused.</summary>
-/// <param name="message">What it refused.</param>
+/// <summary>The broker has refused a connection, a subscription or a message.</summary>
+/// <param name="message">Describes the refused request.</param>
 internal sealed class MqttRefusedException(string message) : Exception(message)
 {
     /// <summary>True if the broker does not accept the MQTT version.</summary>

@@ -72,7 +72,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         _refresh = new(_originals, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time);
         _presence = new OwnPresence(_aliveTopic, SessionId, options, _name, runs, _originals, _poster, logger);
 
-        // Brokers that bind client ids to users take the user's name and what follows an underscore.
+        // Brokers that bind client ids to users accept the user's name, optionally followed by an underscore and a suffix.
         var controlId = options.Run is { } run ? $"{agent.Value}_{run}" : agent.Value;
         var bulkId = $"{controlId}_bulk";
         Short = new ShortConnections(options, connects, controlId, () => Control!.Version);
@@ -113,7 +113,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             leads: false
         );
 
-        // A node that was silent for a while posts the last wills long after the agent has left it.
+        // A cluster node that was unreachable may publish the last wills long after the agent has moved to another node.
         _presence.FoundOwnWill = options.IsCluster && _stateWill is not null ? _stateWill.PostAgain : null;
         _watch = new CredentialsWatch(connects.Credentials, options, RenewAsync, time, logger);
         _signer = new NoticeSigner(connects.Credentials, time, logger);
@@ -139,11 +139,11 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>Messages about live data.</summary>
     public ILiveBoard Live => _live;
 
-    /// <summary>Messages of others, such as sensors.</summary>
+    /// <summary>Messages on topics outside FlameEdge, such as those of sensors.</summary>
     public ITopicFeed Feed => _feed;
 
-    /// <summary>Publishes on a topic of others, as a sensor would. Completes when the broker has the message.</summary>
-    /// <exception cref="ChannelException">The broker refuses it.</exception>
+    /// <summary>Publishes on a topic outside FlameEdge, as a sensor would. Completes when the broker has the message.</summary>
+    /// <exception cref="ChannelException">The broker refuses the message.</exception>
     public Task PublishAsync(string topic, ReadOnlyMemory<byte> payload, bool retain, CancellationToken cancellationToken) =>
         Bulk.PublishAsync(topic, payload, retain, cancellationToken);
 
@@ -223,7 +223,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <param name="options">The broker, the login and the timeouts.</param>
     /// <param name="agent">The agent's name.</param>
     /// <param name="time">The clock; the system's by default.</param>
-    /// <param name="loggers">Where to log; nowhere by default.</param>
+    /// <param name="loggers">The logger factory; by default nothing is logged.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="ArgumentException">The name cannot be part of a topic.</exception>
     /// <exception cref="ChannelException">
@@ -246,7 +246,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
         await CallerThread.LeaveAsync();
 
-        // Each session moves from node to node by itself.
+        // Copy the options, because each session chooses its own node of the cluster.
         if (options.IsCluster)
         {
             options = options.Copy();
@@ -305,23 +305,23 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         _signer.Dispose();
     }
 
-    /// <summary>Counts messages across all channels: they share their worker's incarnation.</summary>
+    /// <summary>Returns the next message id. All channels use one counter, because they share their worker's incarnation.</summary>
     internal ulong NextMessageId() => Interlocked.Increment(ref _messageCount);
 
     /// <summary>
-    /// The newest incarnation in a worker's retained presence notes, read for all its ends at once. Returns 0 if there is none, or on
-    /// timeout.
+    /// Returns the newest incarnation in a worker's retained presence notes, read for all its channels at once. Returns 0 if there is none,
+    /// or on timeout.
     /// </summary>
     internal Task<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
         _former.NewestAsync(ends, cancellationToken);
 
-    /// <summary>Channels that share the connections.</summary>
+    /// <summary>The number of channels that share the connections.</summary>
     internal int ListeningCount => _channels.All.Length;
 
     /// <summary>The heartbeats that the session's channels subscribe to by name.</summary>
     internal NamedSigns NamedSigns { get; } = new();
 
-    /// <summary>The connection that packets take.</summary>
+    /// <summary>Returns the connection for bulk packets or for control packets.</summary>
     internal MqttLink LinkFor(bool isBulk) => isBulk ? Bulk : Control;
 
     /// <summary>Handles a packet from a direct connection. The topic names the sender's agent.</summary>

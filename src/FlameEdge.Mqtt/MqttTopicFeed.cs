@@ -7,10 +7,9 @@ using MQTTnet;
 namespace FlameEdge.Mqtt;
 
 /// <summary>
-/// Receives sensors' messages over the bulk connection. It starts clean, so the broker stores no telemetry for an offline agent. Control
-/// messages never wait behind telemetry.
+/// Receives sensors' messages over the bulk connection, so that control messages never wait behind telemetry. That connection starts with a
+/// clean session, so the broker stores no telemetry for an offline agent.
 /// </summary>
-/// <param name="bulk">The connection.</param>
 /// <param name="queueName">The name under which dropped messages are counted; null if the readers count them for their datasets.</param>
 internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : ITopicFeed
 {
@@ -63,13 +62,15 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
         {
             if (MatchesAny(filters, message.Topic))
             {
-                // Copied: the client reuses its buffer.
+                // Copy the payload, because the client reuses its buffer.
                 queue.Add(new(message.Topic, payload ??= message.Payload.ToArray()) { IsRetained = message.Retain });
             }
         }
     }
 
-    /// <summary>Ends the readers of a filter with an error, so that they do not take a refusal for silence.</summary>
+    /// <summary>
+    /// Ends the readers of a filter with an error, so that they do not mistake a refused subscription for silent sensors.
+    /// </summary>
     public void Fail(string filter, Exception error)
     {
         foreach (var (_, queue) in _readers.Where(reader => reader.Filters.Contains(filter, StringComparer.Ordinal)))

@@ -4,7 +4,8 @@ using MQTTnet;
 namespace FlameEdge.Mqtt;
 
 /// <summary>
-/// Bytes of messages: topic, payload and header of each, repeated ones too. Acknowledgements, pings and TLS are not counted.
+/// The bytes of MQTT messages, with topic, payload and header. Repeated messages count again. Acknowledgements, pings and TLS are not
+/// counted.
 /// </summary>
 /// <param name="Sent">To the broker, in bytes.</param>
 /// <param name="Received">From the broker, in bytes.</param>
@@ -22,7 +23,7 @@ internal sealed class MqttTrafficCounter
     private long _sent;
     private long _received;
 
-    /// <summary>What was counted so far.</summary>
+    /// <summary>The bytes counted so far.</summary>
     public MqttTraffic Total => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
     /// <summary>Counts a sent message.</summary>

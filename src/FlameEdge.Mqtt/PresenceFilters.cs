@@ -16,7 +16,7 @@ internal sealed class PresenceFilters(MqttSession session, ChannelEndpoint endpo
 
     private BrokerProfile Profile => session.Options.Profile;
 
-    // Some brokers bring no retained messages for wildcards, and others hold few subscriptions.
+    // Some brokers send no retained messages for wildcards, and others allow only a few subscriptions.
     private int AlwaysNamed =>
         Profile.ExactRetained ? int.MaxValue
         : Profile.FewSubscriptions ? 0
@@ -37,9 +37,8 @@ internal sealed class PresenceFilters(MqttSession session, ChannelEndpoint endpo
     /// <summary>Frees this channel's share of named heartbeat subscriptions for the session's other channels.</summary>
     public void Release() => session.NamedSigns.Release(this);
 
-    /// <summary>The filters that bring the retained messages of some peers again.</summary>
-    /// <param name="peers">The peers.</param>
-    /// <param name="held">The channel's filters. A wildcard among them serves if most peers are wanted.</param>
+    /// <summary>Returns the filters with which the broker sends the retained messages of some peers again.</summary>
+    /// <param name="held">The channel's filters. A wildcard among them is used if most peers are wanted.</param>
     public string[] Of(IReadOnlyCollection<KeyValuePair<WorkerId, AgentId>> peers, string[] held)
     {
         var takesWildcards = peers.Count > 0 && (Profile.FewSubscriptions || 2 * peers.Count > endpoint.Placement.Count);

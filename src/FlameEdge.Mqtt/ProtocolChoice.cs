@@ -7,7 +7,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>Chooses the MQTT version for a broker. All connections with the same options share the choice.</summary>
 internal sealed class ProtocolChoice
 {
-    // A connection may end before its answer for other reasons too: one such end proves nothing about the version.
+    // A connection may also end without an answer for other reasons, so one such failure proves nothing about the version.
     private const int DoubtsThatProve = 2;
 
     private int _doubts;

@@ -9,9 +9,7 @@ namespace FlameEdge.Mqtt;
 /// moment it subscribes. This was seen on the embedded broker, and clusters give no guarantee.
 /// </summary>
 /// <param name="ask">Subscribes again, so that the broker sends all retained messages again.</param>
-/// <param name="isMissing">Whether anything is missing.</param>
-/// <param name="time">The clock.</param>
-/// <param name="logger">Where unexpected errors are logged.</param>
+/// <param name="isMissing">Returns true if an expected message is missing.</param>
 internal sealed class RetainedRecheck(Func<CancellationToken, Task> ask, Func<bool> isMissing, TimeProvider time, ILogger logger)
     : IAsyncDisposable
 {

@@ -7,7 +7,7 @@ using MQTTnet;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>A connection that only reads. It publishes nothing, so it can have the login of an agent that runs beside it.</summary>
+/// <summary>A connection that only reads. It publishes nothing, so it can share the login of a running agent.</summary>
 internal sealed class TopicListener : IAsyncDisposable
 {
     private const int IdBytes = 4;
@@ -15,7 +15,7 @@ internal sealed class TopicListener : IAsyncDisposable
 
     private TopicListener(MqttOptions options, string login, TimeProvider time)
     {
-        // Brokers that bind client ids to users take the user's name and what follows an underscore.
+        // Brokers that bind client ids to users accept the user's name, optionally followed by an underscore and a suffix.
         var id = $"{login}_{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes))}";
         var connects = new ClientOptionsBuilder(options, new AgentId(login), time);
         Topics = new(options.Prefix);
@@ -48,10 +48,8 @@ internal sealed class TopicListener : IAsyncDisposable
     public bool WasInterrupted => _link.LastLoss is not null;
 
     /// <summary>Connects.</summary>
-    /// <param name="options">The broker. They are not changed.</param>
+    /// <param name="options">The broker and the login. The object is not changed.</param>
     /// <param name="name">The name to log in with, unless the options have a user.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="cancellationToken">Cancels the start.</param>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses the login.</exception>
     public static async Task<TopicListener> ConnectAsync(
         MqttOptions options,

@@ -124,11 +124,11 @@ public sealed class TopicScheme
             _ => null,
         };
 
-    /// <summary>The announcements of one agent's devices, or of all.</summary>
+    /// <summary>The filter for the discovery messages of one agent's devices, or of all agents' devices.</summary>
     internal static string AnyDiscovery(string discoveryPrefix, AgentId? agent) =>
         $"{discoveryPrefix}/device/{agent?.Value ?? Any}/{Any}/config";
 
-    /// <summary>Takes the topic of an announcement apart, whatever its prefix; null for another topic.</summary>
+    /// <summary>Parses the topic of a discovery message with any prefix; null for another topic.</summary>
     internal static LiveTopic? ReadDiscovery(string topic) =>
         topic.Split('/') is [.. { Length: > 0 } first, "device", var agent, var device, "config"]
         && device.Split('_') is [var dataset, var level]

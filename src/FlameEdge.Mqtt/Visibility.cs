@@ -10,5 +10,5 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("FlameEdge.Mqtt.Tests")]
 [assembly: InternalsVisibleTo("FlameEdge.Fuzzing")]
 
-// docs/reference is made of the messages in the code.
+// docs/reference is generated from the message types in the code.
 [assembly: InternalsVisibleTo("FlameEdge.Reference.Tests")]

@@ -34,7 +34,9 @@ internal sealed class WireAdapter(
     // Many small packets are read by one call; the rest of a large one goes straight into a buffer of its size.
     private const int SmallBytes = 16 * 1024;
 
-    /// <summary>Larger than any packet that FlameEdge's programs send (PacketHeader.MaximumChunkBytes and what surrounds it).</summary>
+    /// <summary>
+    /// The limit for a received packet. It is above the largest packet that FlameEdge sends: PacketHeader.MaximumChunkBytes plus headers.
+    /// </summary>
     public const int LargestPacketBytes = 20 * 1024 * 1024;
 
     private const int PublishType = 3;
@@ -156,7 +158,8 @@ internal sealed class WireAdapter(
     {
         if (packet is MqttConnectPacket connect)
         {
-            // The library has the longest possible period, because the watch keeps the connection alive. Send the real period.
+            // The library is set to the longest keep-alive period, because ConnectionWatch sends the pings. The broker needs the real
+            // period.
             connect.KeepAlivePeriod = (ushort)Math.Min(Math.Ceiling(watch.KeepAlive.TotalSeconds), ushort.MaxValue);
         }
 
@@ -249,7 +252,7 @@ internal sealed class WireAdapter(
     /// <summary>
     /// Skips an oversized message and acknowledges it. If it were refused, a retained message would arrive again on every connection.
     /// </summary>
-    /// <remarks>A broker of MQTT 5 knows our limit and sends none.</remarks>
+    /// <remarks>An MQTT 5 broker knows this client's limit, and sends no oversized messages.</remarks>
     private async ValueTask<bool> SkipAsync(FixedHeader header, CancellationToken cancellationToken)
     {
         if (header.First >> 4 != PublishType)

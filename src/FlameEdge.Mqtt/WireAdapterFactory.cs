@@ -12,11 +12,11 @@ namespace FlameEdge.Mqtt;
 /// <summary>Gives the client library a <see cref="WireAdapter"/> for its connection.</summary>
 /// <param name="received">Called with every message.</param>
 /// <param name="skipped">Called with topic and bytes of a message that is too large to accept.</param>
-/// <param name="watch">Sees what is sent and received.</param>
+/// <param name="watch">Monitors the sent and received packets.</param>
 internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received, Action<string, int> skipped, ConnectionWatch watch)
     : IMqttClientAdapterFactory
 {
-    // What the library itself starts with and keeps at most.
+    // The library's own initial and maximum buffer sizes.
     private const int WriterBytes = 4096;
     private const int WriterBytesAtMost = 65_535;
 
@@ -40,7 +40,7 @@ internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received
         return adapter;
     }
 
-    /// <summary>Sends a packet past the client library.</summary>
+    /// <summary>Sends a packet directly, bypassing the client library.</summary>
     public Task SendAsync(MqttPacket packet, CancellationToken cancellationToken) =>
         _send?.Invoke(packet, cancellationToken) ?? Task.CompletedTask;
 }

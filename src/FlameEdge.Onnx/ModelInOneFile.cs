@@ -3,7 +3,7 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx;
 
-/// <summary>Reads an ONNX model that consists of two files as one.</summary>
+/// <summary>Merges an ONNX model and its external data file into one file.</summary>
 public static class ModelInOneFile
 {
     /// <summary>

@@ -6,7 +6,7 @@ using Microsoft.ML.OnnxRuntime;
 namespace FlameEdge.Onnx;
 
 /// <summary>Trains and scores models with ONNX Runtime.</summary>
-/// <remarks>Stateless and thread-safe; the trainers it opens are neither.</remarks>
+/// <remarks>The engine is stateless and thread-safe. The trainers that it opens have state and are not thread-safe.</remarks>
 public sealed class OnnxEngine : IEngine
 {
     /// <inheritdoc/>

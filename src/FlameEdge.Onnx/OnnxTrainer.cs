@@ -54,7 +54,10 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     public string Extension => ".onnx";
 
     /// <inheritdoc/>
-    /// <remarks>The float32 results of the operators; names are those of the file, or of the graph that a declared model becomes.</remarks>
+    /// <remarks>
+    /// The tap points are the float32 results of the operators. Their names come from the model file, or from the graph that is built for a
+    /// declared model.
+    /// </remarks>
     public IReadOnlyList<TapPoint> TapPoints => field ??= Evaluation.TapPoints.Of(_model);
 
     /// <inheritdoc/>
@@ -100,8 +103,8 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     }
 
     /// <inheritdoc/>
-    /// <remarks>The optimizer's state starts at zero. Without rows nothing happens: no samples, no steps, loss 0.</remarks>
-    /// <exception cref="DatasetException">The rows are not what the model was opened for.</exception>
+    /// <remarks>The optimizer's state starts at zero. For an empty dataset, the result has no samples, no steps and the loss 0.</remarks>
+    /// <exception cref="DatasetException">The rows do not fit the model's inputs or outputs.</exception>
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken)
     {
         data.RequireFit(_featureCount, _classCount, _training.PredictsNumbers);
@@ -110,7 +113,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
 
     /// <inheritdoc/>
     /// <remarks>Without rows the score is 0.</remarks>
-    /// <exception cref="DatasetException">The rows are not what the model was opened for.</exception>
+    /// <exception cref="DatasetException">The rows do not fit the model's inputs or outputs.</exception>
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken)
     {
         data.RequireFit(_featureCount, _classCount, _training.PredictsNumbers);

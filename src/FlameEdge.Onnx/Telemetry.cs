@@ -10,8 +10,8 @@ namespace FlameEdge.Onnx;
 /// <seealso href="https://github.com/microsoft/onnxruntime/pull/27379"/>
 internal static partial class Telemetry
 {
-    // The runtime reads the variable once, at its start, from the C library, which does not see what .NET sets. So call setenv as early as
-    // possible.
+    // The runtime reads the variable once at its start, through the C library, which does not see variables that .NET sets. So call setenv
+    // as early as possible.
     [ModuleInitializer]
     [System.Diagnostics.CodeAnalysis.SuppressMessage(
         "Usage",

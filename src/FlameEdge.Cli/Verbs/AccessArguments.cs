@@ -36,8 +36,8 @@ internal sealed class AccessArguments
 
     public IEnumerable<Option> All => [_product, _apply, _management];
 
-    /// <summary>The product.</summary>
-    /// <exception cref="TopologyException">It is not named.</exception>
+    /// <summary>Returns the broker product that <c>--broker-type</c> names.</summary>
+    /// <exception cref="TopologyException">The option is missing.</exception>
     public string Product(ParseResult parsed) =>
         parsed.GetValue(_product)
         ?? throw new TopologyException(

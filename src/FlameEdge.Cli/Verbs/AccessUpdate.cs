@@ -6,10 +6,9 @@ namespace FlameEdge.Cli.Verbs;
 /// <summary>Shows how a running broker's rights differ from the wanted ones, then updates them.</summary>
 internal sealed class AccessUpdate(IAccessStore store, TextWriter output)
 {
-    /// <summary>Gives the rights that are missing.</summary>
+    /// <summary>Grants the missing rights, and returns the exit code.</summary>
     /// <param name="list">The rights wanted.</param>
     /// <param name="removes">Whether users who are not listed are deleted.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task<int> RunAsync(AccessList list, bool removes, CancellationToken cancellationToken)
     {
         var difference = AccessDifference.Of(list, await store.ReadAsync(list, cancellationToken));

@@ -31,7 +31,7 @@ internal static class CompareVerb
                 .. parsed
                     .GetValue(folders)!
                     .Select(folder => (folder.TrimEnd('/', '\\'), JobResult.Read(Path.Combine(folder, "result.json")))),
-            ]; // An argument that must be given.
+            ]; // The argument is required.
             var output = parsed.InvocationConfiguration.Output;
             Terminal.Show(output, TableOf(runs));
             if (parsed.GetValue(picture) is { } file)
@@ -82,7 +82,7 @@ internal static class CompareVerb
     private static bool IsOfNumbers((string Name, JobResult Result) run) =>
         run.Result.Rounds.Any(static round => round.Numbers is not null);
 
-    // The first of several measured values is the one that is drawn.
+    // If the model predicts several values, only the error of the first is drawn.
     private static double? ScoreOf(RoundResult round) => round.Numbers is [var first, ..] ? first.Mae : round.Accuracy;
 
     // A run of one round is a baseline, such as an untrained model. It is drawn as a level line over all rounds.
@@ -94,7 +94,7 @@ internal static class CompareVerb
         List<(double Round, double Accuracy)> points =
         [
             .. run.Result.Rounds.Where(round => ScoreOf(round) is not null).Select(round => ((double)round.Round, ScoreOf(round)!.Value)),
-        ]; // Filtered just before.
+        ]; // Rounds without a score were filtered out, so the score is not null.
         if (points is [var only])
         {
             points.Add((last, only.Accuracy));

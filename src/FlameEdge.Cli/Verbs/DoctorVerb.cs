@@ -30,9 +30,9 @@ internal static class DoctorVerb
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
-                // not null: it has a default
+                // The option has a default, so its value is not null.
                 List<Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()];
-                found.AddRange(LostStateFindings.In(parsed.GetValue(folder)!)); // As above.
+                found.AddRange(LostStateFindings.In(parsed.GetValue(folder)!)); // The option has a default.
                 if (asking.HasBroker(parsed))
                 {
                     found.AddRange(await BrokerAsync(asking, parsed, cancellationToken));

@@ -11,7 +11,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>fleet forget</c>: retires a device. Each step can run alone or be repeated, and prints one line.</summary>
+/// <summary><c>fleet forget</c>: retires a gateway. Each step can run alone or be repeated, and prints one line.</summary>
 internal static class FleetForgetVerb
 {
     public static Command Create()
@@ -51,7 +51,7 @@ internal static class FleetForgetVerb
             {
                 var agent = parsed.GetValue(name)!;
                 var isBack = parsed.GetValue(undo);
-                var output = parsed.InvocationConfiguration.Output; // not null: it is required
+                var output = parsed.InvocationConfiguration.Output;
                 if (!SafeName.IsSafe(agent))
                 {
                     throw new TopologyException($"'{agent}' cannot be an agent's name; `flame-edge fleet list` shows the agents");

@@ -66,7 +66,7 @@ internal static class FleetInitVerb
         verb.Add(remove);
         verb.SetAction(parsed =>
         {
-            var address = parsed.GetValue(broker)!; // It is required.
+            var address = parsed.GetValue(broker)!; // The option is required.
             if (address.Scheme != "mqtts")
             {
                 throw new TopologyException(
@@ -74,7 +74,8 @@ internal static class FleetInitVerb
                 );
             }
 
-            var fleet = new FleetFolder(parsed.GetValue(folder)!, address, TimeSpan.FromDays(parsed.GetValue(days))); // It has a default.
+            // The option has a default.
+            var fleet = new FleetFolder(parsed.GetValue(folder)!, address, TimeSpan.FromDays(parsed.GetValue(days)));
             var change = new FleetChange(
                 Split(parsed.GetValue(agents)),
                 Split(parsed.GetValue(controllers)),

@@ -7,7 +7,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>fleet replace</c>: one device takes over the work of another, or a device has a new name.</summary>
+/// <summary><c>fleet replace</c>: gives the work of one gateway to another, or renames a gateway.</summary>
 internal static class FleetReplaceVerb
 {
     public static Command Create()
@@ -23,7 +23,7 @@ internal static class FleetReplaceVerb
             async (parsed, cancellationToken) =>
             {
                 var old = parsed.GetValue(former)!;
-                var next = parsed.GetValue(agent)!; // not null: they are required
+                var next = parsed.GetValue(agent)!; // Both arguments are required.
                 if (!SafeName.IsSafe(next) || old == next)
                 {
                     throw new TopologyException($"'{next}' cannot replace '{old}': give the name of another device");

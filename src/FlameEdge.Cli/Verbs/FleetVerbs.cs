@@ -65,7 +65,7 @@ internal static class FleetVerbs
             async (parsed, cancellationToken) =>
             {
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                var agent = await FindAsync(session, parsed.GetValue(name)!, cancellationToken); // not null: it is required
+                var agent = await FindAsync(session, parsed.GetValue(name)!, cancellationToken); // The argument is required.
                 parsed.InvocationConfiguration.Output.WriteLine(Json(agent));
                 return ExitCode.Ok;
             }
@@ -111,7 +111,7 @@ internal static class FleetVerbs
             async (parsed, cancellationToken) =>
             {
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                var agent = await FindAsync(session, parsed.GetValue(name)!, cancellationToken); // not null: it is required
+                var agent = await FindAsync(session, parsed.GetValue(name)!, cancellationToken); // The argument is required.
                 var configs = await ControllerConfigs.ReadAsync(session, cancellationToken);
                 var config = await configs.ChangeAsync(
                     known =>

@@ -5,7 +5,7 @@ using FlameEdge.Mqtt.Identity;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>identity approve</c>: a certificate for a device that has made its own key.</summary>
+/// <summary><c>identity approve</c>: issues a certificate for a gateway that has made its own key.</summary>
 internal static class IdentityApproveVerb
 {
     public static Command Create(Option<string> folder, Option<double> days)

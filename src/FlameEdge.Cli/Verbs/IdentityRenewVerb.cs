@@ -62,7 +62,7 @@ internal static class IdentityRenewVerb
             return;
         }
 
-        // 'fleet forget' without --folder retires a device at the controllers alone.
+        // Read the controller's configuration, because 'fleet forget' without --folder records a retired gateway only there.
         var topic = BulletinTopic.OfFleet(session.Controller, BulletinKind.Config);
         var config = ControllerConfigs.Of(session, await session.ReadAsync([topic], cancellationToken), topic);
         foreach (var member in waiting)

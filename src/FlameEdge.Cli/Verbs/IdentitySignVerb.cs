@@ -44,7 +44,7 @@ internal static class IdentitySignVerb
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var place = parsed.GetValue(topic)!; // It is required.
+                var place = parsed.GetValue(topic)!; // The option is required.
                 RequireSigned(place);
                 var options = new MqttOptions { CertificateFile = parsed.GetValue(certificate), KeyFile = parsed.GetValue(key) };
                 var credentials = new Credentials(options, TimeProvider.System);

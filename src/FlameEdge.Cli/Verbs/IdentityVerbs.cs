@@ -49,7 +49,7 @@ internal static class IdentityVerbs
         var verb = new Command("init", "Create a certificate authority. An existing one is never overwritten.") { folder };
         verb.SetAction(parsed =>
         {
-            var path = parsed.GetValue(folder)!; // It has a default.
+            var path = parsed.GetValue(folder)!; // The option has a default.
             PrivateAuthority.Create(path, TimeProvider.System);
             parsed.InvocationConfiguration.Output.WriteLine($"an authority in {path}: give ca.pem to every member, keep ca.key here");
             return ExitCode.Ok;
@@ -71,11 +71,11 @@ internal static class IdentityVerbs
         var verb = new Command("issue", "Create the first certificate for a name.") { name, server, hosts, days, folder };
         verb.SetAction(parsed =>
         {
-            var authority = PrivateAuthority.Open(parsed.GetValue(folder)!, TimeProvider.System); // It has a default.
+            var authority = PrivateAuthority.Open(parsed.GetValue(folder)!, TimeProvider.System); // The option has a default.
             Show(
                 parsed,
                 authority.Issue(
-                    new IdentityRequest(parsed.GetValue(name)!) // An argument is required.
+                    new IdentityRequest(parsed.GetValue(name)!) // The argument is required.
                     {
                         IsServer = parsed.GetValue(server),
                         Hosts = parsed.GetValue(hosts) ?? [],
@@ -101,7 +101,7 @@ internal static class IdentityVerbs
         };
         verb.SetAction(parsed =>
         {
-            var authority = PrivateAuthority.Open(parsed.GetValue(folder)!, TimeProvider.System); // It has a default.
+            var authority = PrivateAuthority.Open(parsed.GetValue(folder)!, TimeProvider.System); // The option has a default.
             Show(parsed, authority.Rotate(parsed.GetValue(name)!, TimeSpan.FromDays(parsed.GetValue(days)))); // An argument is required.
             return ExitCode.Ok;
         });
@@ -115,7 +115,8 @@ internal static class IdentityVerbs
         verb.SetAction(parsed =>
         {
             var table = Terminal.Table("name", "for", "serial", "expires", "");
-            foreach (var identity in PrivateAuthority.Open(parsed.GetValue(folder)!, TimeProvider.System).List()) // It has a default.
+            // The option has a default.
+            foreach (var identity in PrivateAuthority.Open(parsed.GetValue(folder)!, TimeProvider.System).List())
             {
                 var state =
                     identity.Expires < TimeProvider.System.GetUtcNow() ? "expired"
@@ -160,8 +161,8 @@ internal static class IdentityVerbs
         verb.SetAction(parsed =>
         {
             var user = parsed.GetValue(name)!;
-            var file = parsed.GetValue(book)!; // An argument is required, the option has a default.
-            new PasswordBook(file).Set(user, FirstLine(parsed.GetValue(secret)!)); // It is required.
+            var file = parsed.GetValue(book)!; // The argument is required, and the option has a default.
+            new PasswordBook(file).Set(user, FirstLine(parsed.GetValue(secret)!)); // The option is required.
             parsed.InvocationConfiguration.Output.WriteLine($"{user} has a password in {file}");
             return ExitCode.Ok;
         });

@@ -11,8 +11,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Cli.Verbs;
 
 /// <summary>
-/// The verbs over jobs that a controller has: <c>job list</c>, <c>watch</c>, <c>logs</c>, <c>pause</c>, <c>resume</c>, <c>stop</c>,
-/// <c>delete</c>, <c>revert</c>.
+/// The verbs that show and control a controller's jobs: <c>job list</c>, <c>watch</c>, <c>logs</c>, <c>pause</c>, <c>resume</c>,
+/// <c>stop</c>, <c>delete</c>, <c>revert</c>.
 /// </summary>
 internal static class JobControlVerbs
 {
@@ -62,7 +62,7 @@ internal static class JobControlVerbs
             async (parsed, cancellationToken) =>
             {
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                var job = new JobId(parsed.GetValue(name)!); // not null: it is required
+                var job = new JobId(parsed.GetValue(name)!); // The argument is required.
                 return await session.StatusAsync(job, cancellationToken) is null
                     ? throw await JobStates.UnknownAsync(session, job.Value, cancellationToken)
                     : await JobWatch.RunAsync(session, job, parsed.InvocationConfiguration, isLog, cancellationToken);
@@ -81,7 +81,7 @@ internal static class JobControlVerbs
             async (parsed, cancellationToken) =>
             {
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                var job = parsed.GetValue(name)!; // not null: it is required
+                var job = parsed.GetValue(name)!; // The argument is required.
                 var output = parsed.InvocationConfiguration.Output;
                 if (await session.AskAsync(new JobId(job), new DesiredJob { State = state }, cancellationToken) is { } status)
                 {

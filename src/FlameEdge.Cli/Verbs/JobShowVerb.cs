@@ -34,7 +34,7 @@ internal static class JobShowVerb
             async (parsed, cancellationToken) =>
             {
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                var job = new JobId(parsed.GetValue(name)!); // not null: it is required
+                var job = new JobId(parsed.GetValue(name)!); // The argument is required.
                 if (await JobList.FindAsync(session, job, cancellationToken) is not var (status, doubt))
                 {
                     throw await JobStates.UnknownAsync(session, job.Value, cancellationToken);

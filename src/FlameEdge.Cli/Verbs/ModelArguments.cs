@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary>The arguments that every verb over a model file shares.</summary>
+/// <summary>The arguments of the verbs that examine a model file.</summary>
 internal sealed class ModelArguments
 {
     private readonly Argument<string> _file = new("FILE") { Description = "an ONNX model for inference" };

@@ -37,7 +37,7 @@ internal static class ModelCheckVerb
                 text => text[..text.LastIndexOf('=')],
                 text => (IReadOnlyList<long>)Sizes(text)!,
                 StringComparer.Ordinal
-            ); // checked above
+            ); // The validator above has checked the sizes, so they are not null.
             var slopes = GradientCheck.Of(arguments.Path(parsed), shapes);
             (arguments.IsJson(parsed) ? (Action<TextWriter, IReadOnlyList<SlopeReport>>)WriteJson : WriteTable)(
                 parsed.InvocationConfiguration.Output,

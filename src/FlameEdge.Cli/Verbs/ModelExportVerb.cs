@@ -40,7 +40,7 @@ internal static class ModelExportVerb
         verb.Add(output);
         verb.SetAction(parsed =>
         {
-            var target = parsed.GetValue(output)!; // required
+            var target = parsed.GetValue(output)!; // The option is required.
             if (arguments.Path(parsed).EndsWith(".onnx", StringComparison.OrdinalIgnoreCase))
             {
                 Write(target, PlainModel.Of(arguments.Path(parsed)));

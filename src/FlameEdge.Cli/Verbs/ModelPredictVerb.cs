@@ -46,9 +46,9 @@ internal static class ModelPredictVerb
         verb.Add(mark);
         verb.SetAction(parsed =>
         {
-            using var predictor = Predictor.Open(parsed.GetValue(model)!); // required
+            using var predictor = Predictor.Open(parsed.GetValue(model)!); // The argument is required.
             var decimalMark = parsed.GetValue(mark)?[0];
-            var file = MeasuredFile.Read(parsed.GetValue(rows)!, predictor.Description, decimalMark); // required
+            var file = MeasuredFile.Read(parsed.GetValue(rows)!, predictor.Description, decimalMark); // The argument is required.
             var prediction = new FilePrediction(predictor, file);
             prediction.Standardize(parsed.GetValue(like), decimalMark);
             var output = parsed.InvocationConfiguration.Output;

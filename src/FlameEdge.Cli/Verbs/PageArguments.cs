@@ -22,8 +22,8 @@ internal sealed class PageArguments
     private readonly Option<string?> _certificate = FileOption("--page-cert-file", "PEM file with the page's certificate, for TLS");
     private readonly Option<string?> _key = FileOption("--page-key-file", "PEM file with the key of that certificate");
 
-    /// <param name="verb">Gets the options.</param>
-    /// <param name="defaultPort">Which port the verb takes by default, for its help.</param>
+    /// <param name="verb">The verb to which the options are added.</param>
+    /// <param name="defaultPort">Describes the verb's default port in the help text.</param>
     public PageArguments(Command verb, string defaultPort)
     {
         _port.Description = $"port of the page; 0 for a free one. By default {defaultPort}";

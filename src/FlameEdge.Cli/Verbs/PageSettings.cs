@@ -3,7 +3,7 @@ using FlameEdge.Mqtt;
 namespace FlameEdge.Cli.Verbs;
 
 /// <summary>The address, password and TLS files of the page.</summary>
-/// <param name="Port">Its port, if the user has chosen one.</param>
+/// <param name="Port">The page's port, if the user has chosen one.</param>
 internal sealed record PageSettings(int? Port)
 {
     public string? Address { get; init; }

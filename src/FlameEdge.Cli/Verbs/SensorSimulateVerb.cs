@@ -58,7 +58,7 @@ internal static class SensorSimulateVerb
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var path = parsed.GetValue(profile)!; // An argument that must be given.
+                var path = parsed.GetValue(profile)!; // The argument is required.
                 var contract = SensorProfile.Read(Directory.Exists(path) ? Path.Combine(path, "profile.json") : path);
                 var lasting = parsed.GetValue(dwell) ?? (contract.Telemetry.IntervalSeconds is null ? MachineDwell : HouseholdDwell);
                 var states = StatesOf(contract, parsed.GetValue(state) ?? []);

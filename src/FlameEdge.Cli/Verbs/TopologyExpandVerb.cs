@@ -10,7 +10,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>topology expand</c>: every worker a job makes, with its dataset, its device and the groups it joins.</summary>
+/// <summary><c>topology expand</c>: lists the workers of a job, each with its dataset, agent and groups.</summary>
 internal static class TopologyExpandVerb
 {
     private const int MaxRows = 200;

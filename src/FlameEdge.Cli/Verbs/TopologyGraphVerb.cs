@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>topology graph</c>: roles and channels as a drawing, with the number of workers on both sides of every group.</summary>
+/// <summary><c>topology graph</c>: draws the roles and channels, with the number of workers on both sides of every group.</summary>
 internal static class TopologyGraphVerb
 {
     /// <summary>A channel with more groups is drawn as one line, with a summary of its groups.</summary>
@@ -32,7 +32,7 @@ internal static class TopologyGraphVerb
 
     private static void Write(TextWriter output, JobPlan plan, bool isDot)
     {
-        // A name may be a keyword of the drawing language, such as 'end'; the prefix keeps it a name.
+        // The prefix 'role-' is needed because a role's name may be a keyword of the drawing language, such as 'end'.
         output.WriteLine(isDot ? $"graph \"{plan.Job.Name}\" {{" : "flowchart BT");
         foreach (var role in plan.Job.Graph.Roles)
         {
@@ -46,7 +46,7 @@ internal static class TopologyGraphVerb
 
         foreach (var channel in plan.Job.Graph.Channels)
         {
-            // Drawn from below to above, whichever way the pair is written.
+            // Draw each channel from the lower role to the upper one, whatever their order in the job file.
             var isDownward = channel.Has(channel.Pair.First, FunctionTags.Distribute);
             var (lower, upper) = isDownward ? (channel.Pair.Second, channel.Pair.First) : channel.Pair;
             foreach (var label in Labels(plan, channel, lower, upper))

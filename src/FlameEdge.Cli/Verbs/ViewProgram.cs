@@ -16,10 +16,9 @@ internal static class ViewProgram
     /// Runs the page's program until it ends or is cancelled. It also ends with this process, because its input closes then.
     /// </summary>
     /// <param name="settings">The program's configuration. Settings without a value are left out.</param>
-    /// <param name="streams">Where its lines go.</param>
-    /// <param name="shown">Gives the line to write for a line of its output, or null to leave it out.</param>
-    /// <param name="cancellationToken">Ends it.</param>
-    /// <returns>Its exit code.</returns>
+    /// <param name="streams">The streams for the program's output and errors.</param>
+    /// <param name="shown">Converts a line of the program's output, or returns null to leave it out.</param>
+    /// <returns>The program's exit code.</returns>
     /// <exception cref="TopologyException">The program is missing, or cannot run on this machine.</exception>
     public static async Task<int> RunAsync(
         IEnumerable<(string Key, string? Value)> settings,
@@ -51,7 +50,7 @@ internal static class ViewProgram
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        using var process = Process.Start(start)!; // Not null without a shell.
+        using var process = Process.Start(start)!; // Start returns null only with UseShellExecute.
         var copied = Task.WhenAll(
             CopyAsync(process.StandardOutput, streams.Output, shown),
             CopyAsync(process.StandardError, streams.Error, static line => line)
@@ -100,7 +99,7 @@ internal static class ViewProgram
         }
     }
 
-    // Line by line, so that a reader gets the address at once.
+    // Copies line by line, so that the page's address appears at once.
     private static async Task CopyAsync(StreamReader from, TextWriter to, Func<string, string?> shown)
     {
         while (await from.ReadLineAsync() is { } line)

@@ -78,7 +78,7 @@ internal sealed class WatchVerb
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // Ctrl+C is its usual end.
+            // Ctrl+C is the normal way to end the command.
         }
     }
 }

@@ -3,13 +3,13 @@ using FlameEdge.Mqtt;
 namespace FlameEdge.Cli.Watching;
 
 /// <summary>A setting for the broker, with its three names.</summary>
-/// <param name="Option">On the command line.</param>
-/// <param name="ClientKey">In <c>flame-edge.json</c>.</param>
-/// <param name="AgentKey">In an agent's configuration.</param>
-/// <param name="Text">Its value.</param>
+/// <param name="Option">The name on the command line.</param>
+/// <param name="ClientKey">The name in <c>flame-edge.json</c>.</param>
+/// <param name="AgentKey">The name in an agent's configuration.</param>
+/// <param name="Text">The setting's value.</param>
 internal sealed record BrokerValue(string Option, string ClientKey, string AgentKey, string Text)
 {
-    /// <summary>The address, and all other settings that differ from their defaults. Paths are full ones.</summary>
+    /// <summary>Returns the broker's address, and all other settings that differ from their defaults. Paths are absolute.</summary>
     public static IEnumerable<BrokerValue> Of(MqttOptions mqtt)
     {
         var usual = new MqttOptions();

@@ -5,7 +5,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>Decides whether a gateway may start a controller. A new one replaces the present one, and does not know its jobs.</summary>
+/// <summary>
+/// Decides whether a gateway may start a controller. A new controller would replace the present one without knowing its jobs.
+/// </summary>
 /// <param name="notices">The retained births and job states, and the heartbeat of <paramref name="usual"/>.</param>
 /// <param name="usual">The name under which gateways run the controller.</param>
 internal sealed class ControllerChoice(IReadOnlyList<Bulletin> notices, AgentId usual)
@@ -16,7 +18,7 @@ internal sealed class ControllerChoice(IReadOnlyList<Bulletin> notices, AgentId 
     public bool MayBeAlive =>
         OfKind(BulletinKind.Alive).Any(static notice => PresenceJson.ReadAlive(notice.Json.Span) is { State: AliveNote.Online });
 
-    /// <summary>Why this gateway starts no controller; null if it does.</summary>
+    /// <summary>Returns the reason why this gateway must not start a controller; null if it may start one.</summary>
     /// <param name="isAnswering">True if a controller has just answered.</param>
     /// <param name="hasJobs">True if this gateway has run the controller before, and keeps jobs.</param>
     public string? Obstacle(bool isAnswering, bool hasJobs)

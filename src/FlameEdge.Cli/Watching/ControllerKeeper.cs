@@ -12,10 +12,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Cli.Watching;
 
 /// <summary>Runs the fleet's controller on this gateway, unless another one runs or has the jobs.</summary>
-/// <param name="folder">Has the controller's state.</param>
+/// <param name="folder">The folder with the controller's state.</param>
 /// <param name="mqtt">The broker and the login.</param>
-/// <param name="screen">Gets a line when the answer changes.</param>
-/// <param name="time">The clock.</param>
+/// <param name="screen">Shows a line when the controller starts here, or when the reason against it changes.</param>
 internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
 {
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromMinutes(1);

@@ -6,21 +6,21 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Cli.Watching;
 
 /// <summary>
-/// Chooses one of the gateways that want to start a controller at the same time, as after a power cut.
-/// Two controllers of one name would disconnect each other for many seconds.
+/// Chooses one of the gateways that want to start a controller at the same time, as after a power cut. Two controllers of one name would
+/// disconnect each other for many seconds.
 /// </summary>
-/// <param name="bulletin">The broker.</param>
-/// <param name="self">This candidate. The one whose name comes first in the alphabet wins.</param>
-/// <param name="time">The clock.</param>
+/// <param name="self">The name of this candidate. The name that comes first in the alphabet wins.</param>
 internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvider time)
 {
-    /// <summary>Longer than a winner needs to connect its controller, so that a later candidate then finds it.</summary>
+    /// <summary>
+    /// The duration of a vote. It is longer than a winner needs to connect its controller, so a later candidate finds that controller.
+    /// </summary>
     public static readonly TimeSpan Length = TimeSpan.FromSeconds(3);
 
     private const string Candidate = "candidate";
     private static readonly TimeSpan s_repeat = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>True if no candidate with an earlier name has appeared in the time.</summary>
+    /// <summary>True if no candidate with an alphabetically earlier name appears during the vote.</summary>
     public async Task<bool> WinsAsync(CancellationToken cancellationToken) =>
         !await Deadline.TryAsync(
             Length,

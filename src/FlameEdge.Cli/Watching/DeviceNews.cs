@@ -8,7 +8,9 @@ internal sealed class DeviceNews
 {
     private readonly Dictionary<DeviceId, DeviceReading> _last = [];
 
-    /// <summary>Returns a line for each change of a device. A text in which only the minutes have grown is no change.</summary>
+    /// <summary>
+    /// Returns a line for each change of a device. An alarm does not count as changed if only the duration in its text has grown.
+    /// </summary>
     public IEnumerable<string> Of(DeviceReading device)
     {
         var isKnown = _last.Remove(device.Id, out var before);

@@ -4,12 +4,10 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>Writes what a search finds into the agent's settings: first before the agent starts, then for slow senders.</summary>
-/// <param name="search">Listens at the broker.</param>
-/// <param name="file">The settings.</param>
+/// <summary>
+/// Adds the sensors that a search finds to the agent's settings. Sensors that send rarely are added while the agent runs.
+/// </summary>
 /// <param name="listen">The time to listen before the first proposal.</param>
-/// <param name="screen">Gets the table and the lines.</param>
-/// <param name="time">The clock.</param>
 internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSpan listen, WatchScreen screen, TimeProvider time)
 {
     private static readonly TimeSpan s_slowest = TimeSpan.FromMinutes(15);
@@ -32,8 +30,7 @@ internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSp
     }
 
     /// <summary>Adds further datasets for 15 minutes, ends the search, and waits until it is cancelled.</summary>
-    /// <param name="changed">Gets the configuration after each addition.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="changed">Receives the configuration after each addition.</param>
     public async Task AddSlowSendersAsync(Action<AgentConfiguration> changed, CancellationToken cancellationToken)
     {
         for (var waited = TimeSpan.Zero; waited < s_slowest; waited += s_checkInterval)

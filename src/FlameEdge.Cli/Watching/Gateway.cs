@@ -11,10 +11,8 @@ namespace FlameEdge.Cli.Watching;
 /// <summary>
 /// Runs the other parts of <c>watch</c> beside the agent: the page, the controller, and the lines about the agent's devices.
 /// </summary>
-/// <param name="folder">Has the controller's state.</param>
+/// <param name="folder">The folder with the controller's state.</param>
 /// <param name="mqtt">The broker and the login.</param>
-/// <param name="screen">Gets the lines.</param>
-/// <param name="time">The clock.</param>
 internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);

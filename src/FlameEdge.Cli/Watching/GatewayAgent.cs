@@ -16,8 +16,7 @@ internal sealed class GatewayAgent : IDisposable
 
     /// <param name="parts">The program's engines and roles.</param>
     /// <param name="configuration">A configuration without faults.</param>
-    /// <param name="error">Gets the agent's log.</param>
-    /// <param name="time">The clock.</param>
+    /// <param name="error">Receives the agent's log.</param>
     public GatewayAgent(HostParts parts, AgentConfiguration configuration, TextWriter error, TimeProvider time)
     {
         var settings = configuration.Settings;
@@ -34,7 +33,7 @@ internal sealed class GatewayAgent : IDisposable
     /// <summary>Runs until cancelled.</summary>
     public Task RunAsync(CancellationToken cancellationToken) => Task.Run(() => _service.RunAsync(cancellationToken), cancellationToken);
 
-    /// <summary>Gives the running agent further datasets. It keeps the windows of those that it has.</summary>
+    /// <summary>Adds datasets to the running agent. The agent keeps the windows of its existing datasets.</summary>
     public void Change(AgentConfiguration configuration) => _service.Change(configuration);
 
     /// <inheritdoc/>

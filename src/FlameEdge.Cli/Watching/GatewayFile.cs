@@ -40,8 +40,8 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
             }
         );
 
-    /// <summary>The configuration of the agent: the file, its drop-ins and the broker.</summary>
-    /// <exception cref="TopologyException">It has mistakes.</exception>
+    /// <summary>Reads the agent's configuration from the file, its drop-ins and the broker options.</summary>
+    /// <exception cref="TopologyException">The configuration has mistakes.</exception>
     public AgentConfiguration Read()
     {
         var configuration = new ConfigSources
@@ -54,8 +54,8 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
         return configuration.Faults is { Count: > 0 } faults ? throw new TopologyException(string.Join("; ", faults)) : configuration;
     }
 
-    /// <summary>The file as it is written.</summary>
-    /// <exception cref="TopologyException">It is no JSON object.</exception>
+    /// <summary>Reads the file alone, without drop-ins.</summary>
+    /// <exception cref="TopologyException">The file is not a JSON object.</exception>
     public JsonObject ReadJson()
     {
         try
@@ -86,7 +86,7 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
                 settings[name] = settings[name] is { } lone ? new JsonArray(lone.DeepClone()) : [];
             }
 
-            settings[name]!.AsArray().Add(item.DeepClone()); // Not null: it was just set.
+            settings[name]!.AsArray().Add(item.DeepClone()); // The list exists or was just created, so it is not null.
         }
 
         Write(settings);

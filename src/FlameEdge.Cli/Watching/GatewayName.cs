@@ -9,7 +9,9 @@ internal static class GatewayName
     // Room for a dash and a number.
     private const int LongestStem = SafeName.MaxLength - 6;
 
-    /// <summary>The name that the user gave, else the machine's, with a number if the fleet has it already.</summary>
+    /// <summary>
+    /// Returns the name that the user gave, or else the host name. A number is appended if an agent already has that host name.
+    /// </summary>
     /// <param name="given">The value of <c>--name</c>.</param>
     /// <param name="machine">The host name.</param>
     /// <param name="fleet">The agents at the broker, each with whether it is connected.</param>

@@ -10,9 +10,6 @@ namespace FlameEdge.Cli.Watching;
 
 /// <summary><c>watch</c>: finds sensors, writes the settings, and runs the agent with its page and a controller.</summary>
 /// <param name="parts">The program's engines and roles.</param>
-/// <param name="request">What the user asks for.</param>
-/// <param name="screen">Gets the lines.</param>
-/// <param name="time">The clock.</param>
 internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchScreen screen, TimeProvider time)
 {
     /// <summary>Runs until cancelled.</summary>

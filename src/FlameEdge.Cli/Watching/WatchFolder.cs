@@ -1,7 +1,7 @@
 namespace FlameEdge.Cli.Watching;
 
 /// <summary>The folder in which <c>watch</c> and <c>learn</c> keep their files.</summary>
-/// <param name="Root">Its path.</param>
+/// <param name="Root">The folder's path.</param>
 internal sealed record WatchFolder(string Root)
 {
     private const string Name = "flame-edge";
@@ -20,7 +20,7 @@ internal sealed record WatchFolder(string Root)
     /// <summary>The controller's state.</summary>
     public string Controller => Path.Combine(Root, "controller");
 
-    /// <summary>The address of the webhook.</summary>
+    /// <summary>The file with the address of the webhook.</summary>
     public string NotifyFile => Path.Combine(Root, "notify-url");
 
     /// <summary>The settings of the tool's other commands. They lie beside the folder, where these commands look for them.</summary>

@@ -15,7 +15,7 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
     private static readonly string[] s_page = ["--port", "--address", "--page-password-file", "--page-cert-file", "--page-key-file"];
     private static readonly string[] s_running = [.. s_search, .. s_page, "--notify", "--again"];
 
-    /// <exception cref="TopologyException">An option does not belong to the others.</exception>
+    /// <exception cref="TopologyException">The options cannot be combined.</exception>
     public void Check(ParseResult parsed, IReadOnlyList<string> filters)
     {
         (string Flag, IReadOnlyList<string> Options)[] modes =

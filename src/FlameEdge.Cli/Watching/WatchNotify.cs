@@ -6,15 +6,13 @@ using FlameEdge.State;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary><c>watch --notify</c>: stores the address of a webhook, and tries it.</summary>
-/// <param name="folder">Gets the file with the address.</param>
+/// <summary><c>watch --notify</c>: stores the address of a webhook, and sends a test message.</summary>
+/// <param name="folder">The folder for the file with the address.</param>
 /// <param name="file">The agent's settings, which name that file.</param>
-/// <param name="screen">Gets the outcome.</param>
-/// <param name="time">The clock.</param>
 internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScreen screen, TimeProvider time)
 {
-    /// <summary>Reads the option. Its error does not quote the address, which is a secret.</summary>
-    /// <exception cref="TopologyException">It is no address.</exception>
+    /// <summary>Parses the webhook's address. The error message does not quote the address, which is a secret.</summary>
+    /// <exception cref="TopologyException">The text is not a valid address.</exception>
     public static Uri AddressOf(string text) =>
         WebhookAddress.TryParse(text, out var address)
             ? address
@@ -29,7 +27,7 @@ internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScr
         var isKnown = WebhookAddress.TryRead(folder.NotifyFile, out var known, out _) && known.AbsoluteUri == address.AbsoluteUri;
         if (!isKnown)
         {
-            // From here on, only its owner can read a file that this process writes.
+            // From here on, this process creates files that only their owner can read.
             PrivateFiles.Keep(settings.State, settings.DataFolder);
             DurableFile.Write(folder.NotifyFile, new(Encoding.UTF8.GetBytes($"{address.OriginalString}\n")));
         }

@@ -7,7 +7,7 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>The page beside the agent. If it cannot run, the agent goes on.</summary>
+/// <summary>Runs the web page beside the agent. If the page fails, the agent keeps running.</summary>
 internal static class WatchPage
 {
     public const int UsualPort = 8080;

@@ -3,11 +3,11 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>What a user asks of <c>watch</c>.</summary>
+/// <summary>The options of one run of <c>watch</c>.</summary>
 /// <param name="Mqtt">The broker and the login.</param>
 /// <param name="Filters">The topics to search; empty for all.</param>
 /// <param name="Listen">How long the search takes before the agent starts.</param>
-/// <param name="Page">Where the page is served.</param>
+/// <param name="Page">The address, password and TLS files of the page.</param>
 internal sealed record WatchRequest(MqttOptions Mqtt, IReadOnlyList<string> Filters, TimeSpan Listen, PageSettings Page)
 {
     public WatchFolder Folder { get; init; } = WatchFolder.Here;

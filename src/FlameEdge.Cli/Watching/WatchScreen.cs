@@ -4,21 +4,19 @@ using FlameEdge.Cli.Live;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>The lines of <c>watch</c>. Safe for many threads.</summary>
-/// <param name="streams">Where they go.</param>
-/// <param name="time">The clock.</param>
+/// <summary>Writes the console output of <c>watch</c>. Thread-safe.</summary>
 internal sealed class WatchScreen(InvocationConfiguration streams, TimeProvider time)
 {
     private readonly Lock _gate = new();
 
     public InvocationConfiguration Streams => streams;
 
-    /// <summary>For logs.</summary>
+    /// <summary>The stream for logs and warnings.</summary>
     public TextWriter Error => streams.Error;
 
     public void Line(string text = "") => Write(output => output.WriteLine(text));
 
-    /// <summary>A line with the time of day.</summary>
+    /// <summary>Writes a line that begins with the time of day.</summary>
     public void News(string text) => Line($"{time.GetLocalNow().ToString("HH:mm:ss", CultureInfo.InvariantCulture)}  {PlainText.Of(text)}");
 
     public void Warn(string text)

@@ -13,8 +13,8 @@ public sealed record AccessList(IReadOnlyList<UserAccess> Users)
     public UserAccess? Find(string user) => Users.FirstOrDefault(entry => entry.User == user);
 
     /// <summary>Refuses filters that a broker would reject, or read as other filters.</summary>
-    /// <param name="product">The broker.</param>
-    /// <param name="problem">Why this broker cannot have a filter; null if it can.</param>
+    /// <param name="product">The name of the broker product.</param>
+    /// <param name="problem">Returns the reason why this product cannot use a filter; null if it can.</param>
     /// <exception cref="TopologyException">There is such a filter.</exception>
     internal void RequireFilters(string product, Func<string, string?> problem)
     {

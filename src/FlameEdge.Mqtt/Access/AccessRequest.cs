@@ -32,7 +32,7 @@ public sealed record AccessRequest
     /// </summary>
     public bool AnyJob { get; init; }
 
-    /// <summary>Topics agents learn from, with <c>%u</c> for the agent's own name.</summary>
+    /// <summary>The sensor topics that agents may read, with <c>%u</c> for the agent's own name.</summary>
     public IReadOnlyList<string> Telemetry { get; init; } = [];
 
     /// <summary>The discovery prefix of Home Assistant, under which agents announce their devices.</summary>

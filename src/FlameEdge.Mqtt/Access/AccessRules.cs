@@ -82,9 +82,9 @@ public static class AccessRules
                 .. s_clearedNotices.Select(notice => $"{prefix}/fleet/+/{notice}"),
                 .. s_jobNotices.Select(notice => $"{prefix}/job/+/+/{notice}"),
                 $"{prefix}/data/+/spec/default/{name}/+/+",
-                // It clears the presence of workers whose agent was lost.
+                // A controller clears the presence of workers whose agent was lost.
                 $"{prefix}/here/+/+/+/+/+",
-                // It also clears the sensor messages of a forgotten agent.
+                // A controller also clears the live messages of a retired agent.
                 $"{prefix}/live/#",
                 .. Announcements(discovery),
             ],

@@ -3,7 +3,7 @@ namespace FlameEdge.Mqtt.Access;
 /// <summary>The broker products for which rights can be written.</summary>
 public static class AccessWriters
 {
-    /// <summary>All of them, by name.</summary>
+    /// <summary>The writers of all products, by product name.</summary>
     public static IReadOnlyDictionary<string, IAccessWriter> All { get; } =
         new IAccessWriter[]
         {

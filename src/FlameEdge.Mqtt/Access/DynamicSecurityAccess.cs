@@ -9,7 +9,7 @@ namespace FlameEdge.Mqtt.Access;
 /// </summary>
 public sealed class DynamicSecurityAccess : IAccessWriter
 {
-    /// <summary>The topic the plugin takes commands on.</summary>
+    /// <summary>The topic on which the plugin receives commands.</summary>
     public const string CommandTopic = "$CONTROL/dynamic-security/v1";
 
     /// <summary>The topic on which the plugin answers.</summary>

@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt.Access;
 /// <summary>Parses the answers of mosquitto's dynamic security plugin.</summary>
 internal static class DynamicSecurityReading
 {
-    /// <summary>What was refused, one line each.</summary>
+    /// <summary>Returns the refused commands, one line each.</summary>
     /// <param name="answer">The plugin's answer.</param>
     /// <param name="harmless">The end of an error text that means that there was nothing to do.</param>
     public static List<string> Refusals(byte[] answer, string harmless) =>
@@ -44,9 +44,8 @@ internal static class DynamicSecurityReading
         ];
 
     /// <summary>The rights that a role grants; null if FlameEdge did not create the role.</summary>
-    /// <param name="role">The role.</param>
     /// <param name="clients">All clients, by their names.</param>
-    /// <param name="shared">The roles that others have too.</param>
+    /// <param name="shared">The roles that groups or other clients have too.</param>
     public static HeldAccess? Of(JsonElement role, IReadOnlyDictionary<string, JsonElement> clients, IReadOnlySet<string?> shared) =>
         Reading(() =>
         {
@@ -101,7 +100,7 @@ internal static class DynamicSecurityReading
             };
         });
 
-    /// <summary>Whether FlameEdge gives rules of this form.</summary>
+    /// <summary>True if FlameEdge writes rules of this form.</summary>
     private static bool IsOurs(string? type, string topic, bool isAllowed) =>
         isAllowed
         && (type is "publishClientSend" or "publishClientReceive" or "subscribePattern" || (type == "unsubscribePattern" && topic == "#"));

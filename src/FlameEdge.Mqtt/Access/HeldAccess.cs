@@ -1,7 +1,7 @@
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>A user's present rights at a running broker.</summary>
-/// <param name="Access">Its rights.</param>
+/// <param name="Access">The user's name and topic filters.</param>
 /// <param name="IsComplete">True if the broker has the user exactly in the form that FlameEdge writes, with nothing else.</param>
 /// <param name="Obstacle">Why FlameEdge does not delete the user, and what the owner can do; null if it can be deleted.</param>
 internal sealed record HeldAccess(UserAccess Access, bool IsComplete, string? Obstacle)

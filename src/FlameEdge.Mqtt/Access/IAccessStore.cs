@@ -8,14 +8,13 @@ internal interface IAccessStore : IAsyncDisposable
 
     /// <summary>Reads the rights of this fleet's users: the listed ones, and those that FlameEdge created earlier.</summary>
     /// <param name="list">The rights that are wanted.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     Task<IReadOnlyList<HeldAccess>> ReadAsync(AccessList list, CancellationToken cancellationToken);
 
     /// <summary>Creates missing users, and gives each user exactly these rights.</summary>
-    /// <returns>What was refused, one line each.</returns>
+    /// <returns>The refused requests, one line each.</returns>
     Task<IReadOnlyList<string>> GiveAsync(IReadOnlyList<UserAccess> users, CancellationToken cancellationToken);
 
     /// <summary>Deletes users with all their rights.</summary>
-    /// <returns>What was refused, one line each.</returns>
+    /// <returns>The refused requests, one line each.</returns>
     Task<IReadOnlyList<string>> DeleteAsync(IReadOnlyList<string> users, CancellationToken cancellationToken);
 }

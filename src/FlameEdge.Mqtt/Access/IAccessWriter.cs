@@ -6,7 +6,7 @@ public interface IAccessWriter
     /// <summary>The product's name, as <c>--broker-type</c> takes it.</summary>
     string Product { get; }
 
-    /// <summary>What to do with the text, in one line.</summary>
+    /// <summary>One line that explains how to install the written rights at the broker.</summary>
     string Advice { get; }
 
     /// <summary>Returns the rights in the product's format, ending with a line break.</summary>

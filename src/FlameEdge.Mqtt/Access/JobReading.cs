@@ -26,7 +26,7 @@ internal static class JobReading
             .SelectMany(worker => worker.Groups.Select(place => (Channel: place.Key.Value, Group: place.Value.Value, Worker: worker)));
         foreach (var place in seats.GroupBy(seat => (seat.Channel, seat.Group), seat => seat.Worker).OrderBy(place => place.Key))
         {
-            // The controller numbers the workers of a growing role as devices join, and makes groups from their labels.
+            // The controller numbers the workers of a growing role as gateways join, and makes groups from their tags.
             var grows = place.Any(worker => growing.Contains(worker.Role));
             var channel = place.Key.Channel;
             var group = grows && place.Key.Group == DatasetLabels.AnyGroup ? "+" : place.Key.Group;
@@ -46,7 +46,7 @@ internal static class JobReading
     public static IEnumerable<string> OfAny(string prefix) =>
         [$"{prefix}/job/+/+/state", $"{prefix}/here/+/+/+/+/+", $"{prefix}/data/+/+/+/+/+/+"];
 
-    // A plan has one worker for all devices of an onBoard entry, and one for all groups that their labels will make.
+    // In a plan, one worker represents all gateways of an onBoard entry. Another represents all groups that their tags will make.
     private static bool IsForManyDevices(JobPlan plan, WorkerPlan worker) =>
         (worker.Dataset is { } dataset && plan.Job.Datasets.GetValueOrDefault(dataset)?.OnBoard is not null)
         || (

@@ -3,7 +3,10 @@ using System.Text.RegularExpressions;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>RabbitMQ's topic permissions, as a script of its tool: one expression for writing and one for reading per user.</summary>
+/// <summary>
+/// Writes RabbitMQ's topic permissions as a <c>rabbitmqctl</c> script. Each user gets one regular expression for writing and one for
+/// reading.
+/// </summary>
 internal sealed partial class RabbitMqAccess : IAccessWriter
 {
     /// <summary>The exchange to which the MQTT plugin publishes.</summary>

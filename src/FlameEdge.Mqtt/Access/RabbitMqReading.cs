@@ -8,7 +8,7 @@ internal static class RabbitMqReading
 {
     private const string Host = "/";
 
-    /// <summary>The users listed, and those that hold rights as FlameEdge gives them under this prefix.</summary>
+    /// <summary>Returns the rights of the listed users, and of other users that FlameEdge has set up for this prefix.</summary>
     public static IReadOnlyList<HeldAccess> Of(
         JsonDocument users,
         JsonDocument permissions,

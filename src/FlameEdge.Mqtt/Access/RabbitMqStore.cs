@@ -7,7 +7,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>The rights in a RabbitMQ node, over its management plugin, on the virtual host <c>/</c>.</summary>
+/// <summary>Reads and changes the rights on the virtual host <c>/</c> of a RabbitMQ node, through its management plugin.</summary>
 internal sealed class RabbitMqStore : IAccessStore
 {
     private readonly MqttOptions _options;
@@ -23,7 +23,7 @@ internal sealed class RabbitMqStore : IAccessStore
 
     public string? Notice => null;
 
-    /// <summary>Prepares requests; the first one connects.</summary>
+    /// <summary>Creates the store. It connects only at its first request.</summary>
     /// <exception cref="ChannelException">The administrator's password or the trusted authorities cannot be read.</exception>
     public static RabbitMqStore Connect(MqttOptions options, string administrator)
     {

@@ -41,7 +41,7 @@ internal static class RetiredUser
     private static string? Without(string text, Predicate<string> begins, Predicate<string> ends) =>
         Split(text, begins, ends) is { Part.Count: > 0 } split ? $"{string.Join('\n', split.Others).TrimEnd('\n')}\n" : null;
 
-    // From each line that begins the user's part to the next that begins another's.
+    // A user's part runs from a line that begins it up to the line that begins another user's part.
     private static (List<string> Part, List<string> Others) Split(string text, Predicate<string> begins, Predicate<string> ends)
     {
         var part = new List<string>();

@@ -4,10 +4,12 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>Tries one write that the fleet's rights forbid. It is not retained, and no program acts on its topic.</summary>
+/// <summary>Publishes one message that the fleet's rights forbid. The message is not retained, and no program acts on its topic.</summary>
 internal static class RightsProbe
 {
-    /// <summary>The topic. No member's name has an underscore, and operators may read all of <c>fleet</c>.</summary>
+    /// <summary>
+    /// The forbidden topic. No member's name has an underscore, so no member owns it, but operators may read all of <c>fleet</c>.
+    /// </summary>
     public static string Topic(string prefix) => $"{prefix}/fleet/no_member/probe/rights";
 
     /// <summary>True if the broker refuses or drops the message, false if it delivers it, null if the test had no result.</summary>
@@ -53,7 +55,7 @@ internal static class RightsProbe
         var refusals = await client.Connection.TrySubscribeAsync([forbidden, own], cancellationToken);
         try
         {
-            // MQTT 3.1.1 acknowledges what it drops. When the second message is back, the first one would be back too.
+            // MQTT 3.1.1 also acknowledges dropped messages. If the second message comes back without the first, the first was dropped.
             await client.PublishAsync(forbidden, "doctor").WaitAsync(cancellationToken);
             await client.PublishAsync(own, "doctor").WaitAsync(cancellationToken);
         }

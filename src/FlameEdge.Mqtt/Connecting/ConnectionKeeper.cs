@@ -9,15 +9,12 @@ using Polly.Retry;
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Connects a client, and connects it again whenever the connection is lost.</summary>
-/// <param name="clientId">The MQTT client id.</param>
 /// <param name="options">The broker and the timeouts.</param>
 /// <param name="name">Detects other clients with the agent's name.</param>
 /// <param name="connector">Makes the connections.</param>
 /// <param name="current">The connection in use.</param>
 /// <param name="refusedTopics">Cleared after a loss, because the rights may have changed.</param>
-/// <param name="time">The clock of retries.</param>
-/// <param name="logger">Where losses and returns are logged.</param>
-/// <param name="tasks">Owns the reconnecting. Stopping it closes the connection for good.</param>
+/// <param name="tasks">Runs the reconnect loop. Stopping the group closes the connection permanently.</param>
 internal sealed partial class ConnectionKeeper(
     string clientId,
     MqttOptions options,
@@ -40,7 +37,7 @@ internal sealed partial class ConnectionKeeper(
     private long _failures;
     private long _nextLogged = 1;
 
-    /// <summary>The last time a connection was lost; null for never.</summary>
+    /// <summary>The last loss of a connection; null if none was lost.</summary>
     public ConnectionLoss? LastLoss { get; private set; }
 
     /// <summary>Why the last attempt to connect again failed; null if it succeeded.</summary>
@@ -119,7 +116,7 @@ internal sealed partial class ConnectionKeeper(
 
             if (!connection.Lost.IsCancellationRequested)
             {
-                // The program has left this node.
+                // The program has moved to another node of the cluster.
                 await connection.CloseAsync(s_leaving);
             }
 

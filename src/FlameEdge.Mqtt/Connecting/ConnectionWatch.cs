@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt.Connecting;
 /// Called whenever a message, a part of one or an acknowledgement arrives. Answers to pings do not count, because they show no progress of
 /// messages.
 /// </param>
-/// <param name="time">The clock that large packets are timed by.</param>
+/// <param name="time">The clock that times large packets.</param>
 internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
 {
     /// <summary>The checks in one keep-alive period. The connection ends if the broker is silent for two periods.</summary>
@@ -39,41 +39,41 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     /// <summary>The time from the first to the last byte of the last large packet.</summary>
     public TimeSpan PacketTime { get; private set; }
 
-    /// <summary>When bytes last came from the broker, answers to pings included (a timestamp).</summary>
+    /// <summary>The timestamp of the last bytes from the broker, including answers to pings.</summary>
     public long ReceivedAt => Interlocked.Read(ref _receivedAt);
 
     /// <summary>The time between two checks.</summary>
     public TimeSpan CheckInterval => (KeepAlive > TimeSpan.Zero ? KeepAlive : s_withoutKeepAlive) / ChecksPerPeriod;
 
-    /// <summary>Bytes have come from the broker.</summary>
+    /// <summary>Records that bytes have arrived from the broker.</summary>
     public void RecordReceived()
     {
         Volatile.Write(ref _checksSinceReceived, 0);
         Interlocked.Exchange(ref _receivedAt, time.GetTimestamp());
     }
 
-    /// <summary>A large packet begins.</summary>
+    /// <summary>Records that a large packet begins to arrive.</summary>
     public void BeginsLarge()
     {
         _largeSince = time.GetTimestamp();
         IsReceiving = true;
     }
 
-    /// <summary>A large packet has ended, or its connection has.</summary>
+    /// <summary>Records that a large packet is complete, or that its connection has ended.</summary>
     public void EndsLarge()
     {
         PacketTime = time.GetElapsedTime(_largeSince);
         IsReceiving = false;
     }
 
-    /// <summary>A message has come, or a part of one.</summary>
+    /// <summary>Records that a message or a part of one has arrived.</summary>
     public void Progressed()
     {
         RecordReceived();
         progressed();
     }
 
-    /// <summary>A packet has been written; 0 for one that is not acknowledged.</summary>
+    /// <summary>Records that a packet was written. The identifier is 0 for a packet that needs no acknowledgement.</summary>
     public void Wrote(ushort identifier)
     {
         Volatile.Write(ref _checksSinceSent, 0);
@@ -87,7 +87,7 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
         }
     }
 
-    /// <summary>A packet is about to be written; 0 for one that is not acknowledged.</summary>
+    /// <summary>Records that a packet is about to be written. The identifier is 0 for a packet that needs no acknowledgement.</summary>
     public void Writes(ushort identifier)
     {
         if (identifier == 0)
@@ -102,7 +102,7 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
         }
     }
 
-    /// <summary>A packet has been acknowledged.</summary>
+    /// <summary>Records that the broker has acknowledged a packet.</summary>
     public void Answered(ushort identifier)
     {
         lock (_gate)

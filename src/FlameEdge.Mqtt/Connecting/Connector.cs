@@ -5,12 +5,10 @@ using MQTTnet.Formatter;
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Makes the connections of one client, with the version of MQTT that the broker accepts.</summary>
-/// <param name="clientId">The MQTT client id.</param>
 /// <param name="options">The broker and the connection settings.</param>
 /// <param name="configure">Makes the options of the n-th connection in a version of MQTT.</param>
 /// <param name="create">Makes the n-th connection, not connected yet.</param>
-/// <param name="prepare">What a new connection does before it counts as connected.</param>
-/// <param name="logger">Where a change of version is logged.</param>
+/// <param name="prepare">Runs on a new connection before it counts as connected.</param>
 internal sealed partial class Connector(
     string clientId,
     MqttOptions options,
@@ -42,8 +40,7 @@ internal sealed partial class Connector(
     }
 
     /// <summary>Connects with the version the broker is known to accept, or finds out which one it is.</summary>
-    /// <param name="failed">Called with what went wrong in each attempt.</param>
-    /// <param name="cancellationToken">Ends the attempt.</param>
+    /// <param name="failed">Called with the error of each failed attempt.</param>
     public async Task<MqttConnection> ConnectAsync(Action<Exception> failed, CancellationToken cancellationToken)
     {
         if (_misses++ > 0)

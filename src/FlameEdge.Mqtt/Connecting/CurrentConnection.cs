@@ -22,7 +22,7 @@ internal sealed class CurrentConnection(TimeProvider time)
     /// <summary>The connection, or the last one while there is none; null before the first.</summary>
     public MqttConnection? Last { get; private set; }
 
-    /// <summary>When a connection last came or went (a timestamp).</summary>
+    /// <summary>The timestamp at which a connection was last set or withdrawn.</summary>
     public long ChangedAt { get; private set; } = time.GetTimestamp();
 
     /// <summary>Waits for a usable connection.</summary>

@@ -32,7 +32,7 @@ internal sealed class LineSpeed(TimeProvider time)
     /// <summary>How long the broker last took to acknowledge a small packet.</summary>
     public TimeSpan RoundTrip { get; private set; }
 
-    /// <summary>A packet is about to be written.</summary>
+    /// <summary>Records that a packet is about to be written.</summary>
     public void Sends()
     {
         lock (_gate)
@@ -44,7 +44,7 @@ internal sealed class LineSpeed(TimeProvider time)
         }
     }
 
-    /// <summary>A packet is no longer under way.</summary>
+    /// <summary>Records that a packet was acknowledged or has failed.</summary>
     /// <param name="bytes">The packet's size; 0 if it was not acknowledged.</param>
     public void Done(long bytes)
     {

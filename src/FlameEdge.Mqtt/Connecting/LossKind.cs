@@ -9,6 +9,6 @@ internal enum LossKind
     /// <summary>The broker ended the connection, perhaps for all clients at once.</summary>
     Broker,
 
-    /// <summary>The broker gave our name to another client.</summary>
+    /// <summary>Another client has connected with the same client id.</summary>
     NameTaken,
 }

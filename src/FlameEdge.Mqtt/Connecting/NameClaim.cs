@@ -29,7 +29,7 @@ internal sealed class NameClaim(TimeProvider time)
         }
     }
 
-    /// <summary>The broker shows another session as online under this name.</summary>
+    /// <summary>Records that the broker shows another session as online under this name.</summary>
     public void SawOther()
     {
         lock (_gate)
@@ -38,10 +38,10 @@ internal sealed class NameClaim(TimeProvider time)
         }
     }
 
-    /// <summary>Whether a connection was lost to another client of the same name.</summary>
-    /// <param name="kind">How it ended.</param>
-    /// <param name="opened">When it was opened.</param>
-    /// <param name="lostBefore">When the one before it was lost; null for none.</param>
+    /// <summary>True if a connection was lost because another client uses the same name.</summary>
+    /// <param name="kind">How the connection ended.</param>
+    /// <param name="opened">The timestamp at which the connection was opened.</param>
+    /// <param name="lostBefore">The timestamp of the previous loss; null if there was none.</param>
     public bool IsLostToOther(LossKind kind, long opened, long? lostBefore)
     {
         lock (_gate)

@@ -4,7 +4,7 @@ namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>The size of messages that a broker accepts, learned from its refusals. Thread-safe.</summary>
 /// <remarks>AWS IoT Core announces packets of 149 504 bytes, and refuses payloads above 131 072.</remarks>
-/// <param name="lowered">Gets the refused size and the new limit, in bytes.</param>
+/// <param name="lowered">Called with the refused size and the new limit, in bytes.</param>
 internal sealed class PacketLimit(Action<int, int> lowered)
 {
     // Headers of transfers and the agents' own messages need this much.
@@ -20,7 +20,7 @@ internal sealed class PacketLimit(Action<int, int> lowered)
     /// </summary>
     public int Bytes => _refusedBytes is var refused and < int.MaxValue ? 1 << BitOperations.Log2((uint)refused - 1) : int.MaxValue;
 
-    /// <summary>The broker has refused a payload of this size as too large.</summary>
+    /// <summary>Records that the broker has refused a payload of this size as too large.</summary>
     public void Refuse(long bytes)
     {
         lock (_gate)

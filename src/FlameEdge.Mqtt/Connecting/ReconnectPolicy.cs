@@ -3,7 +3,7 @@ namespace FlameEdge.Mqtt.Connecting;
 /// <summary>
 /// Computes the pause before a reconnect. Random pauses spread out the clients that a broker's restart disconnected together.
 /// </summary>
-/// <remarks>For one connection. Pure: it reads no clock, and its randomness has a seed.</remarks>
+/// <remarks>Each connection has its own instance. It reads no clock, and its random numbers have a seed.</remarks>
 /// <param name="first">The first pause while a program starts; doubled each time.</param>
 /// <param name="atMost">The longest pause while a program starts.</param>
 /// <param name="isSet">True if the user has set both pauses. They then apply to every reconnect.</param>
@@ -27,10 +27,12 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     private int _attempts;
     private int _quickUsed;
 
-    /// <summary>Number of addresses. A pause that doubles does so once in each pass.</summary>
+    /// <summary>The number of broker addresses. The pause doubles only once in each pass through them.</summary>
     public int Addresses { get; init; } = 1;
 
-    /// <summary>Attempts after a loss that follow each other within a second, because another node of a cluster may be there.</summary>
+    /// <summary>
+    /// The number of attempts after a loss that wait at most a second, because another node of a cluster may be available.
+    /// </summary>
     public int QuickAttempts { get; init; }
 
     /// <summary>The pause after a failed attempt while the program starts. It is short, because a person is waiting.</summary>
@@ -42,8 +44,8 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     }
 
     /// <summary>The pause after a connection was lost.</summary>
-    /// <param name="kind">How it ended.</param>
-    /// <param name="lifetime">How long it lasted.</param>
+    /// <param name="kind">How the connection ended.</param>
+    /// <param name="lifetime">How long the connection lasted.</param>
     public TimeSpan AfterLoss(LossKind kind, TimeSpan lifetime)
     {
         (_unproved, _attempts, _quickUsed) = lifetime < Proved ? (_unproved + 1, 0, _quickUsed) : (0, 0, 0);

@@ -9,7 +9,7 @@ internal sealed class RefusedTopics(TimeProvider time)
     // Refusals expire, because the rights may change.
     private static readonly TimeSpan s_remembered = TimeSpan.FromMinutes(5);
 
-    // An agent without any rights still posts on few topics.
+    // Even an agent without any rights publishes on only a few topics.
     private const int MaxTopics = 1000;
 
     private readonly Lock _gate = new();
@@ -24,7 +24,7 @@ internal sealed class RefusedTopics(TimeProvider time)
         }
     }
 
-    /// <summary>The broker has refused a message.</summary>
+    /// <summary>Records that the broker has refused a message on this topic.</summary>
     public void Add(string topic, string refusal)
     {
         lock (_gate)

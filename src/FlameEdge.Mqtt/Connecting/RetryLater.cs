@@ -6,8 +6,7 @@ namespace FlameEdge.Mqtt.Connecting;
 /// <param name="first">The first pause; doubled each time.</param>
 /// <param name="atMost">The longest pause.</param>
 /// <param name="attempt">Tries one topic. Returns true if no further retry is needed.</param>
-/// <param name="time">The clock.</param>
-/// <param name="tasks">Owns the attempts, and gets their failures.</param>
+/// <param name="tasks">Runs the attempts and reports their failures.</param>
 internal sealed class RetryLater(
     TimeSpan first,
     TimeSpan atMost,

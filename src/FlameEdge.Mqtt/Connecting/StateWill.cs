@@ -9,10 +9,8 @@ namespace FlameEdge.Mqtt.Connecting;
 /// The last will of an agent's second connection, with which the broker publishes the state <c>lost</c>. The agent publishes its own state
 /// again after reconnecting.
 /// </summary>
-/// <param name="agent">The agent.</param>
 /// <param name="postAgain">Publishes the agent's own state, if it has one.</param>
-/// <param name="time">The clock.</param>
-/// <param name="tasks">Owns the posting, and gets its failures.</param>
+/// <param name="tasks">Runs the publishing and reports its failures.</param>
 internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> postAgain, TimeProvider time, TaskGroup tasks)
 {
     // A broker may notice the end of the former connection only after it has accepted the new one, and post the will then.
@@ -24,14 +22,14 @@ internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> pos
     /// <summary>The will's message. Readers treat incarnation 0 as older than any state that the agent publishes itself.</summary>
     public byte[] Message { get; } = Encoding.UTF8.GetBytes($$"""{"agent":"{{agent}}","incarnation":0,"state":"lost"}""");
 
-    /// <summary>The connection may be used again.</summary>
+    /// <summary>Called when the connection is usable again.</summary>
     public void Connected()
     {
         _posting ??= tasks.Start(RunAsync);
         PostAgain();
     }
 
-    /// <summary>The broker may have posted the will.</summary>
+    /// <summary>Publishes the agent's state again, because the broker may have published the will.</summary>
     public void PostAgain() => _connected.Send();
 
     private async Task RunAsync(CancellationToken stopping)

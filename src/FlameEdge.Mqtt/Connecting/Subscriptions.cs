@@ -4,12 +4,12 @@ using MQTTnet;
 
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>The subscriptions of one client, renewed on every new connection. What the broker refuses then is tried again later.</summary>
+/// <summary>The subscriptions of one client, renewed on every new connection. Filters that the broker refuses are retried later.</summary>
 internal sealed partial class Subscriptions
 {
     private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(1);
 
-    // Missing rights need a person who changes them. Pauses after other refusals grow to this length.
+    // The pause after a refusal for missing rights, which only a person can fix. Pauses after other refusals grow to this length.
     private static readonly TimeSpan s_filterAgain = TimeSpan.FromMinutes(5);
 
     private readonly string _clientId;
@@ -22,11 +22,6 @@ internal sealed partial class Subscriptions
     private readonly RetryLater _soon;
     private readonly RetryLater _seldom;
 
-    /// <param name="clientId">The MQTT client id.</param>
-    /// <param name="current">The connection in use.</param>
-    /// <param name="time">The clock of retries.</param>
-    /// <param name="logger">Where refusals are logged.</param>
-    /// <param name="tasks">Owns the retries.</param>
     public Subscriptions(string clientId, CurrentConnection current, TimeProvider time, ILogger logger, TaskGroup tasks)
     {
         _clientId = clientId;
@@ -98,9 +93,7 @@ internal sealed partial class Subscriptions
     /// Subscribes a new connection to the filters that were added meanwhile. It becomes the current connection under the same lock, so no
     /// filter is missed.
     /// </summary>
-    /// <param name="connection">The new connection.</param>
-    /// <param name="renewed">What <see cref="RenewAsync"/> returned.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <param name="renewed">The filters that <see cref="RenewAsync"/> returned.</param>
     public async Task CompleteAsync(MqttConnection connection, string[] renewed, CancellationToken cancellationToken)
     {
         HashSet<string> known = [.. renewed];
@@ -191,12 +184,12 @@ internal sealed partial class Subscriptions
         LogFilterRefused(_clientId, refusal.Filter, refusal.Code, s_filterAgain.TotalMinutes);
     }
 
-    // True if these retries are done with the filter.
+    // Returns true if the filter needs no further retry of this kind.
     private async Task<bool> TryAgainAsync(string filter, bool isTemporary, CancellationToken cancellationToken)
     {
         try
         {
-            // While disconnected there is nothing to do: the next connection tries it too.
+            // While disconnected there is nothing to do, because the next connection subscribes to the filter.
             if (IsWaiting(filter, isTemporary) && _current.Live is { } connection)
             {
                 await SubscribeAsync(connection, [filter], cancellationToken);

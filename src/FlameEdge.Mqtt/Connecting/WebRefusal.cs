@@ -11,7 +11,7 @@ internal static class WebRefusal
     private const int SwitchingProtocols = 101;
     private const string Upgrade = "that the proxy passes the headers Upgrade and Connection on";
 
-    /// <summary>The status and what to check; null for another failure.</summary>
+    /// <summary>Returns the HTTP status and a remedy; null if the failure has another cause.</summary>
     public static string? Of(Exception failure)
     {
         for (var cause = failure; cause is not null; cause = cause.InnerException)

@@ -51,6 +51,6 @@ public sealed class DirectOptions
     /// </summary>
     public long QueueBytes { get; set; } = 16 * 1024 * 1024;
 
-    /// <summary>Bytes of bulk that may wait for all agents together.</summary>
+    /// <summary>The bytes of bulk packets that may wait for all agents together.</summary>
     public long TotalQueueBytes { get; set; } = 64 * 1024 * 1024;
 }

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>Sends a channel's packets to the agents of their addressees, each agent once.</summary>
+/// <summary>Sends a channel's packets directly to the agents of the receiving workers. Each agent gets one copy.</summary>
 internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint, PresenceTable presence, Func<IReadOnlyList<Peer>> peers)
 {
     private static readonly WorkerId?[] s_wholeRole = [null];

@@ -57,7 +57,7 @@ internal sealed class PeerHandshake(
                         ClientCertificateContext = trust.Certificate(),
                         CertificateChainPolicy = FleetCertificates.Offline(),
                         AllowTlsResume = false,
-                        EnabledSslProtocols = SslProtocols.None, // The system knows what is still safe.
+                        EnabledSslProtocols = SslProtocols.None, // The operating system chooses a TLS version that is still safe.
                         RemoteCertificateValidationCallback = (_, shown, _, _) =>
                             (fault = trust.Fault(shown as X509Certificate2, agent, address.Fingerprint)) is null,
                     },
@@ -86,7 +86,6 @@ internal sealed class PeerHandshake(
     /// <summary>Authenticates an incoming connection, or throws.</summary>
     /// <param name="socket">The connection. It is disposed on failure.</param>
     /// <param name="judge">Returns the reason to reject an agent with this name, session and certificate; null to accept it.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task<PeerConnection> AcceptAsync(
         Socket socket,
         Func<AgentId, string, X509Certificate2, CancellationToken, Task<string?>> judge,
@@ -106,14 +105,14 @@ internal sealed class PeerHandshake(
                     CertificateChainPolicy = FleetCertificates.Offline(),
                     AllowTlsResume = false,
                     AllowRenegotiation = false,
-                    EnabledSslProtocols = SslProtocols.None, // The system knows what is still safe.
+                    EnabledSslProtocols = SslProtocols.None, // The operating system chooses a TLS version that is still safe.
                     RemoteCertificateValidationCallback = (_, shown, _, _) => trust.MayBeOfFleet(shown as X509Certificate2),
                 },
                 deadline.Token
             );
             var stranger = new PeerConnection(socket, stream, self, string.Empty, isDialed: false, time);
             var (agent, run) = await GreetingAsync(stranger, deadline.Token);
-            var shown = (X509Certificate2)stream.RemoteCertificate!; // Without one the validation has failed.
+            var shown = (X509Certificate2)stream.RemoteCertificate!; // The handshake fails without a certificate, so it is not null.
             if (await judge(agent, run, shown, deadline.Token) is { } fault)
             {
                 throw new ChannelException(fault);

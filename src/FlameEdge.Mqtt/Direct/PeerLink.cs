@@ -49,8 +49,6 @@ internal sealed partial class PeerLink : IAsyncDisposable
     /// <param name="relay">Publishes at the broker.</param>
     /// <param name="sent">Called with the size of every packet that was sent directly.</param>
     /// <param name="options">The limits and timeouts.</param>
-    /// <param name="time">The clock of retries.</param>
-    /// <param name="logger">Logs lost and restored connections.</param>
     public PeerLink(
         AgentId self,
         AgentId agent,
@@ -290,7 +288,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     private async Task DialAsync(CancellationToken stopping)
     {
-        await Task.Yield(); // The caller holds the lock.
+        await Task.Yield(); // Continue on another thread, because the caller holds the lock.
         try
         {
             await _redial.ExecuteAsync(async token => await AttemptAsync(token), stopping);
@@ -320,7 +318,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         }
         catch (Exception exception) when (!_tasks.Stopping.IsCancellationRequested)
         {
-            // Also after an unexpected error: the writer waits for the result of this attempt.
+            // Report unexpected errors too, because the writer waits for the result of this attempt.
             Fail(present, exception);
             throw;
         }
@@ -348,7 +346,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     private async Task ReadAsync(PeerConnection connection, CancellationToken stopping)
     {
-        await Task.Yield(); // The caller holds the lock.
+        await Task.Yield(); // Continue on another thread, because the caller holds the lock.
         var why = "an unexpected error";
         try
         {

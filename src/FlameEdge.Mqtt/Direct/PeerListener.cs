@@ -23,7 +23,6 @@ internal sealed class PeerListener : IDisposable
     /// <param name="options">The address and ports to listen on and to announce.</param>
     /// <param name="broker">The broker's host.</param>
     /// <param name="fingerprint">The fingerprint of this agent's certificate; null if an authority issued it.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="SocketException">No port of the range is free, or the address is not this machine's.</exception>
     public static async Task<PeerListener> StartAsync(
         DirectOptions options,
@@ -57,7 +56,7 @@ internal sealed class PeerListener : IDisposable
             }
             catch (SocketException) when (port < options.LastPort)
             {
-                // The next may be free.
+                // The next port may be free.
                 listener.Dispose();
             }
         }

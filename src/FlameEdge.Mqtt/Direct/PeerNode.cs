@@ -46,12 +46,12 @@ internal sealed partial class PeerNode : IAsyncDisposable
         _tasks.StartAndRestart(s_restartPause, session.Time, BeatAsync);
     }
 
-    /// <summary>Bytes of packets so far; those that went over the broker not included.</summary>
+    /// <summary>The bytes of packets that were sent and received directly, without those that went through the broker.</summary>
     public MqttTraffic Traffic => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
     /// <summary>
-    /// Starts to listen, unless it already does. Returns the address to announce; null if it cannot listen. It can then still connect to
-    /// others.
+    /// Starts the listener if it is not running. Returns the address to announce; null if the agent cannot listen. Such an agent can still
+    /// connect to others.
     /// </summary>
     public async Task<PeerAddress?> ListenAsync(CancellationToken cancellationToken)
     {
@@ -150,7 +150,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
         }
         catch (SocketException exception)
         {
-            // The peer has gone, or the process is out of files. The group starts this loop again.
+            // The peer has disconnected, or the process has no free file handles. The task group restarts this loop.
             LogRefusalOnce(UnknownAddress, exception.Message);
         }
     }

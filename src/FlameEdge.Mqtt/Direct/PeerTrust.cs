@@ -31,17 +31,16 @@ internal sealed class PeerTrust : IDisposable
     /// <summary>The announced fingerprint of the certificate; null if an authority issued it.</summary>
     public string? Fingerprint { get; }
 
-    /// <summary>The certificate to show, read anew for every connection.</summary>
+    /// <summary>Returns the certificate to present to a peer. It is read again for every connection.</summary>
     /// <exception cref="CredentialsException">A file cannot be read, or the certificate is not valid now.</exception>
     public SslStreamCertificateContext Certificate() =>
-        // One of the two is there.
+        // Without a self-signed certificate, a certificate file is configured, so the result is not null.
         SslStreamCertificateContext.Create(_own ?? _credentials.Certificate()!, additionalCertificates: null, offline: true);
 
     /// <summary>True if the certificate may belong to an agent of this fleet. The greeting names that agent later.</summary>
     public bool MayBeOfFleet(X509Certificate2? shown) => shown is not null && (_own is not null || IsIssued(shown));
 
-    /// <summary>Why a certificate is not the agent's; null if it is.</summary>
-    /// <param name="shown">The certificate.</param>
+    /// <summary>Returns the reason why a certificate does not belong to the agent; null if it does.</summary>
     /// <param name="agent">The expected owner.</param>
     /// <param name="announced">The fingerprint in the agent's presence note; null if there is none.</param>
     public string? Fault(X509Certificate2? shown, AgentId agent, string? announced)
@@ -82,7 +81,7 @@ internal sealed class PeerTrust : IDisposable
             now + s_lifetime
         );
 
-        // By way of PKCS#12: TLS on Windows cannot use a key that exists in memory alone.
+        // Export to PKCS#12 and load again, because TLS on Windows cannot use a key that exists only in memory.
         return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pkcs12), password: null);
     }
 

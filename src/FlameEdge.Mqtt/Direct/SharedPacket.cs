@@ -10,7 +10,7 @@ internal sealed class SharedPacket
     private readonly Action<int> _released;
     private int _holders = 1;
 
-    /// <param name="packet">What is copied.</param>
+    /// <param name="packet">The bytes to copy.</param>
     /// <param name="released">Called with the packet's size when the last holder releases it.</param>
     public SharedPacket(ReadOnlySequence<byte> packet, Action<int> released)
     {

@@ -46,10 +46,10 @@ internal sealed class IdentityFolder(string path)
         }
     }
 
-    /// <summary>Puts a certificate and its key in the place of the former, whose certificate is set aside.</summary>
+    /// <summary>Stores a member's certificate and key. The former certificate moves to the folder <c>former</c>.</summary>
     /// <param name="name">The member.</param>
     /// <param name="certificate">The certificate in PEM form.</param>
-    /// <param name="key">Its key; null if the key stays the same, or is on the device alone.</param>
+    /// <param name="key">The private key; null if the key stays the same, or exists only on the gateway.</param>
     public void Write(string name, string certificate, string? key)
     {
         MakeFolder(Issued);
@@ -67,7 +67,7 @@ internal sealed class IdentityFolder(string path)
         Put(Path.Combine(Issued, $"{name}.pem"), certificate, Readable, overwrite: true);
     }
 
-    /// <summary>Deletes a name's key, which its next certificate does not fit.</summary>
+    /// <summary>Deletes a member's key, because the next certificate is for another key.</summary>
     public void DeleteKey(string name) => Delete(Path.Combine(Issued, $"{name}.key"));
 
     /// <summary>Deletes a name's expired former certificates. Otherwise renewals would add files without limit.</summary>
@@ -116,7 +116,7 @@ internal sealed class IdentityFolder(string path)
 
         foreach (var file in Files(Former))
         {
-            // A name has no dot, so the first one ends it.
+            // A member's name has no dot, so it ends at the first dot of the file name.
             if (Read(file, Path.GetFileName(file).Split('.')[0], keyFile: null) is { } former)
             {
                 yield return former;
@@ -200,7 +200,7 @@ internal sealed class IdentityFolder(string path)
         }
     }
 
-    /// <summary>Writes a file whole or not at all, with these rights from its first byte on.</summary>
+    /// <summary>Writes a file atomically. The file has the given mode from its creation on.</summary>
     internal static void Put(string file, string text, UnixFileMode mode, bool overwrite)
     {
         var passing = $"{file}.{Guid.NewGuid():n}";

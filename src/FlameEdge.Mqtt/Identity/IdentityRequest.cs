@@ -21,7 +21,7 @@ public sealed record IdentityRequest(string Name)
     /// <summary>How long the certificate is valid. The default is 30 days.</summary>
     public TimeSpan Lifetime { get; init; } = TimeSpan.FromDays(30);
 
-    /// <summary>The request an authority signs.</summary>
+    /// <summary>Builds the request that the authority signs.</summary>
     internal CertificateRequest ToRequest(PublicKey key)
     {
         var request = new CertificateRequest(new X500DistinguishedName($"CN={Name}"), key, HashAlgorithmName.SHA256);

@@ -4,7 +4,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Mqtt.Identity;
 
-/// <summary>A key that a device makes itself, and that never leaves it.</summary>
+/// <summary>A private key that a gateway creates itself. The key never leaves the gateway.</summary>
 internal static class OwnKey
 {
     /// <summary>Reads the key of a file. If the file is missing, a new key is stored there first.</summary>
@@ -23,7 +23,7 @@ internal static class OwnKey
         {
             key.ImportFromPem(File.ReadAllText(file));
 
-            // A public key alone fails here.
+            // The export fails if the file holds only a public key.
             _ = key.ExportPkcs8PrivateKey();
             return key;
         }

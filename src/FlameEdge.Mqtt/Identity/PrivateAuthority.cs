@@ -25,7 +25,7 @@ public sealed class PrivateAuthority
         _time = time;
     }
 
-    /// <summary>Its files.</summary>
+    /// <summary>The authority's files.</summary>
     internal IdentityFolder Folder => _folder;
 
     /// <summary>Makes an authority in a folder that has none.</summary>
@@ -97,7 +97,7 @@ public sealed class PrivateAuthority
     }
 
     /// <summary>
-    /// Refuses the name of a retired device whose certificate is still valid. The old key would get the new device's rights.
+    /// Refuses the name of a retired gateway whose certificate is still valid. The old key would get the new gateway's rights.
     /// </summary>
     /// <exception cref="StateException">The name is retired and still has a valid certificate.</exception>
     internal void RequireNotRetired(string name)
@@ -118,7 +118,7 @@ public sealed class PrivateAuthority
     /// <summary>True if the name had a certificate and has none now.</summary>
     internal bool IsRetired(string name) => _folder.Find(name) is null && _folder.FormerOf(name).Any();
 
-    /// <summary>Retires a device: its key is deleted, and its name gets no new certificate before the present one has expired.</summary>
+    /// <summary>Retires a gateway. Its key is deleted, and its name gets no new certificate until the present one has expired.</summary>
     /// <returns>The time at which the name is free again; null if it has no certificate here.</returns>
     /// <exception cref="StateException">The folder cannot be written.</exception>
     public DateTimeOffset? Retire(string name)
@@ -128,8 +128,8 @@ public sealed class PrivateAuthority
         return _folder.All().Where(former => former.Name == name).Select(former => (DateTimeOffset?)former.Expires).Max();
     }
 
-    /// <summary>Takes a retired device back: its certificate counts again, and can be rotated. The key is on the device alone.</summary>
-    /// <returns>False if there is no such retired device.</returns>
+    /// <summary>Restores a retired gateway's certificate, which can then be rotated. The key exists only on the gateway.</summary>
+    /// <returns>False if there is no such retired gateway.</returns>
     /// <exception cref="StateException">The folder cannot be written.</exception>
     public bool TakeBack(string name)
     {
@@ -161,10 +161,10 @@ public sealed class PrivateAuthority
     public IReadOnlyList<IssuedIdentity> List() =>
         [.. _folder.All().OrderBy(identity => identity.Name, StringComparer.Ordinal).ThenByDescending(identity => identity.Expires)];
 
-    /// <summary>Approves a signing request: the key stays on the device.</summary>
-    /// <param name="wanted">The name that the operator expects, and the length of life.</param>
-    /// <param name="request">The device's request.</param>
-    /// <param name="isReplacing">True if the name may have a valid certificate.</param>
+    /// <summary>Issues a certificate for a signing request. The private key stays on the gateway.</summary>
+    /// <param name="wanted">The name that the operator expects, and the certificate's lifetime.</param>
+    /// <param name="request">The gateway's request.</param>
+    /// <param name="isReplacing">True to approve the request even if the name has a valid certificate.</param>
     /// <exception cref="TopologyException">The request is for another name.</exception>
     /// <exception cref="StateException">The name has a valid certificate, or was retired.</exception>
     internal IssuedIdentity Approve(IdentityRequest wanted, SigningRequest request, bool isReplacing)
@@ -185,7 +185,7 @@ public sealed class PrivateAuthority
         return Certify(wanted, request.Key);
     }
 
-    /// <summary>Issues a certificate for a key that exists. The caller has decided that the name may have it.</summary>
+    /// <summary>Issues a certificate for an existing key. The caller must have checked that the name may get one.</summary>
     internal IssuedIdentity Certify(IdentityRequest wanted, PublicKey key)
     {
         RequireSafe(wanted.Name);
@@ -198,7 +198,7 @@ public sealed class PrivateAuthority
 
         _folder.Write(wanted.Name, certificate, key: null);
         _folder.DeleteExpired(wanted.Name, _time.GetUtcNow());
-        return _folder.Find(wanted.Name)!; // It has just been written.
+        return _folder.Find(wanted.Name)!; // The certificate was just written, so it is found.
     }
 
     private static void RequireSafe(string name)
@@ -223,7 +223,7 @@ public sealed class PrivateAuthority
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         _folder.Write(wanted.Name, Sign(wanted, new PublicKey(key)), key.ExportPkcs8PrivateKeyPem());
-        return _folder.Find(wanted.Name)!; // It has just been written.
+        return _folder.Find(wanted.Name)!; // The certificate was just written, so it is found.
     }
 
     private string Sign(IdentityRequest wanted, PublicKey key)

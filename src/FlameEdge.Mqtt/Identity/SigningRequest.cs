@@ -3,15 +3,15 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace FlameEdge.Mqtt.Identity;
 
-/// <summary>A signing request (PKCS #10). Only its name and its key count: the authority decides all else.</summary>
-/// <param name="Subject">The name that it asks for, such as <c>CN=press-1</c>.</param>
+/// <summary>A signing request (PKCS #10). The authority uses only its name and key, and ignores all other fields.</summary>
+/// <param name="Subject">The requested name, such as <c>CN=press-1</c>.</param>
 /// <param name="Key">The public key. The request proves that its sender has the private one.</param>
 internal sealed record SigningRequest(string Subject, PublicKey Key)
 {
     /// <summary>The maximum number of characters in a request. FlameEdge's requests have about 350.</summary>
     public const int MaxLength = 4096;
 
-    /// <summary>What a text must be, for messages.</summary>
+    /// <summary>Describes a valid request, for error messages.</summary>
     public const string Form = "a signing request in PEM form, for an ECDSA key on the curve P-256 and signed with that key";
 
     /// <summary>The request of a member, in PEM form.</summary>
@@ -52,6 +52,6 @@ internal sealed record SigningRequest(string Subject, PublicKey Key)
         return FingerprintOf(certificate.PublicKey);
     }
 
-    /// <summary>True if it asks for this name and nothing more.</summary>
+    /// <summary>True if the subject is this name, with no other fields.</summary>
     public bool IsFor(string name) => Subject == $"CN={name}";
 }

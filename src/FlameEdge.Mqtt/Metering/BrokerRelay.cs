@@ -29,7 +29,7 @@ public sealed class BrokerRelay : IAsyncDisposable
         _topics = new TopicScheme(prefix);
         _listener.Start();
 
-        // The relay has no log. A failure closes its connection at once, and DisposeAsync throws it.
+        // The relay has no log. A failure closes the affected connection at once, and DisposeAsync throws the error.
         _tasks = new TaskGroup(onFailure: error => _failure ??= ExceptionDispatchInfo.Capture(error));
         _tasks.StartAndRestart(s_acceptPause, TimeProvider.System, AcceptAsync);
     }
@@ -37,7 +37,7 @@ public sealed class BrokerRelay : IAsyncDisposable
     /// <summary>The address at which clients connect to the relay.</summary>
     public Uri Uri => new($"mqtt://127.0.0.1:{((IPEndPoint)_listener.LocalEndpoint).Port}");
 
-    /// <summary>Bytes so far, by what they are for.</summary>
+    /// <summary>The bytes counted so far, by purpose.</summary>
     public IReadOnlyDictionary<WireKind, long> Bytes
     {
         get
@@ -80,7 +80,7 @@ public sealed class BrokerRelay : IAsyncDisposable
         }
         catch (SocketException)
         {
-            // The client has gone, or the process is out of files. The group starts this loop again.
+            // The client has disconnected, or the process has no free file handles. The task group restarts this loop.
         }
     }
 

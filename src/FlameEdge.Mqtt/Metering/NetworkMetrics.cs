@@ -17,15 +17,14 @@ internal static class NetworkMetrics
         "Connections to the broker, by what became of them."
     );
 
-    /// <summary>A message was sent, or a packet of one.</summary>
-    /// <param name="bytes">Its size.</param>
+    /// <summary>Counts a sent message, or a packet of one.</summary>
     /// <param name="isDirect">True if it went directly to another agent.</param>
     public static void Sent(long bytes, bool isDirect) => Add(bytes, "transmit", isDirect);
 
     /// <summary>Counts a received message, or a packet of one.</summary>
     public static void Received(long bytes, bool isDirect) => Add(bytes, "receive", isDirect);
 
-    /// <summary>A connection was opened, refused or lost, or could not be opened.</summary>
+    /// <summary>Counts a connection that was opened, refused or lost, or could not be opened.</summary>
     /// <param name="outcome"><c>connected</c>, <c>refused</c>, <c>failed</c> or <c>lost</c>.</param>
     public static void Connection(string outcome) =>
         s_connections.Add(1, new KeyValuePair<string, object?>("flameedge.connection.outcome", outcome));

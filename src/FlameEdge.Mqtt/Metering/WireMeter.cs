@@ -41,7 +41,7 @@ internal sealed class WireMeter(TopicScheme topics, Action<WireKind, int> tally)
         }
     }
 
-    // Known as soon as the topic of a publish, or the length of anything else, has been read.
+    // Returns the packet's kind and size; null until its length, and for PUBLISH also its topic, has been read.
     private (WireKind Kind, int Bytes)? Head()
     {
         var known = System.Runtime.InteropServices.CollectionsMarshal.AsSpan(_head);

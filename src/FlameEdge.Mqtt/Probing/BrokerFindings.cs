@@ -4,10 +4,10 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Mqtt.Probing;
 
-/// <summary>What <c>flame-edge broker probe</c> has measured. The file is also a broker profile.</summary>
+/// <summary>The results of <c>flame-edge broker probe</c>. Their JSON file can be used as a broker profile.</summary>
 public sealed record BrokerFindings
 {
-    /// <summary>Version of MQTT that the broker speaks: <c>5</c> or <c>3.1.1</c>.</summary>
+    /// <summary>Version of MQTT that the broker uses: <c>5</c> or <c>3.1.1</c>.</summary>
     public required string Protocol { get; init; }
 
     /// <summary>Largest packet that the broker accepts, in bytes. Missing if it refused none.</summary>
@@ -25,7 +25,7 @@ public sealed record BrokerFindings
     /// <summary><c>true</c> if a client can have only few subscriptions.</summary>
     public bool FewSubscriptions { get; init; }
 
-    /// <summary>Number of subscriptions that worked, up to those that were tried.</summary>
+    /// <summary>Number of subscriptions that the broker accepted, at most the number that the probe tried.</summary>
     public required int Subscriptions { get; init; }
 
     /// <summary>Quality of service that the broker gives to a subscriber that asks for 2.</summary>
@@ -37,22 +37,22 @@ public sealed record BrokerFindings
     /// <summary><c>true</c> if a wildcard subscription brings retained messages.</summary>
     public required bool RetainedByWildcard { get; init; }
 
-    /// <summary><c>true</c> if a client that comes back and subscribes again gets retained messages again.</summary>
+    /// <summary><c>true</c> if a client that reconnects and subscribes again receives retained messages again.</summary>
     public required bool RetainedAfterReconnect { get; init; }
 
-    /// <summary><c>true</c> if the broker deletes a retained message after the time that the message names.</summary>
+    /// <summary><c>true</c> if the broker deletes a retained message after its expiry interval.</summary>
     public required bool ExpiresMessages { get; init; }
 
-    /// <summary><c>true</c> if a client that comes back gets the messages that were sent meanwhile.</summary>
+    /// <summary><c>true</c> if a client that reconnects receives the messages that were sent while it was offline.</summary>
     public required bool ResumesSessions { get; init; }
 
     /// <summary><c>true</c> if the broker posts a client's last will when its connection breaks.</summary>
     public required bool SpeaksWills { get; init; }
 
-    /// <summary><c>true</c> if the broker waits with a last will as long as the client asks.</summary>
+    /// <summary><c>true</c> if the broker delays a last will by the time that the client requests.</summary>
     public required bool DelaysWills { get; init; }
 
-    /// <summary><c>true</c> if the members of a shared subscription get a part of the messages each.</summary>
+    /// <summary><c>true</c> if each member of a shared subscription receives a part of the messages.</summary>
     public required bool SharesSubscriptions { get; init; }
 
     /// <summary><c>true</c> if messages arrive on the longest topics of FlameEdge: 8 levels, 256 bytes.</summary>
@@ -62,10 +62,10 @@ public sealed record BrokerFindings
     [JsonIgnore]
     public IReadOnlyList<string> UnmetNeeds => [.. ClusterFaults, .. BrokerNeeds.UnmetBy(this)];
 
-    /// <summary>What does not work between the addresses of a cluster.</summary>
+    /// <summary>The faults found between the addresses of a cluster.</summary>
     internal IReadOnlyList<string> ClusterFaults { get; init; } = [];
 
-    /// <summary>Time of a small message to the broker and back: the median, in milliseconds.</summary>
+    /// <summary>Median round-trip time of a small message, in milliseconds.</summary>
     public required double RoundTripMilliseconds { get; init; }
 
     /// <summary>Speed to one receiver in packets of 256 KiB, in MB a second.</summary>

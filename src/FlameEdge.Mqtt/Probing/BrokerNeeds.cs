@@ -12,10 +12,10 @@ internal static class BrokerNeeds
     // An agent's configuration may have 64 KiB, and is signed.
     private const int PacketBytes = 66 * 1024;
 
-    // The number for an agent with two jobs that subscribes with wildcards.
+    // An agent with two jobs needs this number of subscriptions if it uses wildcards.
     private const int Subscriptions = 20;
 
-    /// <summary>Each need that a broker does not meet, with what follows from it.</summary>
+    /// <summary>Returns each need that a broker does not meet, with its consequence.</summary>
     public static IEnumerable<string> UnmetBy(BrokerFindings found)
     {
         if (!found.RetainedByTopic)

@@ -77,7 +77,7 @@ public sealed class BrokerProbe
         var sessions = new SessionProbe(_clients, sender);
         var subscriptions = new SubscriptionProbe(_clients, sender);
         var flow = new FlowProbe(_clients, sender);
-        var answer = sender.Connection.Answer!; // It is connected.
+        var answer = sender.Connection.Answer!; // The sender is connected, so the broker has answered.
         int? announced = answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : null;
         var byTopic = await retained.ByTopicAsync(cancellationToken);
         var byWildcard = await retained.ByWildcardAsync(cancellationToken);

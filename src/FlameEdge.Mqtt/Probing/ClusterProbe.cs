@@ -11,7 +11,7 @@ internal sealed class ClusterProbe(MqttOptions options, string name)
     private readonly List<string> _faults = [];
     private readonly ProbeClients _clients = new(options.Copy(), name);
 
-    /// <summary>What does not work, with its consequence; empty if all does.</summary>
+    /// <summary>The faults found, each with its consequence; empty if there are none.</summary>
     public IReadOnlyList<string> Faults => _faults;
 
     /// <summary>The first address that answers; null if none does.</summary>

@@ -11,7 +11,7 @@ internal sealed class FlowProbe(ProbeClients clients, ProbeClient sender)
     /// <summary>Every broker accepts a packet of this size.</summary>
     private const int MinBytes = 1024;
 
-    // Topic and lengths around a payload.
+    // The bytes of the topic and the length fields around a payload.
     private const int Overhead = 256;
     private const int RoundTrips = 50;
     private const int Chunks = 32;
@@ -79,7 +79,6 @@ internal sealed class FlowProbe(ProbeClients clients, ProbeClient sender)
     /// </summary>
     /// <param name="announced">The limit that the broker announces; null if it announces none.</param>
     /// <param name="bytesPerSecond">The link's measured speed.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task<(int Bytes, bool IsLimit)> LargestAsync(int? announced, double bytesPerSecond, CancellationToken cancellationToken)
     {
         var start = TimeProvider.System.GetTimestamp();

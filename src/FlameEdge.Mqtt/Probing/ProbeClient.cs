@@ -69,7 +69,7 @@ internal sealed class ProbeClient : IAsyncDisposable
 
     public Task PublishAsync(string topic, string text, bool retain = false) => PublishAsync(topic, Encoding.UTF8.GetBytes(text), retain);
 
-    /// <summary>A retained message that the broker is to forget after a time.</summary>
+    /// <summary>Publishes a retained message with an expiry interval.</summary>
     public Task PublishAsync(string topic, string text, TimeSpan expiry)
     {
         var message = MqttLink.ToMessage(topic, new(Encoding.UTF8.GetBytes(text)), retain: true);
@@ -77,7 +77,7 @@ internal sealed class ProbeClient : IAsyncDisposable
         return PublishAsync(message);
     }
 
-    /// <summary>How many packets came on a topic.</summary>
+    /// <summary>The number of packets received on a topic.</summary>
     public int CountOf(string topic) => _received.Count(message => message.Topic == topic);
 
     /// <summary>True if this number of packets arrives on a topic before the timeout.</summary>

@@ -16,7 +16,7 @@ internal sealed class ProbeClients(MqttOptions options, string name)
 
     public MqttOptions Options => options;
 
-    /// <summary>All its topics lie below this one.</summary>
+    /// <summary>The root of all topics of the probe.</summary>
     public string Root { get; } = $"{options.Prefix}/fleet/{name}/probe";
 
     /// <summary>The same root with a wildcard in place of the name.</summary>
@@ -26,7 +26,7 @@ internal sealed class ProbeClients(MqttOptions options, string name)
 
     public bool IsNew => Version == MqttProtocolVersion.V500;
 
-    /// <summary>The first client at an address. It finds the version of MQTT.</summary>
+    /// <summary>Connects the first client at an address, and detects the broker's MQTT version.</summary>
     public async Task<ProbeClient> FirstAsync(CancellationToken cancellationToken)
     {
         Version = options.Protocol == "3.1.1" ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;

@@ -46,7 +46,7 @@ internal sealed class SubscriptionProbe(ProbeClients clients, ProbeClient sender
         await TryAsync(
             async () =>
             {
-                // A client of its own: some brokers end the connection.
+                // Use a separate client, because some brokers disconnect after a long topic.
                 await using var client = await clients.NextAsync(cancellationToken);
                 await client
                     .SubscribeAsync(topic, cancellationToken)

@@ -7,6 +7,6 @@ internal sealed record CertificateAnswer(string Key)
     /// <summary>The new certificate in PEM form. Missing in a refusal.</summary>
     public string? Certificate { get; init; }
 
-    /// <summary>Why the member gets none.</summary>
+    /// <summary>The reason why the member gets no certificate.</summary>
     public string? Refusal { get; init; }
 }

@@ -23,8 +23,7 @@ internal sealed class CertificateBoard(MqttSession session)
         [.. _members.Values.OrderBy(member => member.Life.Until).ThenBy(member => member.Name, StringComparer.Ordinal)];
 
     /// <summary>Follows the notes until it is cancelled.</summary>
-    /// <param name="onRequest">Gets each note that asks for a certificate; null to only read.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="onRequest">Called with each note that requests a certificate; null to only read.</param>
     /// <exception cref="ChannelException">The broker refuses the subscription.</exception>
     public async Task WatchAsync(Func<MemberCertificate, CancellationToken, Task>? onRequest, CancellationToken cancellationToken)
     {
@@ -39,8 +38,7 @@ internal sealed class CertificateBoard(MqttSession session)
 
     /// <summary>Reads the retained notes.</summary>
     /// <param name="names">Members to ask for by name if the broker sends nothing retained for a wildcard.</param>
-    /// <param name="limit">The longest time for each of the two ways.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <param name="limit">The timeout for reading by wildcard, and again for reading by name.</param>
     /// <exception cref="ChannelException">The broker refuses the subscription.</exception>
     public async Task ReadAsync(IReadOnlyCollection<string> names, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -54,7 +52,7 @@ internal sealed class CertificateBoard(MqttSession session)
     /// <summary>Leaves a retired member out, until its next note.</summary>
     public void Forget(string member) => _members.TryRemove(member, out _);
 
-    /// <summary>Sends an answer. It is retained, for a member that is away.</summary>
+    /// <summary>Sends an answer. It is retained, so that an offline member receives it later.</summary>
     /// <exception cref="ChannelException">The broker refuses it.</exception>
     public Task SendAsync(string member, CertificateAnswer answer, CancellationToken cancellationToken) =>
         session.PublishAsync(
@@ -80,11 +78,11 @@ internal sealed class CertificateBoard(MqttSession session)
 
         async Task UntilQuietAsync(CancellationToken token)
         {
-            // The silence counts once the broker has confirmed the subscription, however slow the line is.
+            // Start the wait for a pause only after the broker has confirmed the subscription, because the network may be slow.
             await session.Bulk.RenewAsync(filters, token);
             while (await arrived.WaitAsync(s_quiet, session.Time, token))
             {
-                // More may follow.
+                // More notes may follow.
             }
         }
     }

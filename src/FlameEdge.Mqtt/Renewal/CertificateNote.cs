@@ -1,8 +1,8 @@
 namespace FlameEdge.Mqtt.Renewal;
 
-/// <summary>When the certificate of an agent or a controller ends. With a request, the message is signed.</summary>
-/// <param name="From">Beginning of the certificate.</param>
-/// <param name="Until">End of the certificate.</param>
+/// <summary>Reports the validity period of an agent's or a controller's certificate. The message is signed if it holds a request.</summary>
+/// <param name="From">Start of the validity period.</param>
+/// <param name="Until">End of the validity period.</param>
 internal sealed record CertificateNote(DateTimeOffset From, DateTimeOffset Until)
 {
     /// <summary>A signing request (PKCS #10, PEM) for the next certificate. Missing in the first half of the certificate's life.</summary>

@@ -90,7 +90,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
         await Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
     }
 
-    // False if it cannot ask, or cannot store the answer.
+    // Returns false if the member cannot send the request, or cannot store the answer.
     private async Task<bool> AskAsync(CertificateNote note, CancellationToken cancellationToken)
     {
         try
@@ -110,7 +110,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
                 return false;
             }
 
-            // Signed first: a retained answer may replace the certificate at once.
+            // Sign the request before listening, because a retained answer may replace the certificate at once.
             var request = MessageOf(note);
             await TaskGroup.RunAsync(cancellationToken, token => ListenAsync(pending, note, token), token => WaitAsync(request, token));
             return true;
@@ -138,7 +138,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
 
         async Task EchoAsync(CancellationToken token)
         {
-            // Again, for brokers that send nothing retained for a wildcard.
+            // Publish the note again, because some brokers send no retained messages for a wildcard.
             await PostAsync(note, token);
             _mayRead = await echo.WaitAsync(LongestEcho, _time, token);
         }
@@ -164,7 +164,8 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
             var problem = $"{sender} refuses it: {RenewalJson.Plain(answer.Refusal ?? "no reason given")}";
             if (answer.Certificate is { } certificate)
             {
-                if (pending.Accept(certificate, credentials.Authorities()!, _time) is not { } fault) // Renewal needs a file of them.
+                // Renewal needs a file of authorities, so they are not null.
+                if (pending.Accept(certificate, credentials.Authorities()!, _time) is not { } fault)
                 {
                     LogRenewed(sender, files.Pair);
                     return;

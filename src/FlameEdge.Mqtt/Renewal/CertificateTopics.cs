@@ -3,11 +3,13 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Mqtt.Renewal;
 
 /// <summary>The topics of certificates: <c>{prefix}/here/_identity/spec/default/{sender}/{member}</c>.</summary>
-/// <remarks>They have the form of presence, which all released rights let each member write under its own name.
-/// No job can be called <c>_identity</c>. A member's own note has its name twice.</remarks>
+/// <remarks>
+/// These topics look like presence topics, because the rights of all releases let each member write those under its own name. No job can be
+/// called <c>_identity</c>. In the topic of a member's own note, sender and member are the same name.
+/// </remarks>
 internal sealed class CertificateTopics(string prefix)
 {
-    /// <summary>The level that is a job's name in presence.</summary>
+    /// <summary>The topic level that takes the place of the job's name in a presence topic.</summary>
     public const string Job = "_identity";
 
     private const string Levels = $"here/{Job}/spec/default/";
@@ -23,7 +25,7 @@ internal sealed class CertificateTopics(string prefix)
     /// <summary>The topic on which a sender writes about a member's certificate.</summary>
     public string Of(string sender, string member) => $"{_start}{sender}/{member}";
 
-    /// <summary>The filter for all that is addressed to a member.</summary>
+    /// <summary>The filter for all messages to a member.</summary>
     public string To(string member) => Of("+", member);
 
     /// <summary>The names in a topic; null for another topic.</summary>

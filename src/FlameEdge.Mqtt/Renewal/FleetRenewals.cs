@@ -5,7 +5,7 @@ namespace FlameEdge.Mqtt.Renewal;
 
 /// <summary>Runs in a controller. It measures the fleet's certificates, and answers renewal requests if it has the authority.</summary>
 /// <param name="session">The controller's connection.</param>
-/// <param name="authority">The authority; null if it stays with the operator.</param>
+/// <param name="authority">The certificate authority; null if only the operator has it.</param>
 /// <param name="isRetired">Asks the controller whether a member was retired.</param>
 internal sealed partial class FleetRenewals(
     MqttSession session,
@@ -18,7 +18,7 @@ internal sealed partial class FleetRenewals(
     private readonly CertificateBoard _board = new(session);
     private readonly ILogger _logger = session.Loggers.CreateLogger<FleetRenewals>();
 
-    /// <summary>Runs until it is cancelled, or until the broker refuses it.</summary>
+    /// <summary>Runs until cancelled, or until the broker refuses the subscription or an answer.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         using var metrics = new CertificateMetrics(_board, session.Time);

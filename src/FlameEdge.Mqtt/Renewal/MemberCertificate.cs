@@ -10,7 +10,7 @@ internal sealed record MemberCertificate(string Name, CertificateLife Life)
     /// <summary>The signed note that asks for the next certificate; empty if the member does not ask.</summary>
     public ReadOnlyMemory<byte> Request { get; init; }
 
-    /// <summary>Why it gets no new one, if it knows a reason.</summary>
+    /// <summary>The reason why the member gets no new certificate, if it knows one.</summary>
     public string? Problem { get; init; }
 
     public bool IsAsking => !Request.IsEmpty;

@@ -30,8 +30,8 @@ internal sealed class PendingRenewal : IDisposable
     public string Key { get; }
 
     /// <summary>Checks a certificate, and stores it if it is the one that was asked for.</summary>
-    /// <returns>What is wrong with it; null if it was stored.</returns>
-    /// <exception cref="Diagnostics.StateException">It cannot be stored.</exception>
+    /// <returns>The reason why the certificate was rejected; null if it was stored.</returns>
+    /// <exception cref="Diagnostics.StateException">The certificate cannot be stored.</exception>
     public string? Accept(string pem, X509Certificate2Collection authorities, TimeProvider time)
     {
         try

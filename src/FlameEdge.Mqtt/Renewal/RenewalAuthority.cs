@@ -5,14 +5,14 @@ using FlameEdge.Mqtt.Signing;
 
 namespace FlameEdge.Mqtt.Renewal;
 
-/// <summary>Decides on requests for certificates. A new one has the name, the hosts and the length of life of the present one.</summary>
+/// <summary>Approves or refuses renewal requests. A new certificate has the name, hosts and lifetime of the present one.</summary>
 internal sealed class RenewalAuthority
 {
     private readonly PrivateAuthority _authority;
     private readonly TimeProvider _time;
     private readonly X509Certificate2Collection _trusted;
 
-    /// <exception cref="StateException">The folder has no authority, or not its key.</exception>
+    /// <exception cref="StateException">The folder has no authority, or lacks the authority's key.</exception>
     public RenewalAuthority(string folder, TimeProvider time)
     {
         _authority = PrivateAuthority.Open(folder, time);

@@ -18,7 +18,7 @@ namespace FlameEdge.Mqtt.Renewal;
 [JsonSerializable(typeof(CertificateAnswer))]
 internal sealed partial class RenewalJson : JsonSerializerContext
 {
-    // Room for our longest reason, and a note that quotes it stays a retained message of the usual size.
+    // The longest reason that FlameEdge writes fits, and a note that quotes it stays within the size limit of retained messages.
     private const int MaxTextLength = 400;
 
     /// <summary>Reads a message; null if it is of another kind, malformed or too long.</summary>

@@ -44,7 +44,10 @@ internal sealed class RenewedFiles(string folder)
         }
     }
 
-    /// <summary>When the renewed certificate begins; null if there is none, or if it is of another name or authority.</summary>
+    /// <summary>
+    /// Returns the start of the renewed certificate's validity; null if there is no such certificate, or if it has another name or
+    /// authority.
+    /// </summary>
     /// <param name="configured">The certificate that the configuration names; null if it cannot be read.</param>
     /// <param name="authorities">The authorities of the fleet.</param>
     public DateTimeOffset? Beginning(X509Certificate2? configured, X509Certificate2Collection authorities)

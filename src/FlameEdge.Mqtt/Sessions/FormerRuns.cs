@@ -2,13 +2,11 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>Finds the newest run of a worker whose presence is still posted at the broker.</summary>
-/// <param name="control">The control connection.</param>
+/// <summary>Finds a worker's newest incarnation in the presence notes that the broker still retains.</summary>
 /// <param name="topics">The topics of presence.</param>
 /// <param name="ownSign">The topic of this agent's heartbeat.</param>
 /// <param name="originals">The retained messages that this agent has published.</param>
-/// <param name="options">How long the broker has to answer.</param>
-/// <param name="time">The clock.</param>
+/// <param name="options">Provides the timeout for the broker's answer.</param>
 internal sealed class FormerRuns(
     MqttLink control,
     TopicScheme topics,
@@ -18,15 +16,15 @@ internal sealed class FormerRuns(
     TimeProvider time
 )
 {
-    // Retained messages may arrive after live ones. Some brokers do not repeat them for a known subscription, so this limits the delay of a
-    // start.
+    // The limit for waiting for retained messages, which may arrive after live ones. Some brokers never repeat them for an existing
+    // subscription.
     private static readonly TimeSpan s_retainedBehind = TimeSpan.FromMilliseconds(500);
 
     private readonly Lock _gate = new();
     private SeenPresence[] _queries = [];
 
     /// <summary>
-    /// The newest incarnation on any of a worker's ends, read with one request. Returns 0 if there is none, or on timeout.
+    /// Returns the newest incarnation on any of a worker's channels, read with one request. Returns 0 if there is none, or on timeout.
     /// </summary>
     public async Task<long> NewestAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken)
     {
@@ -39,7 +37,7 @@ internal sealed class FormerRuns(
 
         try
         {
-            // Subscribe to the own heartbeat last.
+            // Subscribe to this agent's heartbeat last, so that its arrival marks the end of the notes.
             await control.SubscribeAsync([.. notes, ownSign], cancellationToken);
             await control.PublishAsync(ownSign, originals.Find(ownSign), retain: true, cancellationToken);
             await query.Answered.WaitAsync(options.ConnectTimeout, time, cancellationToken);
@@ -62,7 +60,7 @@ internal sealed class FormerRuns(
         return query.Incarnation;
     }
 
-    /// <summary>A worker's note has come.</summary>
+    /// <summary>Handles a worker's presence note.</summary>
     public void Take(string topic, byte[] note)
     {
         foreach (var query in _queries)

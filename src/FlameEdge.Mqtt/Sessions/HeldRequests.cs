@@ -5,11 +5,11 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Mqtt.Sessions;
 
 /// <summary>Answers and commands for this agent that no monitor has read yet. Not thread-safe.</summary>
-/// <remarks>The broker sends what it has kept as soon as the agent connects, long before the monitors listen.</remarks>
-/// <param name="logger">Gets one line if there are too many.</param>
+/// <remarks>The broker sends stored requests as soon as the agent connects, long before the monitors listen.</remarks>
+/// <param name="logger">Logs one warning if there are too many requests.</param>
 internal sealed partial class HeldRequests(ILogger logger)
 {
-    /// <summary>As many as mosquitto keeps for a client by default.</summary>
+    /// <summary>The limit of held requests. It equals mosquitto's default queue limit for a client.</summary>
     public const int MaxRequests = 1000;
 
     /// <summary>Monitors read at most this number of bytes of a request.</summary>

@@ -5,7 +5,7 @@ internal sealed class ListeningChannels
 {
     private readonly Lock _gate = new();
 
-    /// <summary>All of them; replaced, never changed, so that it can be read without a lock.</summary>
+    /// <summary>All channels. The array is replaced and never changed, so it can be read without a lock.</summary>
     public MqttChannel[] All { get; private set; } = [];
 
     public void Add(MqttChannel channel)

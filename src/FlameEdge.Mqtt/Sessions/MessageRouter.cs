@@ -10,14 +10,14 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <summary>Passes every message of the broker to the parts of a session that it concerns.</summary>
 /// <param name="agent">The session's agent.</param>
 /// <param name="topics">Parses the topics.</param>
-/// <param name="channels">Take packets and presence.</param>
+/// <param name="channels">Receive packets and presence.</param>
 /// <param name="presence">Watches the retained messages under the agent's own name.</param>
 /// <param name="runs">Recognizes the heartbeats of other runs.</param>
 /// <param name="former">Waits for workers' notes.</param>
-/// <param name="board">Takes notices.</param>
-/// <param name="live">Takes live data.</param>
-/// <param name="own">Takes all of FlameEdge's topics.</param>
-/// <param name="feed">Takes topics that are not FlameEdge's.</param>
+/// <param name="board">Receives job and fleet messages.</param>
+/// <param name="live">Receives messages about live data.</param>
+/// <param name="own">Receives the messages on all of FlameEdge's topics.</param>
+/// <param name="feed">Receives the messages on other topics.</param>
 internal sealed class MessageRouter(
     AgentId agent,
     TopicScheme topics,

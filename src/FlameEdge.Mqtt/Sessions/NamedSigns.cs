@@ -4,7 +4,8 @@ namespace FlameEdge.Mqtt.Sessions;
 internal sealed class NamedSigns
 {
     /// <summary>
-    /// The limit for all channels together. A broker without <see cref="BrokerProfile.FewSubscriptions"/> allows a client 200.
+    /// The limit for all channels together. A broker without <see cref="BrokerProfile.FewSubscriptions"/> allows a client 200
+    /// subscriptions.
     /// </summary>
     public const int MaxSubscriptions = 150;
 

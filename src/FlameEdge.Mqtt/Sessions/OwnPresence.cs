@@ -16,8 +16,7 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="name">Detects other clients with the agent's name.</param>
 /// <param name="runs">Recognizes the heartbeats of other runs.</param>
 /// <param name="originals">The retained messages that this agent has published.</param>
-/// <param name="poster">Publishes them again.</param>
-/// <param name="logger">Where a newer run is logged.</param>
+/// <param name="poster">Publishes the retained messages again.</param>
 internal sealed partial class OwnPresence(
     string topic,
     string session,
@@ -33,7 +32,7 @@ internal sealed partial class OwnPresence(
     public Action? FoundOwnWill { get; set; }
 
     /// <summary>Builds the heartbeat of a connection.</summary>
-    /// <param name="connection">Counts the connections of this run from 1.</param>
+    /// <param name="connection">The number of the connection in this run, from 1.</param>
     /// <param name="state">A state of <see cref="AliveNote"/>.</param>
     public byte[] SignOf(int connection, string state) =>
         JsonSerializer.SerializeToUtf8Bytes(
@@ -90,7 +89,7 @@ internal sealed partial class OwnPresence(
         poster.Correct(where, found);
     }
 
-    /// <summary>A worker of another agent has posted its note.</summary>
+    /// <summary>Called when a presence note of another agent's worker arrives.</summary>
     public void MetOther()
     {
         if (runs.IsCovered)

@@ -14,7 +14,6 @@ internal static class RetainedLive
     /// <summary>Reads the retained live messages that the broker allows. Only the list of devices keeps its payload.</summary>
     /// <param name="session">The agent's session.</param>
     /// <param name="discoveryPrefixes">The prefixes under which the agent may have announced devices.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public static async Task<IReadOnlyList<LiveMessage>> FindAsync(
         MqttSession session,
         IReadOnlyCollection<string> discoveryPrefixes,

@@ -30,9 +30,7 @@ internal sealed partial class RetainedPoster
 
     /// <param name="originals">The retained messages that this agent has published.</param>
     /// <param name="publish">Publishes a retained message. Returns false if the broker refuses it temporarily.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="logger">Where refusals and repeats are logged.</param>
-    /// <param name="tasks">Owns the repeats, and gets their failures.</param>
+    /// <param name="tasks">Runs the repeats and reports their failures.</param>
     public RetainedPoster(
         RetainedOriginals originals,
         Func<string, byte[], CancellationToken, Task<bool>> publish,
@@ -92,9 +90,8 @@ internal sealed partial class RetainedPoster
     public void Repeat(string topic) => _repeats.Writer.TryWrite((topic, false));
 
     /// <summary>Publishes this agent's message again if the received one differs.</summary>
-    /// <param name="topic">Where it was found.</param>
-    /// <param name="found">The other value.</param>
-    /// <param name="isOwn">True if it is an older message of this agent, such as its last will.</param>
+    /// <param name="found">The received message.</param>
+    /// <param name="isOwn">True if the received message is an older one of this agent, such as its last will.</param>
     public void Correct(string topic, ReadOnlySpan<byte> found, bool isOwn = false)
     {
         if (_originals.Find(topic) is { } ours && !found.SequenceEqual(ours))

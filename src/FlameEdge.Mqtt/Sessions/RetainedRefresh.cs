@@ -5,9 +5,8 @@ namespace FlameEdge.Mqtt.Sessions;
 
 /// <summary>Posts all retained messages once more when a cluster has recovered from the loss of a node.</summary>
 /// <remarks>NATS may store a message of the former connection after those of the new one, and sends it only to later subscribers.</remarks>
-/// <param name="originals">What the broker should retain.</param>
+/// <param name="originals">The messages that the broker should retain.</param>
 /// <param name="publish">Publishes a retained message.</param>
-/// <param name="time">The clock.</param>
 internal sealed class RetainedRefresh(RetainedOriginals originals, Func<string, byte[], CancellationToken, Task> publish, TimeProvider time)
 {
     /// <summary>The delay between a reconnect and the refresh.</summary>
@@ -16,7 +15,7 @@ internal sealed class RetainedRefresh(RetainedOriginals originals, Func<string, 
     private readonly Wakeup _reconnected = new();
     private bool _wasConnected;
 
-    /// <summary>A connection may be used. The first one needs no refresh.</summary>
+    /// <summary>Called when a connection becomes usable. The first connection needs no refresh.</summary>
     public void Connected()
     {
         if (_wasConnected)

@@ -18,7 +18,9 @@ internal sealed class RunSigns(string? run)
     private readonly HashSet<AliveNote> _answered = [];
     private bool _isCovered;
 
-    /// <summary>True while another run's heartbeat has replaced this run's. A new worker must then be sent this run's.</summary>
+    /// <summary>
+    /// True while another run's heartbeat has replaced that of this run. The heartbeat must then be repeated for each new worker.
+    /// </summary>
     public bool IsCovered
     {
         get

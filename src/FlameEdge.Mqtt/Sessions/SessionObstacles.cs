@@ -1,9 +1,9 @@
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>Detects problems that block an agent's messages although its control connection works, so that it looks healthy.</summary>
+/// <summary>Detects problems that block an agent's messages while its control connection works and the agent looks healthy.</summary>
 internal sealed class SessionObstacles(MqttLink control, MqttLink bulk, ListeningChannels channels)
 {
-    // Longer than a reconnect after a restart of the broker takes.
+    // A problem counts only after this time, which is longer than a reconnect after a broker's restart takes.
     private static readonly TimeSpan s_lasting = TimeSpan.FromSeconds(15);
 
     /// <summary>Any obstacle, with its remedy; null if there is none.</summary>
@@ -12,7 +12,7 @@ internal sealed class SessionObstacles(MqttLink control, MqttLink bulk, Listenin
     /// <summary>An obstacle for models and updates; null if there is none.</summary>
     public string? OfWorkers => BulkAway ?? RefusalOf(filter => channels.All.Any(channel => channel.Needs(filter)));
 
-    // While both connections are away, the broker shows the agent as lost, and workers with data of their own go on training.
+    // Two lost connections are not an obstacle. The broker then shows the agent as lost, and workers with their own data keep training.
     private string? BulkAway =>
         control.IsConnected && control.Lasted >= s_lasting && !bulk.IsConnected && bulk.Lasted >= s_lasting
             ? $"the connection for models and sensors is down ({bulk.LastFailure ?? bulk.LastLoss?.Reason}); "

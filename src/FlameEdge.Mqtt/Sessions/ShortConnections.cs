@@ -7,7 +7,9 @@ using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>Connections for one small task each. Their failures are no errors, and do not disturb the session's own connections.</summary>
+/// <summary>
+/// Opens a separate connection for each small task. Its failure is ignored, and does not disturb the session's own connections.
+/// </summary>
 /// <remarks>
 /// Some brokers end a connection that subscribes without the right to do so. So topics that may be forbidden are read here.
 /// </remarks>
@@ -30,9 +32,8 @@ internal sealed class ShortConnections(
     private static readonly TimeSpan s_longestAtStart = TimeSpan.FromSeconds(5);
 
     /// <summary>Reads the retained messages under some filters, as far as the broker allows it.</summary>
-    /// <param name="filters">The most important first.</param>
-    /// <param name="received">Gets each message; it must be quick.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <param name="filters">The filters, the most important first.</param>
+    /// <param name="received">Called with each message. It must be quick.</param>
     public Task ReadRetainedAsync(IReadOnlyList<string> filters, Action<TopicMessage> received, CancellationToken cancellationToken)
     {
         var arrived = new Wakeup();
@@ -48,11 +49,10 @@ internal sealed class ShortConnections(
         }
     }
 
-    /// <summary>Subscribes to what the broker allows of some filters, and listens for a while.</summary>
-    /// <param name="filters">The most important first.</param>
-    /// <param name="received">Gets each message; it must be quick.</param>
-    /// <param name="wait">Runs once the broker has granted a subscription. Its end ends the connection.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <summary>Subscribes to those filters that the broker allows, and listens for a while.</summary>
+    /// <param name="filters">The filters, the most important first.</param>
+    /// <param name="received">Called with each message. It must be quick.</param>
+    /// <param name="wait">Runs once the broker has granted a subscription. The connection closes when this task ends.</param>
     public Task ListenAsync(
         IReadOnlyList<string> filters,
         Action<TopicMessage> received,
@@ -89,8 +89,8 @@ internal sealed class ShortConnections(
         }
     }
 
-    /// <summary>Reads what a broker of MQTT 3.1.1 has kept for the former run, then removes that run's session.</summary>
-    /// <remarks>Sessions do not expire there, so old subscriptions would add up for ever.</remarks>
+    /// <summary>Reads the messages that an MQTT 3.1.1 broker has stored for the former run, then removes that run's session.</summary>
+    /// <remarks>Sessions do not expire in MQTT 3.1.1, so old subscriptions would add up forever.</remarks>
     public async Task EndFormerSessionAsync(Action<MqttApplicationMessage> received, CancellationToken cancellationToken)
     {
         var arrived = new Wakeup();
@@ -124,7 +124,7 @@ internal sealed class ShortConnections(
     {
         while (await arrived.WaitAsync(s_quiet, TimeProvider.System, cancellationToken))
         {
-            // More may follow.
+            // More messages may follow.
         }
     }
 
@@ -146,7 +146,7 @@ internal sealed class ShortConnections(
         }
         catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {
-            // The session's own connections report a broker that is away.
+            // The session's own connections report an unreachable broker.
             cancellationToken.ThrowIfCancellationRequested();
         }
     }

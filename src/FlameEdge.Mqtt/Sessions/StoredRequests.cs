@@ -9,11 +9,11 @@ namespace FlameEdge.Mqtt.Sessions;
 
 /// <summary>Answers and commands for this agent that have not taken effect yet, each in a numbered file. Thread-safe.</summary>
 /// <remarks>
-/// The broker does not send again what was acknowledged. To acknowledge later would hold up all other messages, because MQTT
-/// acknowledges in order. The files are not flushed, because the connection waits for them: they survive a kill, but not a power cut.
+/// The broker does not repeat a message that was acknowledged. A later acknowledgement would delay all other messages, because MQTT
+/// acknowledges in order. The files are not flushed, because the connection waits for each write. They survive a kill, but not a power cut.
 /// </remarks>
-/// <param name="folder">Holds nothing else.</param>
-/// <param name="logger">Gets a line when files begin to fail.</param>
+/// <param name="folder">A folder for these files alone.</param>
+/// <param name="logger">Logs a warning when files cannot be read or written.</param>
 internal sealed partial class StoredRequests(string folder, ILogger logger)
 {
     private readonly Lock _gate = new();
@@ -21,7 +21,7 @@ internal sealed partial class StoredRequests(string folder, ILogger logger)
     private long _last;
     private bool _hasWarned;
 
-    /// <summary>What earlier runs have left, the oldest first. Call it once, before <see cref="Add"/>.</summary>
+    /// <summary>Returns the requests that earlier runs have left, the oldest first. Call it once, before <see cref="Add"/>.</summary>
     public IReadOnlyList<LiveMessage> Load(AgentId agent)
     {
         var requests = new List<LiveMessage>();

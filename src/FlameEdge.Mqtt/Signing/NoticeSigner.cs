@@ -59,7 +59,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
             return SignedText.Join(
                 body,
                 new(SignedText.Protected, new(_number, [Convert.ToBase64String(_own!.RawData)]), Base64Url.EncodeToString(signature))
-            ); // not null: it has a key
+            ); // The key came from this certificate, so it is not null.
         }
     }
 
@@ -104,7 +104,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
         return key is { KeySize: 256 };
     }
 
-    /// <summary>What is wrong with a signature; null if it is valid.</summary>
+    /// <summary>Returns the reason why a signature is invalid; null if it is valid.</summary>
     public static string? Fault(
         string place,
         byte[] body,
@@ -200,7 +200,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
         }
         catch (CredentialsException)
         {
-            // Two files are being replaced, or one has expired, which the connection reports. The last ones stay.
+            // The files are being replaced, or the certificate has expired, which the connection reports. Keep the previous credentials.
         }
     }
 

@@ -6,7 +6,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Mqtt.Signing;
 
-/// <summary>A notice with its signature as the last member: JWS (RFC 7515) with a detached payload and ES256.</summary>
+/// <summary>A JSON message with its signature as the last member: JWS (RFC 7515) with a detached payload and ES256.</summary>
 internal static class SignedText
 {
     /// <summary>The only protected header there is: <c>{"alg":"ES256"}</c>.</summary>
@@ -48,7 +48,7 @@ internal static class SignedText
             byte[] body = [.. message[..at.Name].TrimEnd(" \t\r\n"u8).TrimEnd((byte)',').TrimEnd(" \t\r\n"u8), (byte)'}'];
             return (body, Read(message[at.Value..at.End]));
         }
-        // InvalidOperationException: half a character in a key.
+        // A key with half of a surrogate pair causes an InvalidOperationException.
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
             return null;
@@ -122,7 +122,8 @@ internal static class SignedText
 internal sealed record SignedMember(string Protected, SignedHeader Header, string Signature);
 
 /// <summary>
-/// Its unprotected header: the signer's number, which is among the signed bytes, and the certificate, base64 of its DER form.
+/// The unprotected header of a signature. It holds the signer's number, which is also signed, and the certificate as base64 of its DER
+/// form.
 /// </summary>
 internal sealed record SignedHeader(long Number, IReadOnlyList<string> X5c);
 

@@ -41,7 +41,7 @@ internal static class ClassifierHead
     {
         var z = graph.Node.FirstOrDefault(node => node.OpType == "Sigmoid" && node.Output[0] == output)?.Input[0] ?? output;
         var writer = new GraphWriter(graph);
-        // As a stored tensor it would be learned.
+        // Use a Constant node, because a stored tensor would be trained.
         var isSecond = writer.Op("Constant", [], Attributes.Of("value", Tensors.Of("", [1, 2], [0f, 1f])));
         var logits = writer.Op("Mul", writer.Existing(z), isSecond).Name;
         graph.Output.Clear();
@@ -75,7 +75,7 @@ internal static class ClassifierHead
         return null;
     }
 
-    // scikit-learn's two classes: 1 - p and p.
+    // For two classes, scikit-learn writes the probabilities 1 - p and p.
     private static bool IsOneMinus(string negative, string positive, Dictionary<string, NodeProto> makers) =>
         makers.GetValueOrDefault(positive) is { OpType: "Sigmoid" }
         && makers.GetValueOrDefault(negative) is { OpType: "Sub", Input: [_, var p] }

@@ -4,7 +4,7 @@ using FlameEdge.Onnx.Graphs;
 namespace FlameEdge.Onnx.Declared;
 
 /// <summary>
-/// Groups the readers of a stored tensor by layer. It uses the exporter's module names, or else the neighbouring weights.
+/// Groups the nodes that read a stored tensor by layer. It uses the exporter's module names, or else the neighbouring weights.
 /// </summary>
 internal sealed class LayerFinder
 {
@@ -40,7 +40,7 @@ internal sealed class LayerFinder
     public static bool IsUniform(TensorProto tensor) =>
         Tensors.Floats(tensor) is [var first, ..] values && !values.AsSpan().ContainsAnyExcept(first);
 
-    /// <summary>The layers that read <paramref name="tensor"/>; the one it is named after comes first.</summary>
+    /// <summary>The layers that read <paramref name="tensor"/>. The layer that the tensor is named after comes first.</summary>
     public IReadOnlyList<LayerReaders> ReadersOf(TensorProto tensor)
     {
         var isUniform = IsUniform(tensor);

@@ -7,13 +7,13 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>A declared model as a forward graph.</summary>
+/// <summary>Builds the forward graph of a model that a job declares.</summary>
 internal sealed class LayerGraph
 {
     private const string InputName = "input";
     private const string LogitsName = "logits";
 
-    // A protobuf message has less than 2 GiB, and the nodes need some of it.
+    // A protobuf message must be smaller than 2 GiB, including the nodes.
     private const int MaxValues = 530_000_000;
 
     private readonly DeclaredModel _model;
@@ -29,7 +29,7 @@ internal sealed class LayerGraph
     }
 
     /// <summary>Builds the graph of <paramref name="model"/>.</summary>
-    /// <exception cref="ModelMismatchException">It is too large for an ONNX file.</exception>
+    /// <exception cref="ModelMismatchException">The model is too large for an ONNX file.</exception>
     public static ClassifierModel Of(DeclaredModel model) =>
         model.Tensors.Length <= MaxValues
             ? new LayerGraph(model).Build()

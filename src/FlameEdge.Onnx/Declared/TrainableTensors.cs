@@ -21,7 +21,7 @@ internal static class TrainableTensors
         ];
     }
 
-    /// <summary>The message for a model that has no such tensor.</summary>
+    /// <summary>The error message for a model without trainable tensors.</summary>
     public static string WhyNone(ForwardGraph graph) =>
         graph.Graph.Node.Any(node => node.OpType == TreeChecks.Operator)
             ? $"{graph.Name} holds boosted trees, which predict but have no gradients. To grow trees, use model: {{ kind: trees }}"

@@ -28,7 +28,7 @@ internal static class WeightPlaces
         "Einsum",
     };
 
-    /// <summary>The names of the values, computed ones among them.</summary>
+    /// <summary>The names of all values that are used as weights, including computed ones.</summary>
     public static HashSet<string> Of(GraphProto graph) => Of(graph, _ => true);
 
     /// <summary>The names of the weights of matrix products and convolutions only.</summary>

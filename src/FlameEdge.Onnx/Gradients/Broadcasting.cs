@@ -2,7 +2,7 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Gradients;
 
-/// <summary>The gradient of a broadcast: what was repeated in the forward pass is summed in the backward one.</summary>
+/// <summary>The gradient of a broadcast. The backward pass sums over the axes that the forward pass has repeated.</summary>
 internal static class Broadcasting
 {
     /// <summary>Sums <paramref name="gradient"/>, which has the output's shape, down to the shape of <paramref name="target"/>.</summary>

@@ -21,8 +21,10 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
     /// <summary>True if <paramref name="value"/> is trainable or requested, or depends on such a value.</summary>
     public bool IsActive(string value) => path.IsActive(value);
 
-    /// <summary>Appends the backward pass, starting from the loss's gradients of the values it reads.</summary>
-    /// <exception cref="ModelMismatchException">A rule does not cover what a node asks for; all such nodes are listed.</exception>
+    /// <summary>Appends the backward pass. It starts from the gradients of the values that the loss reads.</summary>
+    /// <exception cref="ModelMismatchException">
+    /// A node uses a feature that its rule does not support; all such nodes are listed.
+    /// </exception>
     public void Sweep(IEnumerable<(string Value, Value Gradient)> seeds, string model)
     {
         foreach (var (value, gradient) in seeds)
@@ -101,7 +103,7 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
         }
         catch (Exception error) when (error is ArgumentOutOfRangeException or IndexOutOfRangeException)
         {
-            // A rule takes inputs and axes by their place. ONNX Runtime checks some of their counts only when it runs the node.
+            // A rule accesses inputs and axes by position. ONNX Runtime checks some of their counts only when it runs the node.
             return $"{node.OpType} '{node.Name}': its inputs and attributes do not have the same axes";
         }
         finally

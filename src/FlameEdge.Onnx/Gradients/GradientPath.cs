@@ -3,11 +3,11 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Gradients;
 
-/// <summary>The nodes between something trainable and the loss: the only ones that a gradient visits.</summary>
+/// <summary>The nodes between a trainable tensor and the loss. The backward pass visits only these nodes.</summary>
 /// <remarks>A frozen part below the lowest trainable tensor costs nothing and needs no rules.</remarks>
 internal sealed class GradientPath
 {
-    /// <summary>What to do about nodes that no gradient passes.</summary>
+    /// <summary>The advice in errors about nodes without a gradient.</summary>
     public const string Remedy =
         "export the model with other operators there, or keep the tensors before them as they are with model.freeze";
 

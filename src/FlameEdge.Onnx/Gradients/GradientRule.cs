@@ -1,7 +1,7 @@
 namespace FlameEdge.Onnx.Gradients;
 
 /// <summary>How the gradient passes one operator.</summary>
-/// <param name="Operator">Its ONNX name.</param>
+/// <param name="Operator">The operator's ONNX name.</param>
 /// <param name="Differentiate">
 /// Computes the inputs' gradients from the output's gradient; null if no gradient passes, as for <c>Shape</c>.
 /// </param>

@@ -38,7 +38,6 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
     public TensorElementType ElementsOf(Value value) => differentiation.Types.ElementsOf(value.Name);
 
     /// <summary>The sizes of a value. The node is refused if a size that the rule needs is unknown.</summary>
-    /// <param name="value">The value.</param>
     /// <param name="from">The first axis that must be known.</param>
     public IReadOnlyList<int> SizesOf(Value value, int from = 0)
     {
@@ -54,7 +53,9 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
     /// <summary>Adds <paramref name="gradient"/> to the gradient of input <paramref name="index"/>; its shape is the input's.</summary>
     public void Give(int index, Value gradient) => differentiation.Give(node.Input[index], gradient);
 
-    /// <summary>Adds a gradient of the output's shape to an input that was broadcast to it: sums over what was repeated.</summary>
+    /// <summary>
+    /// Adds a gradient of the output's shape to an input that was broadcast. The gradient is summed over the repeated axes.
+    /// </summary>
     public void GiveBroadcast(int index, Value gradient)
     {
         var own = TypeOf(Input(index));
@@ -67,7 +68,7 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
         );
     }
 
-    /// <summary>Adds a gradient that only has another shape than the input.</summary>
+    /// <summary>Reshapes a gradient to the input's shape, and adds it to the input's gradient.</summary>
     public void GiveReshaped(int index, Value gradient) => Give(index, gradient.Reshape(ShapeOf(Input(index))));
 
     /// <summary>The shape of <paramref name="value"/>: a constant if it is known, or else computed at run time.</summary>

@@ -8,13 +8,11 @@ namespace FlameEdge.Cli.Watching.Demo;
 
 /// <summary><c>watch --demo</c>: runs a broker, a simulated plant and a scenario in one process. It leaves no file behind.</summary>
 /// <param name="parts">The program's engines and roles.</param>
-/// <param name="screen">Gets the lines.</param>
-/// <param name="time">The clock.</param>
 internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvider time)
 {
     private bool _hasSucceeded;
 
-    /// <summary>The scenario's timeout. It takes about a minute; with the shutdown, the demo ends within 90 s.</summary>
+    /// <summary>The scenario's timeout. The scenario takes about a minute; with the shutdown, the demo ends within 90 s.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(85);
 
     /// <summary>If set, the plant keeps running after the scenario and serves a page with these settings.</summary>

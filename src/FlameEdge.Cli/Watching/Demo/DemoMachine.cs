@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace FlameEdge.Cli.Watching.Demo;
 
 /// <summary>A simulated milling machine with the gateway that watches it.</summary>
-/// <param name="number">Its number, from 1.</param>
-/// <param name="size">Multiplies all its values. The machines differ more in size than a fault changes them.</param>
+/// <param name="number">The machine's number, from 1.</param>
+/// <param name="size">The factor for all measured values. The machines differ more by this factor than by a fault.</param>
 internal sealed class DemoMachine(int number, double size)
 {
     public const string Dataset = "cnc";

@@ -8,9 +8,7 @@ namespace FlameEdge.Cli.Watching.Demo;
 /// <summary>Three machines, their gateways and a controller. They communicate only through the broker, as on separate computers.</summary>
 /// <param name="parts">The program's engines and roles.</param>
 /// <param name="root">A folder for their state.</param>
-/// <param name="mqtt">The broker.</param>
-/// <param name="screen">Gets their warnings.</param>
-/// <param name="time">The clock.</param>
+/// <param name="screen">Shows the warnings of the agents and the controller.</param>
 internal sealed class DemoPlant(HostParts parts, string root, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
 {
     public IReadOnlyList<DemoMachine> Machines { get; } = [new(1, size: 1), new(2, size: 0.5), new(3, size: 2.5)];

@@ -12,9 +12,6 @@ namespace FlameEdge.Cli.Watching.Demo;
 /// <summary>The demo's scenario: a fault, its label, the packet, and the alarm at another gateway.</summary>
 /// <param name="machines">The first has the fault, the second borrows it, and the third stays healthy.</param>
 /// <param name="session">The connection of the simulated person.</param>
-/// <param name="watcher">Sees what the gateways publish.</param>
-/// <param name="screen">Gets the lines.</param>
-/// <param name="time">The clock.</param>
 internal sealed class DemoScenario(
     IReadOnlyList<DemoMachine> machines,
     OperatorSession session,
@@ -25,7 +22,7 @@ internal sealed class DemoScenario(
 {
     private const string Fault = "bearing";
 
-    // A site starts with 30 windows.
+    // A site needs 30 windows before it starts.
     private static readonly TimeSpan s_healthy = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_worn = TimeSpan.FromSeconds(5);
 
@@ -77,7 +74,8 @@ internal sealed class DemoScenario(
 
     private void WriteGraph(string text)
     {
-        var job = new JobSource(YamlSpecReader.Read).ReadText(text, DemoMachine.Dataset).Plan!.Job; // Not null: the job is our own.
+        // The job is built in and valid, so it has a plan.
+        var job = new JobSource(YamlSpecReader.Read).ReadText(text, DemoMachine.Dataset).Plan!.Job;
         screen.Line("Three gateways watch one machine each. The channels of their job's graph are MQTT topics:");
         foreach (var channel in job.Graph.Channels)
         {
@@ -100,7 +98,7 @@ internal sealed class DemoScenario(
             ["class"] = Fault,
             ["add"] = true,
         };
-        var topic = watcher.DeviceOf(machine)!.Id.Topic(LiveKind.Answer); // Not null: StartAsync has waited for the device.
+        var topic = watcher.DeviceOf(machine)!.Id.Topic(LiveKind.Answer); // StartAsync has waited for the device, so it is not null.
         await session.Session.Live.PostAsync(topic, Encoding.UTF8.GetBytes(answer.ToJsonString()), cancellationToken);
         await UntilAsync("the labelled rows", () => watcher.DeviceOf(machine)?.State?.Value.Answer is not null, cancellationToken);
         machine.IsWorn = false;

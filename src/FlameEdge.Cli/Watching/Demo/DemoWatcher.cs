@@ -10,9 +10,6 @@ namespace FlameEdge.Cli.Watching.Demo;
 /// <summary>
 /// Prints the messages of the demo's gateways, and stores the events that the scenario waits for. It is an ordinary MQTT client.
 /// </summary>
-/// <param name="session">The connection.</param>
-/// <param name="screen">Gets the lines.</param>
-/// <param name="time">The clock.</param>
 internal sealed class DemoWatcher(OperatorSession session, WatchScreen screen, TimeProvider time)
 {
     private readonly ConcurrentDictionary<string, DeviceReading> _devices = new(StringComparer.Ordinal);
@@ -32,8 +29,7 @@ internal sealed class DemoWatcher(OperatorSession session, WatchScreen screen, T
     public bool UsesPacket(DemoMachine machine) => _steps.ContainsKey(("verdict", machine.Gateway));
 
     /// <summary>Watches until cancelled.</summary>
-    /// <param name="borrower">The machine whose requests and packets are printed. The third gateway does the same.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="borrower">The machine whose requests and packets are printed. The third gateway borrows too, but is not shown.</param>
     public Task RunAsync(DemoMachine borrower, CancellationToken cancellationToken) =>
         TaskGroup.RunAsync(cancellationToken, WatchDevicesAsync, token => WatchSitesAsync(borrower, token));
 

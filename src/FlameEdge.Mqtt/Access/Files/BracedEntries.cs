@@ -4,8 +4,7 @@ namespace FlameEdge.Mqtt.Access.Files;
 internal static class BracedEntries
 {
     /// <summary>The outermost entries with their braces. Braces in quotes and in comments do not count.</summary>
-    /// <param name="text">The text.</param>
-    /// <param name="comments">What begins a comment that reaches to the end of its line.</param>
+    /// <param name="comments">The markers that begin a line comment.</param>
     /// <exception cref="FormatException">A brace or a quote has no partner, or there is no entry.</exception>
     public static IReadOnlyList<string> Of(string text, string[] comments)
     {

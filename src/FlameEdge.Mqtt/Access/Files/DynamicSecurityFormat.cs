@@ -28,7 +28,7 @@ internal sealed class DynamicSecurityFormat : IRightsFormat
 
     public string Merge(string fresh, IReadOnlyList<UserPart> former, IReadOnlyList<UserPart> kept)
     {
-        var file = JsonNode.Parse(fresh)!; // Our writer has made it.
+        var file = JsonNode.Parse(fresh)!; // DynamicSecurityAccess wrote this text, so it is a JSON object.
         var commands = Commands(file);
         foreach (var command in commands.OfType<JsonObject>().Where(static command => command["command"]?.ToString() == "modifyClient"))
         {

@@ -12,7 +12,7 @@ internal sealed class HiveMqFormat : IRightsFormat
     private const int Iterations = 100;
     private const int HashBytes = 64;
 
-    /// <summary>A part holds the user and its roles.</summary>
+    /// <summary>Returns one part for each user, with the user's roles.</summary>
     public IReadOnlyList<UserPart> Read(string text)
     {
         try
@@ -47,7 +47,7 @@ internal sealed class HiveMqFormat : IRightsFormat
 
         var file = XDocument.Parse(fresh);
         var users = file.Root!.Element("users")!;
-        var roles = file.Root.Element("roles")!; // Our writer has made it.
+        var roles = file.Root.Element("roles")!; // HiveMqAccess wrote this text, so the elements exist.
         foreach (var part in kept.Select(static part => XElement.Parse(part.Text)))
         {
             var known = roles.Elements().Select(static role => role.Element("id")?.Value).ToHashSet(StringComparer.Ordinal);

@@ -5,7 +5,7 @@ namespace FlameEdge.Mqtt.Access.Files;
 /// <summary>mosquitto's <c>acl_file</c>.</summary>
 internal sealed class MosquittoFormat : IRightsFormat
 {
-    /// <summary>Refuses a text that mosquitto rejects: after a reload of such a file it runs without any rights.</summary>
+    /// <summary>Throws if mosquitto would reject the text. After reloading such a file, mosquitto runs without any rights.</summary>
     /// <exception cref="TopologyException">A line is not valid.</exception>
     public static void RequireValid(string text, string file)
     {
@@ -35,7 +35,7 @@ internal sealed class MosquittoFormat : IRightsFormat
 
             if (words is ["pattern", ..])
             {
-                parts.Add(new(null, line)); // It holds for all users, wherever it is written.
+                parts.Add(new(null, line)); // A pattern applies to all users, wherever it is written.
             }
             else if (user is not null || line[0] != '#')
             {

@@ -2,8 +2,8 @@ namespace FlameEdge.Mqtt.Access.Files;
 
 /// <summary>The text that replaces a rights file. Passwords and users from outside the fleet stay in it.</summary>
 /// <param name="Text">The new text.</param>
-/// <param name="Notes">What was kept or is missing, one line each.</param>
-/// <param name="Losses">What the new text lacks, one line each.</param>
+/// <param name="Notes">Notes on kept users and missing passwords, one line each.</param>
+/// <param name="Losses">The entries of the former file that the new text lacks, one line each.</param>
 internal sealed record RightsRewrite(string Text, IReadOnlyList<string> Notes, IReadOnlyList<string> Losses)
 {
     private static readonly Dictionary<string, IRightsFormat> s_formats = new(StringComparer.Ordinal)
@@ -22,7 +22,7 @@ internal sealed record RightsRewrite(string Text, IReadOnlyList<string> Notes, I
     /// <param name="list">The wanted rights.</param>
     /// <param name="former">The file's text; empty if there is none.</param>
     /// <param name="prefix">The fleet's prefix. Its members that are not on the list lose their rights.</param>
-    /// <param name="removesOthers">Whether all other users lose them too.</param>
+    /// <param name="removesOthers">True if all other unlisted users lose their rights too.</param>
     public static RightsRewrite Of(IAccessWriter writer, AccessList list, string former, string prefix, bool removesOthers)
     {
         var format = s_formats[writer.Product];

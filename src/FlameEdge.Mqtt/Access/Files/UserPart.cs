@@ -1,6 +1,6 @@
 namespace FlameEdge.Mqtt.Access.Files;
 
-/// <summary>What a rights file holds for one user.</summary>
+/// <summary>One user's part of a rights file.</summary>
 /// <param name="User">The user; null for a rule that names none.</param>
 /// <param name="Text">The rules, as they are written in the file.</param>
 /// <param name="HasPassword">Whether the text holds a password or its hash.</param>

@@ -34,7 +34,7 @@ internal static class ConvolutionRules
         GiveBias(node, windows);
     }
 
-    // The transposed convolution is the convolution's input gradient, so its own gradients are a convolution's the other way round.
+    // A transposed convolution is the input gradient of a convolution. So it uses the convolution's rules, with input and output swapped.
     private static void ConvTranspose(NodeGradient node)
     {
         var x = node.Input(0);
@@ -60,7 +60,7 @@ internal static class ConvolutionRules
         GiveBias(node, windows);
     }
 
-    /// <summary>The gradient of a convolution's input: values that no window reached, the remainder, come out as zeros.</summary>
+    /// <summary>The gradient of a convolution's input. It is zero for the remainder, the values that no window covers.</summary>
     public static Value InputGradient(Value dY, Value w, Windows windows, long group, long[] remainder) =>
         dY.Graph.Op(
             "ConvTranspose",

@@ -22,7 +22,9 @@ internal static class IndexingRules
         new("ScatterND", ScatterND),
     ];
 
-    /// <summary>Gives input 0 the output's gradient, each value added at its place: an index into the flattened input.</summary>
+    /// <summary>
+    /// Adds each value of the output's gradient to the gradient of input 0. The places are indices into the flattened input.
+    /// </summary>
     public static void GiveScattered(NodeGradient node, Value places)
     {
         var length = node.Graph.Op("Size", node.Input(0)).Reshape(1);
@@ -80,7 +82,7 @@ internal static class IndexingRules
         node.GiveReshaped(0, graph.Op("Slice", sum, graph.Integers(0), length.Reshape(1), graph.Integers(0)));
     }
 
-    // Nearest neighbours only copy; the runtime resizes int32, but not int64.
+    // Nearest-neighbour resizing only copies values. The indices are cast, because the runtime resizes int32 but not int64.
     private static void Resize(NodeGradient node)
     {
         if (
@@ -99,7 +101,7 @@ internal static class IndexingRules
     private static void Trilu(NodeGradient node) =>
         node.Give(0, node.Graph.Op("Trilu", [node.Gradient, .. Others(node)], [.. node.Node.Attribute]));
 
-    // Overwritten values get no gradient. Values that were added to keep theirs.
+    // Overwritten input values get no gradient. With the reduction 'add', all input values keep their gradient.
     private static void ScatterElements(NodeGradient node) =>
         Overwritten(
             node,

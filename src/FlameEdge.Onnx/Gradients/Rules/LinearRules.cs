@@ -75,7 +75,7 @@ internal static class LinearRules
         node.Give(1, Broadcasting.Undo(stack, Stacked(right, node), b, right));
     }
 
-    // A vector on the left is a matrix of one row, one on the right of one column; its axis is missing in the output.
+    // A vector counts as one row on the left, and as one column on the right. The output lacks that axis.
     private static void WithVector(NodeGradient node, bool isRow, bool isColumn, int leftRank, int rightRank)
     {
         var a = node.Input(0);
@@ -104,7 +104,7 @@ internal static class LinearRules
         }
     }
 
-    // The product has the stack of the output and the matrices of the factor.
+    // Returns the shape with the leading axes of the output and the last two axes of the factor.
     private static TensorInfo? Stacked(TensorInfo factor, NodeGradient node)
     {
         if (node.TypeOf(node.Output()) is not { } output)

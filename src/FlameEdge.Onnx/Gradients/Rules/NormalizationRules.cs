@@ -12,7 +12,7 @@ internal static class NormalizationRules
         new("BatchNormalization", BatchNormalization, 1, 2),
     ];
 
-    // Over the last axes of every row; scale and bias have the shape of those axes.
+    // Normalizes over the last axes of every row. Scale and bias have the shape of those axes.
     private static void LayerNormalization(NodeGradient node)
     {
         var rank = RankOf(node, 1);
@@ -28,7 +28,7 @@ internal static class NormalizationRules
         GiveScaleAndBias(node, normalized, node.GiveBroadcast);
     }
 
-    // Over the spatial axes of every channel of every sample; scale and bias are [channels].
+    // Normalizes over the spatial axes of every channel of every sample. Scale and bias are [channels].
     private static void InstanceNormalization(NodeGradient node)
     {
         var rank = RankOf(node, 2);
@@ -50,7 +50,7 @@ internal static class NormalizationRules
         }
     }
 
-    // Over the batch and the spatial axes of every channel, with the population variance, as in the forward pass.
+    // Normalizes over the batch and the spatial axes of every channel, with the population variance, as in the forward pass.
     private static void OfBatch(NodeGradient node, int rank)
     {
         var (normalized, deviation, axes) = Normalize(node, [0, .. Axes(2, rank)]);
@@ -58,7 +58,7 @@ internal static class NormalizationRules
         GiveScaleAndBias(node, normalized, (index, gradient) => node.Give(index, gradient.Sum(axes, keep: false)));
     }
 
-    // With stored statistics it is a scale and a shift per channel.
+    // With stored statistics, the normalization is a scale and a shift per channel.
     private static void OfStored(NodeGradient node, int rank)
     {
         var deviation = PerChannel(node.Graph.Op("Sqrt", node.Input(4) + node.Node.Float("epsilon", 1e-5f)), rank);

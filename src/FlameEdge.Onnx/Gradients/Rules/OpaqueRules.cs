@@ -1,6 +1,6 @@
 namespace FlameEdge.Onnx.Gradients.Rules;
 
-/// <summary>Operators that no gradient passes: their outputs are integers or truth values, or flat wherever they have a slope.</summary>
+/// <summary>Operators that pass no gradient. Their outputs are integers, truth values, or piecewise constant.</summary>
 internal static class OpaqueRules
 {
     public static IReadOnlyList<GradientRule> All { get; } =

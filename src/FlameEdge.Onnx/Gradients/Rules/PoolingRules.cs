@@ -13,7 +13,7 @@ internal static class PoolingRules
         new("GlobalMaxPool", GlobalMaxPool),
     ];
 
-    // The gradient goes to where the maximum came from; the runtime counts that place over the whole input tensor.
+    // The gradient goes to the position of the maximum. The runtime gives that position as an index into the whole input tensor.
     private static void MaxPool(NodeGradient node)
     {
         var x = node.Input(0);
@@ -135,7 +135,7 @@ internal static class PoolingRules
         node.Give(0, ((1f / count) * node.Gradient).Expand(node.ShapeOf(x)));
     }
 
-    // Of equal maxima the first one has the gradient, as in torch.
+    // If several values equal the maximum, the first one gets the gradient, as in torch.
     private static void GlobalMaxPool(NodeGradient node)
     {
         var rows = node.Input(0).Reshape(0, 0, -1);

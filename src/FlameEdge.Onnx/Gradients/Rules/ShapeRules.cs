@@ -53,13 +53,13 @@ internal static class ShapeRules
             return;
         }
 
-        // Column, row, depth: [N, C b b, H, W] was spread as [N, C, H b, W b] with the channels outermost.
+        // In the mode CRD (column, row, depth), [N, C b b, H, W] was spread as [N, C, H b, W b] with the channels outermost.
         var size = node.SizesOf(node.Input(0), 1);
         var blocks = node.Gradient.Reshape(0, size[1] / (block * block), size[2], block, size[3], block);
         node.GiveReshaped(0, blocks.Transpose(0, 1, 3, 5, 2, 4));
     }
 
-    // Between floating types the gradient passes; through whole numbers there is no slope.
+    // The gradient passes only casts between floating-point types. A cast from or to integers has no slope.
     private static void Cast(NodeGradient node)
     {
         var from = node.ElementsOf(node.Input(0));

@@ -3,9 +3,7 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Gradients.Rules;
 
-/// <summary>
-/// How the windows of a convolution or pooling lie over the spatial axes, with every default and automatic padding made explicit.
-/// </summary>
+/// <summary>The windows of a convolution or pooling along the spatial axes. All defaults and automatic padding are made explicit.</summary>
 /// <param name="Kernel">Taps per spatial axis.</param>
 /// <param name="Strides">Steps between windows.</param>
 /// <param name="Dilations">Steps between taps.</param>
@@ -71,7 +69,7 @@ internal sealed record Windows(long[] Kernel, long[] Strides, long[] Dilations, 
     public long Span(int axis) => (Dilations[axis] * (Kernel[axis] - 1)) + 1;
 
     /// <summary>
-    /// Values of the padded input that the last window leaves over, per axis; negative where the last window hangs over its end.
+    /// For each axis, the number of padded input values after the last window. It is negative if that window reaches beyond the end.
     /// </summary>
     public long[] Remainder(IReadOnlyList<int> input, IReadOnlyList<int> output) =>
         [.. Axes.Select(axis => input[axis + 2] + Begin[axis] + End[axis] - ((output[axis + 2] - 1) * Strides[axis]) - Span(axis))];
