@@ -3,7 +3,7 @@ using System.IO.Compression;
 namespace FlameEdge.Data;
 
 /// <summary>
-/// Unpacks a gzip file of one or several members, as <c>cat a.gz b.gz</c> and log rotation make them, and recognises one that was cut off.
+/// Unpacks a gzip file and detects truncation. The file may have several members, as after <c>cat a.gz b.gz</c> or log rotation.
 /// </summary>
 /// <remarks>
 /// The runtime's stream checks each member, but treats the end of a truncated file as the end of the data. A dataset would silently lose

@@ -3,10 +3,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data;
 
-/// <summary>The rows that a dataset takes of its source.</summary>
+/// <summary>The rows that a dataset takes from its source.</summary>
 /// <param name="Table">The source.</param>
-/// <param name="Rows">Those to load: learned from, or scored on.</param>
-/// <param name="Learned">Those that are learned from: a scale of the dataset's own is made of them alone.</param>
+/// <param name="Rows">The rows to load, for training or for scoring.</param>
+/// <param name="Learned">The training rows. A dataset's own scale is computed from these alone.</param>
 /// <param name="HeldOut">Number of rows that are held out.</param>
 internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int HeldOut)
 {
@@ -14,10 +14,10 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     public int Overlapping { get; init; }
 
     /// <summary>Selects the dataset's part, then splits off its held-out rows.</summary>
-    /// <exception cref="Diagnostics.DatasetException">The source cannot be cut so.</exception>
+    /// <exception cref="Diagnostics.DatasetException">The source cannot be split in this way.</exception>
     public static ChosenRows Of(DatasetSpec dataset, RowTable table)
     {
-        // A part is cut by the source's own classes, so that all parts of it agree, whatever the job adds.
+        // A part is cut by the source's own classes, so that all parts agree even if the job adds classes.
         var rows = dataset.Part is null ? All(table) : Partition.RowsOf(dataset.Part, table);
         if (dataset.HoldOut == 0)
         {
@@ -56,7 +56,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         return rows;
     }
 
-    /// <summary>What the rows hold, and the sums of a pooled scale where the dataset reports them.</summary>
+    /// <summary>Describes the rows. Adds the sums for a pooled scale if the dataset reports them.</summary>
     public DataReport Report(DatasetSpec dataset)
     {
         var report = Table.Report(Rows) with

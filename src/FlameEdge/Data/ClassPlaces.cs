@@ -6,7 +6,7 @@ namespace FlameEdge.Data;
 /// <summary>Finds the classes of a source among those of a job.</summary>
 internal static class ClassPlaces
 {
-    /// <summary>The job's class for each of a source's; -1 for one that the job does not know.</summary>
+    /// <summary>Maps each class of a source to the job's class; -1 for a class that the job does not know.</summary>
     public static int[] Of(LabelKind kind, IReadOnlyList<string> names, DataDescription description)
     {
         var count = Math.Max(description.ClassCount ?? 0, description.Classes.Count);

@@ -5,7 +5,7 @@ namespace FlameEdge.Data;
 /// <summary>Reads and writes the mean and deviation in a data description, per column or for a whole image.</summary>
 internal static class DescribedFigures
 {
-    /// <summary>The figures of a description; null if it has none.</summary>
+    /// <summary>The means and deviations of a description; null if it has none.</summary>
     public static FeatureStatistics? Of(DataDescription description)
     {
         if (description.Shape is not null)
@@ -21,7 +21,7 @@ internal static class DescribedFigures
             : null;
     }
 
-    /// <summary>The description with figures.</summary>
+    /// <summary>Returns the description with these means and deviations.</summary>
     public static DataDescription Put(DataDescription description, FeatureStatistics statistics)
     {
         if (description.Shape is not null)
@@ -52,7 +52,7 @@ internal static class DescribedFigures
         };
     }
 
-    /// <summary>The description without figures.</summary>
+    /// <summary>Returns the description without means and deviations.</summary>
     public static DataDescription Without(DataDescription description) =>
         description with
         {

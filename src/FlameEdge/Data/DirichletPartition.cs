@@ -7,7 +7,7 @@ namespace FlameEdge.Data;
 /// <seealso href="https://arxiv.org/abs/1909.06335">Hsu, Qi, Brown 2019: measuring the effects of non-identical data distribution</seealso>
 internal static class DirichletPartition
 {
-    /// <summary>All parts' rows; none is empty as long as there are as many rows as parts.</summary>
+    /// <summary>Returns the rows of each part. No part is empty if there are at least as many rows as parts.</summary>
     public static int[][] Cut(PartSpec part, int[] labels, int classCount)
     {
         var random = new PortableRandom(part.Seed);
@@ -52,7 +52,7 @@ internal static class DirichletPartition
         }
     }
 
-    // An empty part takes the last row of the largest one (the first of equals): a device without rows could not learn.
+    // A trainer without rows could not learn, so an empty part takes the last row of the largest part. In a tie, the first part gives it.
     private static void FillEmpty(List<int>[] parts)
     {
         foreach (var empty in parts.Where(rows => rows.Count == 0))

@@ -10,7 +10,8 @@ namespace FlameEdge.Data;
 internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
 {
     /// <summary>
-    /// The statistics of rows of several tables as if they were one; two passes in double, so that a large mean costs no digits.
+    /// Computes the statistics over the rows of several tables together. It makes two passes in double, so that a large mean causes no loss
+    /// of precision.
     /// </summary>
     public static FeatureStatistics Of(IReadOnlyList<(RowTable Table, int[] Rows)> pool)
     {
@@ -39,7 +40,7 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
         return new FeatureStatistics(mean, deviation).Except(pool[0].Table.IsMeasured);
     }
 
-    /// <summary>A deviation that can be divided by.</summary>
+    /// <summary>Replaces a deviation of 0 with 1, so that values can be divided by it.</summary>
     public static double Positive(double deviation) => deviation == 0 ? 1 : deviation;
 
     /// <summary>True if the figures are equal except for rounding errors.</summary>
@@ -47,13 +48,13 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     {
         return AreNear(Deviation, other.Deviation) && AreNear(Mean, other.Mean);
 
-        // A mean near 0 may have lost digits: its error is as large as the values.
+        // The tolerance includes the deviation, because the rounding error of a mean near 0 depends on the size of the values.
         bool AreNear(double[] own, double[] others) =>
             own.Length == others.Length
             && own.Index().All(pair => Math.Abs(pair.Item - others[pair.Index]) <= 1e-9 * (Math.Abs(pair.Item) + Deviation[pair.Index]));
     }
 
-    /// <summary>(x − mean) / deviation in place; what was missing becomes the mean, 0.</summary>
+    /// <summary>Computes (x − mean) / deviation in place. A missing value becomes 0, the standardized mean.</summary>
     public void Standardize(Span<double> features)
     {
         TensorPrimitives.Subtract(features, Mean, features);

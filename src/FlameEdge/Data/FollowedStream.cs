@@ -1,6 +1,6 @@
 namespace FlameEdge.Data;
 
-/// <summary>Reads a stream, which stays open, and then some bytes more.</summary>
+/// <summary>Reads a stream and then the given extra bytes. The stream stays open.</summary>
 internal sealed class FollowedStream(Stream first, byte[] last) : ForwardStream
 {
     private int _taken;

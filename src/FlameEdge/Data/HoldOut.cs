@@ -3,7 +3,7 @@ namespace FlameEdge.Data;
 /// <summary>Splits a dataset's rows into training rows and held-out rows.</summary>
 internal static class HoldOut
 {
-    // A class with fewer rows in a file has none to spare.
+    // If a class has fewer rows than this in a file, no minimum of one held-out row applies.
     private const int FewestRows = 5;
 
     // 29 % of 100 rows are 29, although 0.29 * 100 is a little less.
@@ -15,8 +15,10 @@ internal static class HoldOut
     /// </summary>
     /// <remarks>If rows are appended to a file later, every held-out row is either new or was held out before.</remarks>
     /// <param name="table">The rows' source.</param>
-    /// <param name="rows">The dataset's rows, in any order, which both parts keep.</param>
-    /// <param name="share">Of each class, rounded down; at least one row of five.</param>
+    /// <param name="rows">The dataset's rows, in any order. Both results keep that order.</param>
+    /// <param name="share">
+    /// The share of each class to hold out, rounded down. At least one row is held out of a class with five or more rows.
+    /// </param>
     public static (int[] Learned, int[] Held) Cut(RowTable table, int[] rows, double share)
     {
         var left = rows.CountBy(KeyOf)

@@ -15,8 +15,8 @@ internal sealed record IdxFile(IReadOnlyList<int> Dimensions, byte[] Bytes)
 
     private const byte UnsignedByte = 0x08;
 
-    /// <summary>Reads a file; what its header claims is compared with what the file can hold before anything is allocated.</summary>
-    /// <exception cref="DatasetException">The file is missing, truncated, too long, or no IDX file of bytes.</exception>
+    /// <summary>Reads a file. Before it allocates memory, it checks that the file can hold the size given in its header.</summary>
+    /// <exception cref="DatasetException">The file is missing, truncated, too long, or not an IDX file of bytes.</exception>
     public static IdxFile Read(DataFolder folder, string path) => SourceFile.Read(folder, path, (stream, capacity) =>
         {
             var dimensions = ReadHeader(stream, path);

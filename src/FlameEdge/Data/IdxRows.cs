@@ -17,8 +17,7 @@ internal sealed class IdxRows : RowTable
     }
 
     /// <summary>Opens both files and selects the rows.</summary>
-    /// <param name="source">What to read.</param>
-    /// <param name="read">Reads one file, or takes it from where it has been read already.</param>
+    /// <param name="read">Reads one file, or takes it from a cache.</param>
     public static IdxRows Open(SourceSpec source, Func<string, IdxFile> read)
     {
         if (source.Paths.Count != 1 || source.LabelsPath is null)
@@ -69,7 +68,7 @@ internal sealed class IdxRows : RowTable
 
         if (labels.Dimensions.Count != 1)
         {
-            // Open refused null.
+            // Open has checked that LabelsPath is not null.
             throw SourceFile.Fault(source.LabelsPath!, "the file has more than one dimension, like images; 'labelsPath' takes the labels");
         }
 

@@ -3,14 +3,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data;
 
-/// <summary>How many classes numbered labels have.</summary>
+/// <summary>Determines the number of classes for labels that are numbers.</summary>
 internal static class LabelCount
 {
     /// <summary>The class limit. A column with more values is not a label.</summary>
     public const int Max = 1 << 16;
 
     /// <summary>The class count of integer labels whose largest is <paramref name="largest"/>.</summary>
-    /// <exception cref="Diagnostics.DatasetException">There cannot be as many.</exception>
+    /// <exception cref="Diagnostics.DatasetException">The class count is out of range.</exception>
     public static int Of(SourceSpec source, string name, double largest)
     {
         if (source.Classes is < 1 or > Max || largest >= Max)

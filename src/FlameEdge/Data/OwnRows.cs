@@ -37,7 +37,7 @@ internal static class OwnRows
         var fetch = kind.Factory<Func<CancellationToken, Task<Dataset>>>();
         try
         {
-            // The program's code may block, or ignore the token. The worker stops all the same.
+            // The program's code may block or ignore the token, but the worker must still stop.
             return Checked(kind, source, await Task.Run(() => fetch(cancellationToken), cancellationToken).WaitAsync(cancellationToken));
         }
         catch (Exception error) when (error is not (DatasetException or OutOfMemoryException))

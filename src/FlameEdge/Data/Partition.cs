@@ -29,8 +29,8 @@ internal static class Partition
     }
 
     /// <summary>
-    /// Where block <paramref name="index"/> of <paramref name="blocks"/> lies in <paramref name="count"/> items: the first ones are longer
-    /// by one (numpy.array_split).
+    /// The start and length of block <paramref name="index"/> when <paramref name="count"/> items are split into <paramref name="blocks"/>
+    /// blocks. The first blocks are longer by one, as in numpy.array_split.
     /// </summary>
     public static (int Start, int Length) Span(int count, int blocks, int index)
     {
@@ -85,7 +85,8 @@ internal static class Partition
         return rows[start..(start + length)];
     }
 
-    // McMahan et al. 2017, section 3: sort by label, cut into shards, give each client a few; here in turn, without random numbers.
+    // McMahan et al. 2017, section 3: sort by label, cut into shards, and give each client a few. Here the shards are dealt in turn,
+    // without random numbers.
     private static int[] Shards(PartSpec part, int[] labels)
     {
         int[] sorted = [.. Ascending(labels.Length).OrderBy(row => labels[row])]; // A stable sort.

@@ -10,16 +10,16 @@ namespace FlameEdge.Data;
 /// </remarks>
 internal sealed class ReadingBudget
 {
-    /// <summary>What each row takes beside its cells: its class, and its number in the dataset.</summary>
+    /// <summary>The bytes that each row needs in addition to its cells, for its class and its number in the dataset.</summary>
     public const int RowBytes = 2 * sizeof(int);
 
     private const long Megabyte = 1_000_000;
 
-    // The agent without workers (docs/fleet.md). Of a small limit, a quarter is set aside.
+    // The memory reserved for the agent without workers (docs/fleet.md). If the limit is small, a quarter of it is reserved instead.
     private const long AgentBytes = 70 * Megabyte;
     private const int AgentShare = 4;
 
-    // An allocation of more than a quarter of the room is large. Only few of these fit.
+    // An allocation counts as large if it takes more than a quarter of the available memory. Only a few of these fit.
     private const int LargeShare = 4;
 
     private static readonly AsyncLocal<ReadingBudget?> s_current = new();
@@ -60,9 +60,8 @@ internal sealed class ReadingBudget
 
     /// <summary>Counts memory, before it is allocated if possible.</summary>
     /// <param name="path">The file, for the message.</param>
-    /// <param name="what">What is made of the file. A later figure for the same file and thing replaces this one.</param>
-    /// <param name="bytes">Its size.</param>
-    /// <exception cref="DatasetException">With all that is counted already, it does not fit.</exception>
+    /// <param name="what">The kind of data that is built from the file. A later size for the same file and kind replaces this one.</param>
+    /// <exception cref="DatasetException">The data do not fit together with those already counted.</exception>
     /// <exception cref="OperationCanceledException">The reading is stopped.</exception>
     public void Hold(string path, string what, long bytes)
     {

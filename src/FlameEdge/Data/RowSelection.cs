@@ -34,7 +34,7 @@ internal static class RowSelection
         return taken;
     }
 
-    /// <summary>Refuses conditions on columns where there are none.</summary>
+    /// <summary>Rejects settings that refer to columns, for a source that has no columns.</summary>
     public static void RequireNoColumns(SourceSpec source)
     {
         var named =

@@ -41,7 +41,7 @@ internal abstract class RowTable
     /// </summary>
     public IReadOnlyList<bool> IsMeasured { get; init; } = [];
 
-    /// <summary>The factor by which features are read larger than the source has them.</summary>
+    /// <summary>The factor by which the source's values are multiplied when they are read.</summary>
     public double Scale { get; init; } = 1;
 
     /// <summary>Number of rows.</summary>
@@ -71,17 +71,17 @@ internal abstract class RowTable
         }
     }
 
-    /// <summary>What messages call a feature.</summary>
+    /// <summary>The name of a feature for messages.</summary>
     public virtual string FeatureName(int feature) => $"{feature}";
 
-    /// <summary>What messages call a row.</summary>
+    /// <summary>The position of a row for messages.</summary>
     public virtual string Place(int row) => $"{Name}, row {row}";
 
     /// <summary>Which of the source's files a row is from, counted from 0.</summary>
     public virtual int FileOf(int row) => 0;
 
     /// <summary>
-    /// False if the label of a row was measured at or after the other row, so that learning from the first reveals the other.
+    /// False if the row's label was measured at or after the other row. Learning from the row would then reveal the other one.
     /// </summary>
     public virtual bool IsLabelledBefore(int row, int other) => true;
 
@@ -120,7 +120,7 @@ internal abstract class RowTable
     }
 
     /// <summary>The same rows with the classes and features of a job.</summary>
-    /// <exception cref="DatasetException">They cannot be what the job learns from.</exception>
+    /// <exception cref="DatasetException">The rows do not match the job's data.</exception>
     public virtual RowTable By(DataDescription description) =>
         description.Width == FeatureCount
             ? this

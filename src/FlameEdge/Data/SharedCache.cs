@@ -14,7 +14,7 @@ internal sealed class SharedCache(long budgetBytes)
     private long _clock;
     private long _bytes;
 
-    /// <summary>The value of a key, computed by <paramref name="make"/> where it is not there yet.</summary>
+    /// <summary>Returns the value of a key. Computes it with <paramref name="make"/> if it is not cached yet.</summary>
     public T Get<T>(string key, Func<T> make, Func<T, long> sizeBytes)
         where T : class
     {

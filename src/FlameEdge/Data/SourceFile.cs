@@ -7,7 +7,7 @@ namespace FlameEdge.Data;
 /// <summary>Opens a file of a source, unpacks <c>.gz</c>, and reports each failure in one sentence.</summary>
 internal static class SourceFile
 {
-    /// <summary>Deflate cannot shrink further than this; so a gzip file of n bytes holds at most n times as many.</summary>
+    /// <summary>The highest compression ratio of Deflate. A gzip file unpacks to at most this many times its size.</summary>
     private const long MaxDeflateRatio = 1032;
 
     /// <summary>A cache key for the file, which changes when the file changes.</summary>
@@ -28,9 +28,9 @@ internal static class SourceFile
                 : throw Fault(path, "the file does not exist; check the path");
         });
 
-    /// <summary>Opens the file and hands its unpacked bytes to <paramref name="read"/>, with the most bytes it can hold.</summary>
+    /// <summary>Opens the file and passes its unpacked bytes to <paramref name="read"/>, with an upper bound on their number.</summary>
     /// <exception cref="DatasetException">
-    /// The file is missing, unreadable or a broken gzip, whatever <paramref name="read"/> met.
+    /// The file is missing, unreadable or a broken gzip. This also covers such errors inside <paramref name="read"/>.
     /// </exception>
     public static T Read<T>(DataFolder folder, string path, Func<Stream, long, T> read) => Guarded(path, () =>
         {

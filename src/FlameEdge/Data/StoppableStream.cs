@@ -1,9 +1,8 @@
 namespace FlameEdge.Data;
 
 /// <summary>Reads a stream, which stays open, until the reading is stopped.</summary>
-/// <param name="source">The stream.</param>
-/// <param name="budget">Stops it.</param>
-/// <param name="count">Gets the number of all bytes so far, after each read.</param>
+/// <param name="budget">Holds the token that stops the reading.</param>
+/// <param name="count">Called after each read with the total number of bytes so far.</param>
 internal sealed class StoppableStream(Stream source, ReadingBudget budget, Action<long>? count = null) : ForwardStream
 {
     private long _bytes;

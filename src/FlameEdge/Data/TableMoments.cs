@@ -2,14 +2,15 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data;
 
-/// <summary>The exact sums of a table's features: what a device sends instead of rows, for a common mean and deviation.</summary>
+/// <summary>
+/// Computes the exact sums of a table's features. A trainer sends these instead of rows, to find a common mean and deviation.
+/// </summary>
 internal static class TableMoments
 {
-    /// <summary>One for each feature; missing values do not count.</summary>
+    /// <summary>Returns the sums of each feature. Missing values are skipped.</summary>
     /// <param name="table">
-    /// Its features are read as <see cref="FeatureStatistics"/> reads them: scaled, cycles and compass points as two.
+    /// Its features are read as <see cref="FeatureStatistics"/> reads them: scaled, and with two values for a cycle or a compass point.
     /// </param>
-    /// <param name="rows">Which of its rows.</param>
     /// <exception cref="Diagnostics.DatasetException">A value is infinite.</exception>
     public static ExactMoments[] Of(RowTable table, ReadOnlySpan<int> rows)
     {
@@ -45,9 +46,8 @@ internal static class TableMoments
     }
 
     /// <summary>Adds the sums to the table's report. Categories get none, because they are not standardized.</summary>
-    /// <param name="report">What <see cref="RowTable.Report"/> gave for the same rows.</param>
-    /// <param name="table">As it was opened: its features are the report's columns.</param>
-    /// <param name="rows">Which of its rows.</param>
+    /// <param name="report">The result of <see cref="RowTable.Report"/> for the same rows.</param>
+    /// <param name="table">The table as it was opened, so that its features are the report's columns.</param>
     public static DataReport AddTo(DataReport report, RowTable table, ReadOnlySpan<int> rows)
     {
         var moments = Of(table, rows);

@@ -7,13 +7,13 @@ namespace FlameEdge.Data;
 internal static class UnknownClasses
 {
     /// <summary>Returns the rows whose class the job knows.</summary>
-    /// <param name="dataset">For messages.</param>
+    /// <param name="dataset">The dataset, which messages name.</param>
     /// <param name="own">The rows with the classes of their source.</param>
-    /// <param name="described">The same with those of the job.</param>
-    /// <param name="rows">Which of them count.</param>
+    /// <param name="described">The same rows with the classes of the job.</param>
+    /// <param name="rows">The rows to check.</param>
     /// <param name="description">The job's classes.</param>
-    /// <param name="report">Takes a line for each class; null if no row may be lost.</param>
-    /// <exception cref="Diagnostics.DatasetException">No row may be lost, or none is left.</exception>
+    /// <param name="report">Receives a line for each unknown class; null if no row may be left out.</param>
+    /// <exception cref="Diagnostics.DatasetException"><paramref name="report"/> is null, or no row is left.</exception>
     public static int[] LeaveOut(
         DatasetSpec dataset,
         RowTable own,

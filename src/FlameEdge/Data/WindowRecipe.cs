@@ -6,7 +6,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data;
 
-/// <summary>Makes the values of one field of a window. Telemetry and files both use it, so they get the same bits.</summary>
+/// <summary>
+/// Computes the features of one field of a window. Telemetry and files both use it, so their results are equal bit for bit.
+/// </summary>
 /// <param name="Features">Some of <see cref="WindowSpec.Known"/>.</param>
 /// <param name="Bands">Limits in Hz; empty for none.</param>
 /// <param name="RateHz">Samples a second. Bands are refused without it.</param>
@@ -15,11 +17,11 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
     // The smallest energy, because 0 has no logarithm.
     private const double Least = 1e-12;
 
-    // At a rate of twice the bands, each band is 1 Hz wide.
+    // With a sample rate of twice the number of bands, each band is 1 Hz wide.
     private const double EqualRate = 2 * WindowSpec.SpectrumBands;
     private static readonly double[] s_equalLimits = [.. Enumerable.Range(0, WindowSpec.SpectrumBands + 1).Select(static at => (double)at)];
 
-    /// <summary>Values of one field.</summary>
+    /// <summary>The number of values for one field.</summary>
     public int Count { get; } =
         Features.Sum(static feature => WindowSpec.Spectra.Contains(feature) ? WindowSpec.SpectrumBands : 1) + Math.Max(0, Bands.Count - 1);
 
@@ -29,8 +31,8 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
     /// <summary>Clamps a value to a finite float. Fourth powers of large numbers would overflow.</summary>
     public static float Finite(double value) => double.IsNaN(value) ? 0 : (float)Math.Clamp(value, -float.MaxValue, float.MaxValue);
 
-    /// <summary>Writes the features of the samples that are there; NaN for all if there is none.</summary>
-    /// <param name="samples">NaN for a missing one.</param>
+    /// <summary>Writes the features of the samples that are not missing. Writes only NaN if all samples are missing.</summary>
+    /// <param name="samples">The samples, with NaN for a missing one.</param>
     /// <param name="values">[<see cref="Count"/>]</param>
     public void Write(double[] samples, Span<float> values)
     {
@@ -64,7 +66,7 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
     private static double[] Present(double[] samples) =>
         Array.Exists(samples, double.IsNaN) ? Array.FindAll(samples, static sample => !double.IsNaN(sample)) : samples;
 
-    // A spectrum needs every sample; the mean adds nothing to it.
+    // A spectrum needs every sample. Gaps are filled with the mean, which adds no energy.
     private static double[] Filled(double[] samples, double mean) =>
         Array.ConvertAll(samples, sample => double.IsNaN(sample) ? mean : sample);
 

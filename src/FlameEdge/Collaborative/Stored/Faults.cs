@@ -3,7 +3,7 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>Packets as bad helpers would send them.</summary>
+/// <summary>Makes faulty knowledge packets, to simulate bad helpers.</summary>
 internal static class Faults
 {
     /// <summary>

@@ -24,7 +24,7 @@ internal static class ImageRows
         };
     }
 
-    /// <summary>The 28 × 28 pictures of IDX files, their labels beside them; the owner is the file.</summary>
+    /// <summary>Loads the 28 × 28 pictures of IDX files, and the label files beside them. A row's owner is its file.</summary>
     public static StreamRows Mnist(DataFolder folder, string[] paths)
     {
         var images = paths.Select(path => IdxFile.Read(folder, path)).ToArray();

@@ -25,11 +25,10 @@ internal sealed class Normalisation(double[] means, double[] deviations, double 
         return new Normalisation(means, deviations, bound);
     }
 
-    /// <summary>Normalised rows.</summary>
     public float[][] Apply(double[][] rows) =>
         [.. rows.Select(row => row.Select((value, feature) => double.IsNaN(value) ? 0 : Scaled(value, feature)).ToArray())];
 
-    /// <summary>Turns a change of raw values, given feature and value, into a change of a normalised row.</summary>
+    /// <summary>Converts a function of a feature's index and raw value into a function that changes a normalised row.</summary>
     public Action<Span<float>> Shift(Func<int, double, double> change) =>
         row =>
         {

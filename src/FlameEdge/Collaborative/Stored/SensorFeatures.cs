@@ -55,7 +55,7 @@ internal static class SensorFeatures
         ];
     }
 
-    /// <summary>What a feature becomes when the sensor's gain is multiplied.</summary>
+    /// <summary>Returns the value of a feature after the sensor's gain is multiplied by <paramref name="gain"/>.</summary>
     public static double AtGain(int feature, double value, double gain) =>
         feature switch
         {

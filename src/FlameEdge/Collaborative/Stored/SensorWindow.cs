@@ -2,7 +2,7 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>128 samples of a machine's sensor: rotation over noise, what the fault adds, and the gain and offset of the sensor.</summary>
+/// <summary>Simulates 128 samples of a machine's sensor from its rotation, noise, a fault, and the sensor's gain and offset.</summary>
 internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
 {
     /// <summary>Samples of a window.</summary>
@@ -26,7 +26,8 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
     private readonly double[] _samples = new double[Length];
 
     /// <summary>
-    /// A window of a machine in a state; noise of deviation <paramref name="noise"/> for a rotation of amplitude about 0.5.
+    /// Simulates a window of a machine in a state. <paramref name="noise"/> is the standard deviation of the noise; the rotation has an
+    /// amplitude of about 0.5.
     /// </summary>
     public static double[] Measure(SensorMachine machine, int fault, double noise, PortableRandom random)
     {
@@ -96,7 +97,7 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
         }
     }
 
-    // Each strike rings for a few samples; under a load that turns with the shaft they come and go.
+    // Each strike rings for a few samples. If the load turns with the shaft, the strength of the strikes rises and falls.
     private void AddStrikes(double perTurn, double amplitude, double modulation)
     {
         var period = 1 / (perTurn * turnsPerSample);
@@ -139,7 +140,7 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
 /// <param name="Offset">The offset of the sensor.</param>
 internal sealed record SensorMachine(double TurnsPerSample, double Gain, double Offset)
 {
-    /// <summary>Another machine of the same kind.</summary>
+    /// <summary>Draws a random machine of the same kind.</summary>
     public static SensorMachine Draw(PortableRandom random) =>
         new(random.Uniform(0.028, 0.036), random.Uniform(0.8, 1.25), random.Uniform(-0.3, 0.3));
 }

@@ -5,8 +5,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Collaborative.Stored;
 
 /// <summary>
-/// The batches of one site of a stored stream. The site's own rows are the warm-up. The workload's rows follow, or its own again if the
-/// workload has none for it.
+/// The batches of one site of a stored stream. The site's own rows are the warm-up, and the workload's rows follow. If the workload has no
+/// rows for the site, the site's own rows repeat.
 /// </summary>
 internal sealed class StoredBatches(StreamData data, StreamWorkload workload, int site) : IBatchSource
 {
@@ -48,7 +48,9 @@ internal sealed class StoredBatches(StreamData data, StreamWorkload workload, in
     public DenseNetwork Model() =>
         DenseNetwork.Drawn((ulong)data.Base.Seed, [.. data.Base.Model.Layers], weightDecay: data.Base.WeightDecay);
 
-    /// <summary>Returns the right helper's packets for a share of bad ones. Returns null for any other site.</summary>
+    /// <summary>
+    /// Returns the packets of the right helper, of which the given percentage is bad. Returns null if this site is not that helper.
+    /// </summary>
     /// <exception cref="DatasetException">The workload has no such share.</exception>
     public StoredOffers? Offers(string share)
     {

@@ -11,7 +11,7 @@ namespace FlameEdge.Collaborative.Stored;
 /// <param name="other">A class that the helper knows and no site asks for. It is sent under a false name.</param>
 internal sealed class StoredOffers(IReadOnlyList<string?> faults, int seed, ulong other)
 {
-    /// <summary>The site that sends them, by its number in the stream.</summary>
+    /// <summary>The number of the site that sends the packets.</summary>
     public const int Helper = 1;
 
     private readonly Dictionary<ulong, int> _taken = [];

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>The sites of a stored stream, and which of them a worker plays.</summary>
+/// <summary>Opens the sites of a stored stream, and maps each worker to its site.</summary>
 internal static class StoredSites
 {
     /// <summary>The number of <c>site_3</c> is 3.</summary>
@@ -16,7 +16,6 @@ internal static class StoredSites
     /// <param name="folder">Opens the stream and every file that it names.</param>
     /// <param name="stream">Path of <c>WORKLOAD-sN.json.gz</c>; its base lies beside it.</param>
     /// <param name="data">Folder of the data files.</param>
-    /// <param name="site">The site's number.</param>
     /// <exception cref="DatasetException">A file is missing or broken, or the stream has no such site.</exception>
     public static StoredBatches Open(DataFolder folder, string stream, string data, int site)
     {

@@ -5,10 +5,9 @@ internal sealed class StreamData(StreamBase files, StreamRows rows)
 {
     private readonly Dictionary<int, (float[] Features, int[] Labels)> _tests = [];
 
-    /// <summary>What all workloads of the seed share.</summary>
+    /// <summary>The description that all workloads of the seed share.</summary>
     public StreamBase Base => files;
 
-    /// <summary>The rows.</summary>
     public StreamRows Rows => rows;
 
     /// <summary>Returns batch <paramref name="index"/> of a site's own rows, which repeat endlessly.</summary>

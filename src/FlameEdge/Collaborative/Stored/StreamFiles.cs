@@ -7,7 +7,7 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>What all workloads of a seed share: <c>base-sN.json.gz</c>.</summary>
+/// <summary>The content of <c>base-sN.json.gz</c>, which all workloads of a seed share.</summary>
 internal sealed record StreamBase(
     string Dataset,
     int Seed,
@@ -24,13 +24,13 @@ internal sealed record StreamBase(
     IReadOnlyList<StreamSite> Sites
 );
 
-/// <summary>Which classes appear later, which the target knows, and which only others know.</summary>
+/// <summary>The classes that appear later, those that the target site knows, and those that only other sites know.</summary>
 internal sealed record StreamRoles(IReadOnlyList<int> New, IReadOnlyList<int> Base, IReadOnlyList<int> Extra);
 
 /// <summary>Widths of the network, features first.</summary>
 internal sealed record StreamModel(IReadOnlyList<int> Layers);
 
-/// <summary>A site's rows before the change, and its test rows (site 0's where absent).</summary>
+/// <summary>A site's rows before the change, and its test rows. A site without test rows uses those of site 0.</summary>
 internal sealed record StreamSite(
     int Site,
     IReadOnlyList<int> Classes,
@@ -39,7 +39,7 @@ internal sealed record StreamSite(
     IReadOnlyList<int>? Test
 );
 
-/// <summary>What happens after the change: <c>WORKLOAD-sN.json.gz</c>.</summary>
+/// <summary>The content of <c>WORKLOAD-sN.json.gz</c>: the rows of the sites after the change.</summary>
 internal sealed record StreamWorkload(
     string Dataset,
     string Workload,
@@ -59,23 +59,23 @@ internal sealed record StreamPhase(int Batch, IReadOnlyList<int> Appear, IReadOn
 /// <summary>Reads and writes stored streams.</summary>
 internal static class StreamFiles
 {
-    // A list that grows holds its numbers twice.
+    // A growing list briefly holds two copies of its numbers.
     private const int StreamCopies = 2;
 
-    /// <summary>The workload of a file.</summary>
-    /// <exception cref="DatasetException">The file is missing, broken or no stream.</exception>
+    /// <summary>Reads a workload file.</summary>
+    /// <exception cref="DatasetException">The file is missing, broken or not a stream.</exception>
     public static StreamWorkload Workload(string path) => Workload(DataFolder.Everywhere, path);
 
-    /// <summary>The workload of a file that a job names.</summary>
-    /// <exception cref="DatasetException">The file is missing, broken, no stream, or refused.</exception>
+    /// <summary>Reads a workload file that a job names.</summary>
+    /// <exception cref="DatasetException">The file is missing, broken, not a stream, or refused.</exception>
     public static StreamWorkload Workload(DataFolder folder, string path) => Read(folder, path, StreamJson.Default.StreamWorkload);
 
-    /// <summary>The base of a file.</summary>
-    /// <exception cref="DatasetException">The file is missing, broken or no base.</exception>
+    /// <summary>Reads a base file.</summary>
+    /// <exception cref="DatasetException">The file is missing, broken or not a base file.</exception>
     public static StreamBase Base(string path) => Base(DataFolder.Everywhere, path);
 
-    /// <summary>The base of a file that a stream names.</summary>
-    /// <exception cref="DatasetException">The file is missing, broken, no base, or refused.</exception>
+    /// <summary>Reads the base file that a stream names.</summary>
+    /// <exception cref="DatasetException">The file is missing, broken, not a base file, or refused.</exception>
     public static StreamBase Base(DataFolder folder, string path) => Read(folder, path, StreamJson.Default.StreamBase);
 
     /// <summary>Writes a workload file.</summary>

@@ -26,7 +26,7 @@ internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[]
     /// <summary>Returns a row's measured value, if the classes are bands of a value.</summary>
     public Func<int, float>? Value { get; init; }
 
-    /// <summary>What a concept shift does to the features of a row: same label, other appearance.</summary>
+    /// <summary>Applies the concept shift to the features of a row. The label stays the same.</summary>
     public required Action<Span<float>> Shift { get; init; }
 
     /// <summary>The class of a row.</summary>
@@ -60,7 +60,6 @@ internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[]
     /// <summary>Loads the rows of a dataset from the folder <paramref name="data"/>.</summary>
     /// <param name="folder">Opens the files. Their names may come from outside.</param>
     /// <param name="data">The folder to which the file names are relative.</param>
-    /// <param name="dataset">Its name.</param>
     /// <param name="files">Files in the order in which their rows are numbered.</param>
     /// <param name="classes">Names of the classes, in order.</param>
     /// <param name="seed">The seed for generated data. Files ignore it.</param>

@@ -15,7 +15,7 @@ public sealed class DatasetBatches : IBatchSource
 
     /// <summary>Creates the stream of <paramref name="data"/> with the settings of <paramref name="job"/>.</summary>
     /// <param name="data">The site's rows.</param>
-    /// <param name="test">Rows it is scored on; null for none.</param>
+    /// <param name="test">The rows on which the site is scored; null for none.</param>
     /// <param name="job">Batch size, warm-up, length and names of the classes.</param>
     /// <exception cref="DatasetException">There are fewer rows than a batch, or other classes than the job names.</exception>
     public DatasetBatches(Dataset data, Dataset? test, JobSpec job)

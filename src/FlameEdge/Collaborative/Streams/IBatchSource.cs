@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 
 namespace FlameEdge.Collaborative.Streams;
 
-/// <summary>The rows that a site meets, batch by batch, in an order that a restart repeats.</summary>
+/// <summary>Provides a site's rows in batches. The order is the same after a restart.</summary>
 public interface IBatchSource
 {
     /// <summary>Names of the classes, in the order of the labels.</summary>
@@ -38,7 +38,7 @@ public readonly record struct Batch(ReadOnlyMemory<float> Samples, ReadOnlyMemor
 /// <summary>Rows that a site is scored on.</summary>
 /// <param name="Samples">[rows, features].</param>
 /// <param name="Labels">[rows].</param>
-/// <param name="Present">Classes that count.</param>
+/// <param name="Present">The classes that are scored.</param>
 public sealed record TestRows(ReadOnlyMemory<float> Samples, IReadOnlyList<int> Labels, IReadOnlyList<int> Present)
 {
     /// <summary>The true values, [rows]. Empty if the labels are classes.</summary>

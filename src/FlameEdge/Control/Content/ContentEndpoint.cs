@@ -15,19 +15,19 @@ public static class ContentEndpoint
     private static readonly RoleName s_controllers = new("controller");
     private static readonly RoleName s_agents = new("agent");
 
-    /// <summary>The controller's worker.</summary>
+    /// <summary>The controller's worker ID on the channel.</summary>
     public static WorkerId Controller { get; } = WorkerId.Of(s_controllers, 0);
 
-    /// <summary>An agent's worker.</summary>
+    /// <summary>Returns an agent's worker ID on the channel.</summary>
     public static WorkerId WorkerOf(AgentId agent) =>
         // A standby may have the default name "controller", and must not take the active controller's place on the channel.
         new(agent.Value == s_controllers.Value ? $"{agent.Value}_1" : $"{agent.Value}_0");
 
-    /// <summary>The controller's end.</summary>
+    /// <summary>Creates the controller's end of a job's channel.</summary>
     public static ChannelEndpoint OfController(JobId job, AgentId controller, IEnumerable<AgentId> agents, long incarnation) =>
         End(job, Controller, controller, s_controllers, s_agents, agents.ToDictionary(WorkerOf, agent => agent), incarnation);
 
-    /// <summary>An agent's end.</summary>
+    /// <summary>Creates an agent's end of a job's channel.</summary>
     public static ChannelEndpoint OfAgent(JobId job, AgentId agent, AgentId controller, long incarnation) =>
         End(
             job,

@@ -65,10 +65,10 @@ public sealed class ContentExchange : IAsyncDisposable
     /// </summary>
     internal Func<string, string, byte[]?>? Differences { get; init; }
 
-    /// <summary>The peers present.</summary>
+    /// <summary>The peers that are on the channel.</summary>
     public IReadOnlyList<Peer> Peers => _channel.Peers;
 
-    /// <summary>The channel itself, for a new placement.</summary>
+    /// <summary>The underlying channel, through which the placement can be changed; null if the channel does not support that.</summary>
     public IPlacedChannel? Placed => _channel as IPlacedChannel;
 
     /// <summary>The name of <paramref name="content"/>: SHA-256 in lower-case hex.</summary>
@@ -79,7 +79,7 @@ public sealed class ContentExchange : IAsyncDisposable
 
     /// <summary>Fetches content from a peer and checks its hash. Waits for a peer that has not joined yet.</summary>
     /// <exception cref="ChannelException">
-    /// The peer did not come, does not have it, or did not answer within <paramref name="bound"/>.
+    /// The peer does not have the content, or did not join or answer within <paramref name="bound"/>.
     /// </exception>
     public async Task<byte[]> FetchAsync(WorkerId from, string hash, TimeSpan bound, CancellationToken cancellationToken) =>
         (await RequestAsync(from, hash, null, bound, cancellationToken)).Body;

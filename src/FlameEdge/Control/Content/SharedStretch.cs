@@ -6,6 +6,6 @@ namespace FlameEdge.Control.Content;
 /// <param name="Length">Its length in bytes.</param>
 internal readonly record struct SharedStretch(int InKnown, int InContent, int Length)
 {
-    /// <summary>True if it lies inside or next to the given common stretch.</summary>
+    /// <summary>True if this stretch lies inside or next to the given common stretch.</summary>
     public bool IsIn(int from, int to, int length) => from <= InKnown && InKnown <= from + length && InKnown - from == InContent - to;
 }

@@ -26,7 +26,7 @@ public sealed record AgentBirth
     /// <summary>The hardware, as the agent measured it.</summary>
     public required HardwareFacts Hardware { get; init; }
 
-    /// <summary>What the agent may use: the strictest of hardware, profile, configuration and policy.</summary>
+    /// <summary>The resources that the agent may use: the strictest limits of hardware, profile, configuration and policy.</summary>
     public required AgentLimits Limits { get; init; }
 
     /// <summary>Versions of its engines, <c>onnx</c> and <c>torch</c>.</summary>
@@ -66,17 +66,17 @@ public sealed record AgentBirth
     /// <summary>Telemetry datasets that have classes but no labelled row yet. Only live jobs can use them.</summary>
     public IReadOnlyList<string>? Unlabelled { get; init; }
 
-    /// <summary>Labels from its configuration.</summary>
+    /// <summary>Tags from the key <c>labels</c> of the agent's configuration.</summary>
     public IReadOnlyDictionary<string, string> Labels
     {
         get;
         init => field = value ?? new Dictionary<string, string>(StringComparer.Ordinal);
     } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>What it has collected from sensors, by dataset.</summary>
+    /// <summary>Figures of the telemetry that the agent has collected, by dataset.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? Telemetry { get; init; }
 
-    /// <summary>Models of jobs that it uses on live data, such as <c>machines</c>.</summary>
+    /// <summary>Names of the job models that the agent uses on live data, such as <c>machines</c>.</summary>
     public IReadOnlyList<string>? Uses { get; init; }
 
     /// <summary>What the agent has lost with a damaged database, and what to do. Missing if it has lost nothing.</summary>
@@ -88,7 +88,9 @@ public sealed record AgentBirth
     /// <summary>The status of each of its webhooks. Missing without the key <c>notify</c>.</summary>
     public IReadOnlyList<WebhookReport>? Notify { get; init; }
 
-    /// <summary>Its last ten log lines about sensors and monitors, as many as fit. Missing if metered, or without <c>history</c>.</summary>
+    /// <summary>
+    /// The agent's last ten log lines about sensors and monitors, as many as fit. Missing on a metered link, or without <c>history</c>.
+    /// </summary>
     public IReadOnlyList<AgentLogLine>? Log { get; init; }
 
     /// <summary>The datasets that a job can use.</summary>
@@ -123,5 +125,5 @@ public sealed record HardwareFacts
 /// <summary>A dataset on an agent.</summary>
 /// <param name="Name">Name of the dataset on the agent.</param>
 /// <param name="Rows">Number of its rows.</param>
-/// <param name="Labels">Labels such as <c>region: north</c>.</param>
+/// <param name="Labels">Tags such as <c>region: north</c>.</param>
 public sealed record DatasetOnBoard(string Name, long? Rows = null, IReadOnlyDictionary<string, string>? Labels = null);

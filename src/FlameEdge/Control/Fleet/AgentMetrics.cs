@@ -24,7 +24,7 @@ public sealed record AgentMetrics
     /// <summary>Number of workers by phase.</summary>
     public required IReadOnlyDictionary<string, int> Workers { get; init; }
 
-    /// <summary>What it has collected from sensors, by dataset. At most once a minute.</summary>
+    /// <summary>Figures of the telemetry that the agent has collected, by dataset. Sent at most once a minute.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? Telemetry { get; init; }
 
     /// <summary>
@@ -37,7 +37,7 @@ public sealed record AgentMetrics
     /// </summary>
     public IReadOnlyDictionary<string, int>? Alarms { get; init; }
 
-    /// <summary>Windows that the monitors have looked at since the agent's start, by dataset. Missing without monitors.</summary>
+    /// <summary>Windows that the monitors have evaluated since the agent's start, by dataset. Missing without monitors.</summary>
     public IReadOnlyDictionary<string, long>? Windows { get; init; }
 
     /// <summary>Items that full queues of the agent's process have dropped since its start, by queue. Missing without drops.</summary>

@@ -13,13 +13,13 @@ public sealed record AgentState
     /// <summary>Number of this run of the agent.</summary>
     public required long Incarnation { get; init; }
 
-    /// <summary>Its condition.</summary>
+    /// <summary>The condition of the agent.</summary>
     public required AgentCondition State { get; init; }
 
     /// <summary>The reason for the condition, as text for people.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Epoch of the controller whose work it does; 0 for none.</summary>
+    /// <summary>Epoch of the controller that the agent follows; 0 for none.</summary>
     public long Epoch { get; init; }
 
     /// <summary>Revision of the <c>task</c> that it last acted on; 0 for none.</summary>
@@ -61,7 +61,7 @@ public enum AgentCondition
     [JsonStringEnumMemberName("busy")]
     Busy,
 
-    /// <summary>All its work waits: for data, a training window, a lower temperature, power or the broker. The reason names it.</summary>
+    /// <summary>All workers wait for data, a training window, a lower temperature, power or the broker. The reason names which.</summary>
     [JsonStringEnumMemberName("sleeping")]
     Sleeping,
 
@@ -69,7 +69,7 @@ public enum AgentCondition
     [JsonStringEnumMemberName("disconnected")]
     Disconnected,
 
-    /// <summary>Its connection broke. The broker posts this in the agent's place, with incarnation 0.</summary>
+    /// <summary>The agent's connection broke. The broker posts this in the agent's place, with incarnation 0.</summary>
     [JsonStringEnumMemberName("lost")]
     Lost,
 
@@ -102,7 +102,7 @@ public sealed record WorkReport
     /// <summary>The last round that it completed.</summary>
     public int? Round { get; init; }
 
-    /// <summary>What a live site knows of each class, for at most 16 classes. Left out if it does not fit.</summary>
+    /// <summary>A live site's knowledge of each class, for at most 16 classes. Missing if it does not fit in the message.</summary>
     public IReadOnlyList<SiteClass>? Known { get; init; }
 }
 
@@ -126,7 +126,7 @@ public enum WorkPhase
     [JsonStringEnumMemberName("paused")]
     Paused,
 
-    /// <summary>Its job is over.</summary>
+    /// <summary>The worker's job is over.</summary>
     [JsonStringEnumMemberName("done")]
     Done,
 
@@ -145,7 +145,9 @@ public enum WorkPhase
 /// <param name="NeedsRestart">Keys that take effect at the next start.</param>
 public sealed record ConfigReport(string Hash, IReadOnlyList<RefusedKey> Refused, IReadOnlyList<string> NeedsRestart)
 {
-    /// <summary>Items that this text has removed, such as <c>monitors.presses</c>; at most 32. Missing without any.</summary>
+    /// <summary>
+    /// Items that the posted configuration has removed, such as <c>monitors.presses</c>; at most 32. Missing if there are none.
+    /// </summary>
     public IReadOnlyList<string>? Removed { get; init; }
 }
 

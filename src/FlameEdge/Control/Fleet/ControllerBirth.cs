@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>A controller announces itself before it posts anything else.</summary>
+/// <summary>The description of a controller. The controller posts it before any other message.</summary>
 public sealed record ControllerBirth
 {
     /// <summary>Name of the controller.</summary>
@@ -15,7 +15,9 @@ public sealed record ControllerBirth
     /// <summary><c>true</c> for a standby, whose epoch is 0. Missing otherwise.</summary>
     public bool? Standby { get; init; }
 
-    /// <summary>SHA-256 of the list of state that it offers to standbys, or that a standby has copied. Missing without a standby.</summary>
+    /// <summary>
+    /// SHA-256 of the state list that the controller offers to standbys, or that a standby has copied. Missing without a standby.
+    /// </summary>
     public string? Copy { get; init; }
 
     /// <summary>Program and version.</summary>

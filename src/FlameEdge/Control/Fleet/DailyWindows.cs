@@ -96,7 +96,7 @@ public sealed class DailyWindows
 
         if (texts.Count == 0)
         {
-            // No window at all would mean always.
+            // An empty list would mean that the window is always open.
             texts.Add(Never);
         }
 

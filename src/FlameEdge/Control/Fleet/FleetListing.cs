@@ -1,8 +1,8 @@
 namespace FlameEdge.Control.Fleet;
 
 /// <summary>
-/// Names that a controller knows, because some brokers do not send retained messages to wildcard subscriptions. The controller answers the
-/// question <c>listing</c> with as many of these messages as it needs.
+/// The names of the agents and jobs that a controller knows. Some brokers do not send retained messages to wildcard subscriptions, so
+/// clients need these names. The controller answers the question <c>listing</c> with as many of these messages as it needs.
 /// </summary>
 public sealed record FleetListing
 {
@@ -25,9 +25,6 @@ public sealed record FleetListing
         Pages(agents, jobs, static _ => false);
 
     /// <summary>Splits all names into pages, and marks the lost agents.</summary>
-    /// <param name="agents">All agents.</param>
-    /// <param name="jobs">All jobs.</param>
-    /// <param name="isLost">Whether an agent counts as lost.</param>
     public static IEnumerable<FleetListing> Pages(IEnumerable<string> agents, IEnumerable<string> jobs, Func<string, bool> isLost)
     {
         var names = agents

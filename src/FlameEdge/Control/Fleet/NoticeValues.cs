@@ -16,7 +16,6 @@ internal static class NoticeValues
 
     /// <summary>True if the value has no forbidden null, and no number that is negative or too large.</summary>
     /// <param name="value">The deserialized notice, or a part of it.</param>
-    /// <param name="type">Its type.</param>
     public static bool CanBe(object value, JsonTypeInfo type) =>
         type.Kind switch
         {
@@ -25,7 +24,7 @@ internal static class NoticeValues
             ),
             JsonTypeInfoKind.Enumerable => ((IEnumerable)value)
                 .Cast<object?>()
-                .All(item => item is not null && CanBe(item, Of(type, type.ElementType!))), // A list has a type of element.
+                .All(item => item is not null && CanBe(item, Of(type, type.ElementType!))), // A list always has an element type.
             JsonTypeInfoKind.Dictionary => value is IDictionary map
                 && map.Values.Cast<object?>()
                     .All(item =>

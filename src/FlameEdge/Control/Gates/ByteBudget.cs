@@ -46,9 +46,8 @@ public sealed class ByteBudget
 
     /// <summary>Opens the budget and continues from the stored count.</summary>
     /// <param name="state">The store for the count.</param>
-    /// <param name="time">The clock; days are of its local zone.</param>
+    /// <param name="time">The clock whose local time zone defines the days.</param>
     /// <param name="counter">Returns the bytes sent and received since the process started. It never decreases.</param>
-    /// <param name="cancellationToken">Cancels the read.</param>
     public static async Task<ByteBudget> OpenAsync(
         IStateStore state,
         TimeProvider time,
@@ -92,7 +91,7 @@ public sealed class ByteBudget
         }
 
         var root = JsonDocument.Parse(json).RootElement;
-        // We wrote it, and the store checks what it reads.
+        // The day is not null, because this class wrote the JSON and the store verifies what it reads.
         return (root.GetProperty("day").GetString()!, root.GetProperty("bytes").GetInt64());
     }
 

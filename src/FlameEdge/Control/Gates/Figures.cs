@@ -5,7 +5,7 @@ namespace FlameEdge.Control.Gates;
 /// <summary>Formats figures for the gates' reasons, and reads them from the kernel's files.</summary>
 internal static class Figures
 {
-    /// <summary>Bytes for people, in decimal megabytes.</summary>
+    /// <summary>Formats bytes as decimal megabytes.</summary>
     public static string Megabytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:0.#} MB");
 
     /// <summary>

@@ -66,7 +66,7 @@ public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
         }
     }
 
-    // Version 2 of control groups: 0::/system.slice/flame-edge-agent.service. The strictest of the path counts.
+    // Reads the path of a version 2 control group, such as 0::/system.slice/flame-edge-agent.service. The lowest limit along it applies.
     private long? GroupLimit()
     {
         var group = Figures.Line(Path.Combine(sources.ProcFolder, "self", "cgroup"));
@@ -77,7 +77,7 @@ public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
 
         long? least = null;
         var root = Path.Combine(sources.SysFolder, "fs", "cgroup");
-        // not null: the root is above none of them
+        // The loop ends above the root of the control groups, so the parent folder is never null.
         for (var folder = Path.Combine(root, group[4..]); folder.Length >= root.Length; folder = Path.GetDirectoryName(folder)!)
         {
             if (Figures.Read(Path.Combine(folder, "memory.max")) is { } limit)

@@ -8,7 +8,7 @@ namespace FlameEdge.Control.Gates;
 /// </summary>
 /// <param name="limitBytes">Space for state and data.</param>
 /// <param name="sources">The state folder and the running workers.</param>
-/// <param name="time">The clock: the folder is measured at most every half minute.</param>
+/// <param name="time">The clock that limits measuring the folder to once in 30 s.</param>
 public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvider time) : IWorkGate
 {
     private static readonly TimeSpan s_measuredFor = TimeSpan.FromSeconds(30);
@@ -56,7 +56,7 @@ public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvid
         }
     }
 
-    // Files come and go while they are counted.
+    // Files may be created or deleted during the count.
     private static long SizeOf(string folder)
     {
         var bytes = 0L;

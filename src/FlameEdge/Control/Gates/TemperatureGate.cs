@@ -12,7 +12,7 @@ public sealed class TemperatureGate(int limitCelsius, GateSources sources) : IWo
 {
     private const double HysteresisCelsius = 5;
 
-    // Sensors that are not connected answer with absurd figures.
+    // Sensors that are not connected report impossible values.
     private const double LowestCelsius = -60;
     private const double HighestCelsius = 200;
     private readonly Lock _gate = new();

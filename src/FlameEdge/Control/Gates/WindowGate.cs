@@ -6,7 +6,7 @@ namespace FlameEdge.Control.Gates;
 
 /// <summary>Lets workers run only at certain times of day, by the gateway's clock and time zone.</summary>
 /// <param name="windows">Such as <c>22:00-06:00</c>; at least one.</param>
-/// <param name="time">The clock; its local zone counts.</param>
+/// <param name="time">The clock whose local time zone applies to the windows.</param>
 /// <exception cref="Diagnostics.TopologyException">A window is invalid.</exception>
 public sealed class WindowGate(IReadOnlyList<string> windows, TimeProvider time) : IWorkGate
 {

@@ -12,7 +12,7 @@ public static class WorkGates
     /// <param name="limits">The agent's limits.</param>
     /// <param name="budget">The day's byte count. Pass the same object with new limits, so that the count continues.</param>
     /// <param name="sources">The inputs of the gates.</param>
-    /// <param name="time">The clock; windows and days are of its local zone.</param>
+    /// <param name="time">The clock whose local time zone applies to windows and days.</param>
     /// <exception cref="Diagnostics.TopologyException">A training window is invalid.</exception>
     public static IReadOnlyList<IWorkGate> Of(AgentLimits limits, ByteBudget budget, GateSources sources, TimeProvider time)
     {

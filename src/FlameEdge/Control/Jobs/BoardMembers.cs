@@ -8,10 +8,8 @@ namespace FlameEdge.Control.Jobs;
 internal static class BoardMembers
 {
     /// <summary>Finds the datasets that stay in the job and the new ones.</summary>
-    /// <param name="record">The job.</param>
-    /// <param name="patterns">The names it takes.</param>
-    /// <param name="fleet">The devices.</param>
-    /// <returns>The datasets, and devices that are left out since their agents need names of their own.</returns>
+    /// <param name="patterns">Patterns for the names of the datasets that the job takes.</param>
+    /// <returns>The datasets, and the agents that are left out because they need a unique dataset name.</returns>
     public static (List<JoinedDataset> Joined, List<string> LeftOut) Of(JobRecord record, IReadOnlyList<string> patterns, FleetView fleet)
     {
         var isLive = JobText.IsLive(record.Text);
@@ -22,11 +20,12 @@ internal static class BoardMembers
         var names = new DatasetNames(
             JobText.OwnDatasets(record.Text).Concat(record.UsedNames).Concat(record.Joined.Select(dataset => dataset.Id))
         );
-        var births = fleet.Agents.Where(agent => agent.IsCandidate).Select(agent => agent.Birth!); // not null: it is a candidate
+        // A candidate always has a birth message.
+        var births = fleet.Agents.Where(agent => agent.IsCandidate).Select(agent => agent.Birth!);
         return Join(joined, names, patterns, isLive, births);
     }
 
-    /// <summary>Adds what agents have on board.</summary>
+    /// <summary>Adds the matching datasets that agents have on board.</summary>
     public static (List<JoinedDataset> Joined, List<string> LeftOut) Join(
         List<JoinedDataset> joined,
         DatasetNames names,
@@ -41,7 +40,7 @@ internal static class BoardMembers
             .SelectMany(birth => birth.DatasetsFor(isLive), static (birth, dataset) => (Birth: birth, Dataset: dataset))
             .Where(entry => !known.Contains((entry.Birth.Agent, entry.Dataset.Name)) && IsWanted(entry.Dataset.Name, patterns));
 
-        // Agents of the first release come first: they need the plain name.
+        // Agents of the first release come first, because they need the dataset's unchanged name.
         foreach (
             var (birth, dataset) in found
                 .OrderBy(static entry => entry.Birth.Supports.Contains(DatasetNames.Support))
@@ -75,17 +74,17 @@ internal static class BoardMembers
     private static bool IsWanted(string dataset, IReadOnlyList<string> patterns) =>
         SafeName.IsSafe(dataset) && patterns.Any(pattern => NamePattern.Matches(pattern, dataset));
 
-    // A device that is drained ends its round first.
+    // A drained agent finishes the current round before its dataset leaves.
     private static JoinedDataset Marked(JoinedDataset dataset, JobRecord record, FleetView fleet)
     {
-        var isDraining = fleet.Find(dataset.Agent!)?.IsDraining == true; // not null: it has joined with its device
+        var isDraining = fleet.Find(dataset.Agent!)?.IsDraining == true; // A joined dataset always has an agent.
         return isDraining == dataset.LeavesAfter is not null ? dataset : dataset with { LeavesAfter = isDraining ? record.Round : null };
     }
 
     // The dataset of an offline agent stays in the job. It leaves when the agent is drained or no longer has the data.
     private static bool HasLeft(JoinedDataset dataset, JobRecord record, FleetView fleet, bool isLive)
     {
-        if (fleet.Find(dataset.Agent!) is not { } agent) // not null: it has joined with its device
+        if (fleet.Find(dataset.Agent!) is not { } agent) // A joined dataset always has an agent.
         {
             return false;
         }

@@ -35,7 +35,7 @@ internal sealed class BrokerEcho(ControllerParts parts)
         parts.Outbox.Post(parts.OwnTopic(BulletinKind.Event), Encoding.ASCII.GetBytes(json));
     }
 
-    /// <summary>Takes an event of the controller's own topic.</summary>
+    /// <summary>Handles an event on the controller's own topic, which may be the pending echo.</summary>
     public void Take(ReadOnlySpan<byte> json)
     {
         if (

@@ -8,15 +8,13 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>
-/// Runs jobs on a fleet: it takes the requests of operators, gives agents their tasks, and follows their reports.
-/// It may be killed at any moment, and continues where it was.
+/// Runs jobs on a fleet: it takes the requests of operators, gives agents their tasks, and follows their reports. It may be killed at any
+/// moment, and continues where it was.
 /// </summary>
 /// <param name="bulletin">The fleet's retained messages and events.</param>
 /// <param name="channels">Carries the jobs' <c>spec</c> channels.</param>
-/// <param name="state">What it stores; its own folder.</param>
-/// <param name="options">Names and times.</param>
-/// <param name="time">The clock.</param>
-/// <param name="logger">Its log.</param>
+/// <param name="state">The store for the controller's state, in a folder of its own.</param>
+/// <param name="options">The controller's name and timeouts.</param>
 public sealed class Controller(
     IBulletin bulletin,
     IChannelBackend channels,
@@ -36,7 +34,7 @@ public sealed class Controller(
     /// <summary>The number of received messages that the controller has ignored.</summary>
     public long Dropped => _core.Intake.Ignored.Total;
 
-    /// <summary>The rights of senders, read at every message. By default a sender is what its messages claim.</summary>
+    /// <summary>The rights of senders, read at every message. By default, a sender has the role that its messages claim.</summary>
     public Func<SenderRules> Senders
     {
         get => _core.Rules;
@@ -54,7 +52,7 @@ public sealed class Controller(
 
     /// <summary>Runs until cancelled.</summary>
     /// <exception cref="ChannelException">Another controller is in charge (<see cref="ChannelFault.Fenced"/>).</exception>
-    /// <exception cref="StateException">Its state cannot be written.</exception>
+    /// <exception cref="StateException">The controller's state cannot be written.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var parts = new ControllerParts(_core, _inbox, bulletin, state, options, time, logger)
@@ -76,7 +74,7 @@ public sealed class Controller(
         await turned.Task.WaitAsync(cancellationToken);
     }
 
-    /// <summary>True if a device was retired or replaced. It waits until the controller has read its state.</summary>
+    /// <summary>True if an agent was retired or replaced. Waits until the controller has read its state.</summary>
     internal Task<bool> IsRetiredAsync(string name, CancellationToken cancellationToken) =>
         AskAsync((core, _) => core.Retired.Contains(name), cancellationToken);
 

@@ -52,9 +52,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         _channels.OpenAsync(_parts.Core.ContentPeers(), _parts.Core.Epoch, cancellationToken);
 
     /// <summary>Starts the fetches and models that a review asks for, and deletes unused content.</summary>
-    /// <param name="effects">Those of the review.</param>
     /// <param name="kept">Content that a standby may still fetch.</param>
-    /// <param name="cancellationToken">Ends it.</param>
     public async Task FollowAsync(Effects effects, IEnumerable<string> kept, CancellationToken cancellationToken)
     {
         foreach (var submission in effects.Fetches)
@@ -80,7 +78,7 @@ internal sealed class ControllerContent : IAsyncDisposable
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _channels.DisposeAsync();
 
-    // One fetch at a time for a job: when it has ended, the next round's checkpoint is worth more than this one.
+    // A job has one fetch at a time. Other offers are skipped, because a later round's checkpoint is more useful once the fetch ends.
     private void Offer(string job, string agent, CheckpointNote note)
     {
         var name = $"checkpoint of {job}";
@@ -119,7 +117,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         await _parts.Inbox.PostAsync(now => _parts.Core.Requests.Fetched(submission, fault, now), cancellationToken);
     }
 
-    // Returns the reason of a failure. A full disk is one too: the operator or the job must not wait forever.
+    // Returns the reason for a failure, or null. A full disk counts as a failure, so that the operator or the job does not wait forever.
     private async Task<string?> FetchAsync(string job, string agent, IEnumerable<string> hashes, CancellationToken cancellationToken)
     {
         try

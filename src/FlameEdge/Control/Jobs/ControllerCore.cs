@@ -66,7 +66,7 @@ internal sealed class ControllerCore
     /// <summary>The models of completed jobs, for use on live data.</summary>
     public LearnedModels Models { get; }
 
-    /// <summary>Devices that were retired.</summary>
+    /// <summary>The agents that were retired.</summary>
     public RetiredAgents Retired => Roster.Retired;
 
     /// <summary>The numbers of signed requests that were acted on.</summary>
@@ -81,10 +81,10 @@ internal sealed class ControllerCore
     /// <summary>The status of the controller's webhook. Setting a new list makes the controller publish its birth message again.</summary>
     public IReadOnlyList<WebhookReport>? Webhooks { get; set; }
 
-    /// <summary>The epochs that it has claimed and seen.</summary>
+    /// <summary>The epochs that the controller has claimed and seen.</summary>
     public EpochClaims Claims { get; } = new();
 
-    /// <summary>The epoch that it writes with; 0 before it has claimed one.</summary>
+    /// <summary>The epoch in the controller's messages; 0 before it has claimed one.</summary>
     public long Epoch => Claims.Epoch;
 
     /// <summary>The rights of senders. They are read at every message, because the owner may change them.</summary>
@@ -101,11 +101,11 @@ internal sealed class ControllerCore
     /// <summary>The pace of reviews for the present size of the fleet.</summary>
     public ReviewPace Pace => ReviewPace.Of(Fleet.Agents.Count + _jobs.Values.Sum(static life => life.Record.Workers.Count));
 
-    /// <summary>How many reviews it has made.</summary>
+    /// <summary>The number of reviews so far.</summary>
     public long Reviews { get; private set; }
 
-    /// <summary>Restores what was stored. <paramref name="pages"/> is the content that the records of large jobs name.</summary>
-    /// <exception cref="Diagnostics.StateException">It is damaged.</exception>
+    /// <summary>Restores the stored state. <paramref name="pages"/> holds the pages to which the records of large jobs refer.</summary>
+    /// <exception cref="Diagnostics.StateException">The stored state is damaged.</exception>
     public void Load(byte[]? self, IEnumerable<byte[]> records, IReadOnlyDictionary<string, byte[]>? pages = null) =>
         StoredContent.Read($"controller '{_options.Name}'", () => Restore(self, records, pages));
 
@@ -117,7 +117,9 @@ internal sealed class ControllerCore
         return TakeOwnChange() is { } change ? [change] : [];
     }
 
-    /// <summary>Brings the stored jobs up to what earlier controllers have published. Call it before the first review.</summary>
+    /// <summary>
+    /// Updates the stored jobs from the messages that earlier controllers have published. Call it before the first review.
+    /// </summary>
     public void CatchUpWithFleet(Moment now)
     {
         foreach (var (job, life) in _jobs)
@@ -190,7 +192,7 @@ internal sealed class ControllerCore
         return peers;
     }
 
-    /// <summary>All that each agent should run. Agents without work are left out.</summary>
+    /// <summary>The jobs and workers that each agent should run. Agents without work are left out.</summary>
     public ILookup<string, TaskJob> Tasks(Moment now)
     {
         var own = _jobs.Values.SelectMany(life => life.Tasks.ByAgent(Fleet, now));
@@ -213,7 +215,7 @@ internal sealed class ControllerCore
             Origin = memory.Origin;
             ConfigNumber = memory.ConfigNumber;
             ConfigSignature = memory.ConfigSignature;
-            _stored = self!; // not null: it was read
+            _stored = self!; // The memory was read from these bytes, so they are not null.
         }
 
         foreach (var record in PageReading.Records(records))

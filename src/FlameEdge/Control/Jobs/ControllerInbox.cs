@@ -39,7 +39,7 @@ internal sealed class ControllerInbox(TimeProvider time)
         }
     }
 
-    /// <summary>Ends the loop's wait. With a full queue it does not wait anyway.</summary>
+    /// <summary>Wakes the loop. If the queue is full, the loop is not waiting anyway.</summary>
     public void Wake() => _steps.Writer.TryWrite(new(static _ => { }, IsNews: true));
 
     /// <summary>Ends the loop with the exception of an essential background task.</summary>
@@ -53,9 +53,8 @@ internal sealed class ControllerInbox(TimeProvider time)
     public Task WaitAsync(CancellationToken cancellationToken) => _steps.Reader.WaitToReadAsync(cancellationToken).AsTask();
 
     /// <summary>Runs steps until the next review is due.</summary>
-    /// <param name="dueIn">When the last review has asked for another one, if it has.</param>
+    /// <param name="dueIn">The time after which the last review wants another one; null if it wants none.</param>
     /// <param name="pace">The pauses between reviews.</param>
-    /// <param name="cancellationToken">Ends it.</param>
     public async Task RunUntilReviewAsync(TimeSpan? dueIn, ReviewPace pace, CancellationToken cancellationToken)
     {
         var start = Now.Own;
@@ -69,7 +68,7 @@ internal sealed class ControllerInbox(TimeProvider time)
         await RunUntilAsync(start + pace.Least, static () => false, cancellationToken);
         while (RunNext())
         {
-            // One review follows all that has arrived.
+            // Run all queued steps, so that one review covers them all.
         }
     }
 

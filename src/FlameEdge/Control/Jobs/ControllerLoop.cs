@@ -67,7 +67,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         await _standbys.DisposeAsync();
     }
 
-    // It reads the retained messages before it claims an epoch.
+    // Loads the state and reads the retained messages, before the controller claims an epoch.
     private async Task BeginAsync(CancellationToken cancellationToken)
     {
         await LoadAsync(cancellationToken);

@@ -22,8 +22,8 @@ public sealed class ControllerOptions
     public string? Policy { get; set; }
 
     /// <summary>
-    /// File whose first line is the address of a webhook. The controller reports agents there that are lost for five minutes,
-    /// and their return. By default it reports none.
+    /// File whose first line is the address of a webhook. The controller notifies it when an agent has been lost for five minutes, and when
+    /// that agent returns. By default there is no webhook.
     /// </summary>
     public string? NotifyFile { get; set; }
 

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>What the parts of a running controller share. Only the controller's loop may use <see cref="Core"/>.</summary>
+/// <summary>The objects that the parts of a running controller share. Only the controller's loop may use <see cref="Core"/>.</summary>
 internal sealed record ControllerParts(
     ControllerCore Core,
     ControllerInbox Inbox,

@@ -2,7 +2,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>The controller's work in the background. Only its loop starts any.</summary>
+/// <summary>Runs the controller's background work. Only the controller's loop may start work.</summary>
 internal sealed class ControllerWork(ControllerParts parts, CancellationToken cancellationToken) : IAsyncDisposable
 {
     private readonly TaskGroup _tasks = new(parts.Inbox.Fail, cancellationToken);

@@ -14,7 +14,7 @@ internal sealed class DatasetNames(IEnumerable<string> taken)
     /// </summary>
     public const string Support = "dataset-ids";
 
-    // Most reviews need no new name.
+    // The set is created on first use, because most reviews need no new name.
     private HashSet<string> Taken => field ??= taken.ToHashSet(StringComparer.Ordinal);
 
     /// <summary>

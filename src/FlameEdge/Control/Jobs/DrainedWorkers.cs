@@ -4,12 +4,11 @@ using FlameEdge.Topology;
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>
-/// Moves the workers of drained devices that others can run. Each begins elsewhere once its agent has confirmed a task without it, so that
-/// it never runs twice.
+/// Moves workers from drained agents to other agents that can run them. A worker starts elsewhere only after its former agent has confirmed
+/// a task without it, so it never runs twice.
 /// </summary>
-/// <param name="record">The job as it is remembered.</param>
 /// <param name="places">Begins new placements.</param>
-/// <param name="events">Receives what happens.</param>
+/// <param name="events">Receives an event for each move.</param>
 internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List<JobEvent> events)
 {
     public void Move(JobSpec job, FleetView fleet, FleetLoad load, Moment now)
@@ -18,7 +17,7 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
             var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null } && worker.Phase != WorkPhase.Done)
         )
         {
-            var from = worker.Agent!; // not null: checked above
+            var from = worker.Agent!; // The loop takes only workers that have an agent.
             if (fleet.Find(from) is not { IsUp: true } agent || !agent.IsDraining || places.Reading.IsBound(worker))
             {
                 worker.IsLeaving = false;

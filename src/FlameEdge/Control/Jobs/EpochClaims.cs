@@ -9,16 +9,16 @@ internal sealed class EpochClaims
     // Epochs count the starts of controllers. An agent that reports a much higher one is faulty or hostile, and must not use them up.
     private const long LargestStep = 1_000_000;
 
-    // Each claim sends every task again, so an agent must not be able to ask for one after the other.
+    // Each claim resends every task, so an agent must not be able to cause claims in quick succession.
     private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(10);
     private long _remembered;
     private BulletinTopic? _sourceToCheck;
     private TimeSpan? _checkedAt;
 
-    /// <summary>The epoch it writes with; 0 before it has claimed one.</summary>
+    /// <summary>The epoch in the controller's messages; 0 before it has claimed one.</summary>
     public long Epoch { get; private set; }
 
-    /// <summary>The highest epoch read or remembered.</summary>
+    /// <summary>The highest epoch that was received or stored.</summary>
     public long Highest { get; private set; }
 
     /// <summary>The highest epoch in a controller's own message, which no agent can raise.</summary>

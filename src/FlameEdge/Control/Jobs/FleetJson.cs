@@ -59,7 +59,7 @@ public sealed partial class FleetJson : JsonSerializerContext
         }
         catch (Exception error) when (error is JsonException or NotSupportedException or ArgumentException or InvalidOperationException)
         {
-            // The last two are for a repeated key, and for half a character.
+            // The last two exception types are thrown for a repeated key and for an incomplete character.
             return null;
         }
     }
@@ -67,7 +67,7 @@ public sealed partial class FleetJson : JsonSerializerContext
     /// <summary>The value as UTF-8.</summary>
     public static byte[] Write<T>(T value, JsonTypeInfo<T> type) => JsonSerializer.SerializeToUtf8Bytes(value, type);
 
-    // A job's text is kept as a JsonElement, which accepts bytes that are no characters and throws when they are used.
+    // A job's text is kept as a JsonElement, which accepts invalid UTF-8 and throws only when the text is used.
     private static void RequireText(Utf8JsonReader reader)
     {
         while (reader.Read())

@@ -38,7 +38,7 @@ internal sealed class FleetListener
 
     private ControllerCore Core => _parts.Core;
 
-    /// <summary>Subscribes.</summary>
+    /// <summary>Subscribes to the fleet's topics.</summary>
     public void Start()
     {
         BulletinTopic[] topics =
@@ -71,7 +71,7 @@ internal sealed class FleetListener
 
         _listing.Reply(effects);
 
-        // Only once a model is on trial: access rights from an earlier version may not cover this topic.
+        // Subscribe only once a model is on trial, because access rights from an earlier version may not cover this topic.
         if (effects.HasTrial && !_isWatchingModels && _parts.Live is { } live)
         {
             _isWatchingModels = true;
@@ -170,7 +170,7 @@ internal sealed class FleetListener
         }
     }
 
-    // Most states only name a new round, and most tasks are the controller's own.
+    // Asks for a review only if needed: most state messages only report a new round, and most tasks are the controller's own.
     private void TakeFrequent(AgentId name, Bulletin notice, Moment now)
     {
         var agent = Core.Fleet.Find(name.Value);
@@ -214,7 +214,7 @@ internal sealed class FleetListener
         }
         else
         {
-            // Its next heartbeat asks again. It must not lose its workers meanwhile.
+            // The agent's next heartbeat causes another attempt to read. The agent must not lose its workers meanwhile.
             Core.Fleet.Doubt(agent.Value, now.Own);
         }
     }

@@ -17,10 +17,9 @@ internal sealed class FleetLoad(FleetView fleet, int largestTask)
     private const int ModelBytes = 180;
     private readonly Dictionary<string, Share> _shares = new(fleet.Agents.Count, StringComparer.Ordinal);
 
-    // Made for the first worker of a job that needs a place. Most reviews have none.
+    // The placer is created when the first worker of a job needs an agent. Most reviews place no worker.
     private (string Job, Placer Placer)? _placing;
 
-    /// <summary>The agents.</summary>
     public FleetView Fleet => fleet;
 
     /// <summary>Counts a job that an agent keeps without a worker.</summary>
@@ -30,7 +29,7 @@ internal sealed class FleetLoad(FleetView fleet, int largestTask)
         _placing = null;
     }
 
-    /// <summary>Counts a worker that has a place. <paramref name="needs"/> is null while its job cannot be read.</summary>
+    /// <summary>Adds a placed worker to its agent's load. <paramref name="needs"/> is null while the job cannot be read.</summary>
     public void Add(string agent, string job, string worker, RoleNeeds? needs)
     {
         Of(agent).Count(1, job, worker, needs);
@@ -40,7 +39,7 @@ internal sealed class FleetLoad(FleetView fleet, int largestTask)
         }
     }
 
-    /// <summary>No longer counts a worker.</summary>
+    /// <summary>Removes a worker from its agent's load.</summary>
     public void Remove(string agent, string job, string worker, RoleNeeds? needs)
     {
         Of(agent).Count(-1, job, worker, needs);
@@ -55,7 +54,8 @@ internal sealed class FleetLoad(FleetView fleet, int largestTask)
     {
         if (_placing is not var (placed, placer) || placed != job || !ReferenceEquals(placer.Job, spec))
         {
-            var births = fleet.Agents.Where(static agent => agent.IsCandidate).Select(static agent => agent.Birth!); // A candidate has one.
+            // A candidate always has a birth message.
+            var births = fleet.Agents.Where(static agent => agent.IsCandidate).Select(static agent => agent.Birth!);
             placer = new(spec, births.Select(birth => WithLoad(new(birth), job)));
             _placing = (job, placer);
         }
@@ -102,10 +102,10 @@ internal sealed class FleetLoad(FleetView fleet, int largestTask)
 
         public long Storage { get; private set; }
 
-        /// <summary>The size of its task, without the fields of the jobs in <see cref="Models"/>.</summary>
+        /// <summary>The size of the agent's task, without the fields of the jobs in <see cref="Models"/>.</summary>
         public int Bytes { get; set; }
 
-        /// <summary>The jobs of its task, with the memory that their models take at least.</summary>
+        /// <summary>The jobs in the agent's task, each with the minimum memory of its models.</summary>
         public Dictionary<string, long> Models { get; } = new(StringComparer.Ordinal);
 
         public void Count(int change, string job, string worker, RoleNeeds? needs)

@@ -1,18 +1,18 @@
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>What operators have decided about devices: which are drained, replaced or retired.</summary>
+/// <summary>The agents that operators have drained, replaced or retired.</summary>
 internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, JobLife> jobs)
 {
     private readonly HashSet<string> _drained = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _replaced = new(StringComparer.Ordinal);
 
-    /// <summary>Devices that were retired.</summary>
+    /// <summary>The agents that were retired.</summary>
     public RetiredAgents Retired { get; } = new();
 
     /// <summary>The agents that get no new work, also those that have not connected yet.</summary>
     public IReadOnlySet<string> Drained => _drained;
 
-    /// <summary>Restores what was stored.</summary>
+    /// <summary>Restores the stored roster.</summary>
     public void Load(ControllerMemory memory)
     {
         _drained.UnionWith(memory.Draining);
@@ -23,7 +23,7 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
         }
     }
 
-    /// <summary>What is stored.</summary>
+    /// <summary>Returns the roster in the form in which it is stored.</summary>
     public ControllerMemory ToMemory(long epoch) =>
         new(epoch, [.. _drained.Order(StringComparer.Ordinal)])
         {
@@ -38,7 +38,7 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
         _drained.UnionWith(agents);
     }
 
-    /// <summary>Gives the work of devices to their replacements, and retires the former.</summary>
+    /// <summary>Gives the work of agents to their replacements, and retires the replaced agents.</summary>
     public void Replace(IReadOnlyDictionary<string, string> agents, Moment now)
     {
         foreach (var (former, agent) in agents.Where(pair => _replaced.GetValueOrDefault(pair.Key) != pair.Value))
@@ -55,7 +55,9 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
         }
     }
 
-    /// <summary>Retires devices, or takes them back. Their work goes to others, or ends if no other device has its data.</summary>
+    /// <summary>
+    /// Retires agents, or takes them back. A retired agent's work moves to other agents, or ends if no other agent has its data.
+    /// </summary>
     public void Retire(IReadOnlyDictionary<string, bool> agents, Moment now)
     {
         foreach (var (name, isRetired) in agents)

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Settings of <c>rounds</c> for devices that come and go, where a job does not name its own.</summary>
+/// <summary>Defaults of <c>rounds</c> for a fleet whose agents may go offline. They apply if a job does not set its own values.</summary>
 internal static class FleetRounds
 {
     // More than half, so that one broken agent does not stop the rest, and two halves of a split network cannot both continue.

@@ -18,7 +18,7 @@ internal sealed class FleetView(TimeSpan grace)
     /// </summary>
     public static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
 
-    // More agents than a controller is made for; a name beyond them is dropped.
+    // The limit is above the fleet size that a controller is designed for. Further agents are ignored.
     private const int MaxAgents = BulletinTopic.MaxAgents;
 
     // Agents send metrics at least every 10 s.
@@ -55,7 +55,7 @@ internal sealed class FleetView(TimeSpan grace)
         return _agents[name] = new SeenAgent(name, Later(now, _firstSeen) + grace);
     }
 
-    /// <summary>Takes an agent's birth; null if it was deleted.</summary>
+    /// <summary>Stores an agent's birth message. Null means that the message was deleted.</summary>
     public void Describe(SeenAgent agent, AgentBirth? birth)
     {
         agent.Birth = birth;
@@ -88,7 +88,7 @@ internal sealed class FleetView(TimeSpan grace)
         }
         else if (agent is { Birth: null, State: null, Foreign.Count: 0 })
         {
-            // A tool or another controller that has left, or an agent whose other messages come later.
+            // The sender is a tool or another controller that has left, or an agent whose other messages arrive later.
             Remove(name);
         }
         else if (agent.LostSince is null || agent.LostSince > now)
@@ -108,7 +108,7 @@ internal sealed class FleetView(TimeSpan grace)
             return;
         }
 
-        // After a reconnect a cluster may repeat an older life sign, which proves nothing.
+        // After a reconnect, a cluster may repeat an older online message, which proves nothing.
         agent.LastHeartbeatAt = now;
         if (agent.IsSilent || agent.Alive is { State: AliveNote.Online })
         {
@@ -194,7 +194,7 @@ internal sealed class FleetView(TimeSpan grace)
     /// </summary>
     public void Echoed(TimeSpan postedAt) => ConfirmedUntil = Later(ConfirmedUntil, postedAt);
 
-    /// <summary>When a loss will have lasted longer than <paramref name="lease"/>; null while the agent is there.</summary>
+    /// <summary>The time at which the agent's loss will have outlasted <paramref name="lease"/>; null while the agent is online.</summary>
     public static TimeSpan? OverAt(SeenAgent agent, TimeSpan lease) => agent.LostSince + lease + Margin;
 
     /// <summary>True if the loss has lasted longer than the lease and the broker has confirmed it since.</summary>

@@ -7,7 +7,7 @@ internal sealed class IgnoredNotices
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(1);
 
-    // More pairs than a fleet has by mistake; those beyond share one entry.
+    // Mistakes in a fleet cause fewer pairs than this. Further pairs share one entry.
     private const int MaxPairs = 1000;
     private readonly Dictionary<(string Sender, string Why), Entry> _entries = [];
 
@@ -24,7 +24,7 @@ internal sealed class IgnoredNotices
         entry.Count++;
     }
 
-    /// <summary>What is to be reported now, with the number of such messages so far.</summary>
+    /// <summary>Returns the senders and reasons to report now, each with its number of messages so far.</summary>
     public IEnumerable<(string Sender, string Why, long Count)> TakeDue(TimeSpan now)
     {
         foreach (

@@ -25,7 +25,7 @@ internal sealed class JobContentChannels(
     Action<string, string, CheckpointNote> noted
 ) : IAsyncDisposable
 {
-    // The last content of each agent and job: the next snapshot differs little from it.
+    // The hash of the last content from each job and agent. The next snapshot differs little from that content.
     private readonly ConcurrentDictionary<(string Job, string Agent), string> _last = [];
 
     // Fetches read this while the controller's loop changes it.
@@ -70,8 +70,8 @@ internal sealed class JobContentChannels(
         }
     }
 
-    /// <summary>Fetches content and keeps it.</summary>
-    /// <exception cref="ChannelException">The agent did not hand it over in time.</exception>
+    /// <summary>Fetches content from an agent and stores it.</summary>
+    /// <exception cref="ChannelException">The agent did not send the content in time.</exception>
     public async Task FetchAsync(string job, string agent, string hash, CancellationToken cancellationToken)
     {
         using (var found = await blobs.OpenAsync(hash, cancellationToken))

@@ -16,7 +16,7 @@ public sealed record JobDocument
     /// <summary>Number of this document.</summary>
     public required int Revision { get; init; }
 
-    /// <summary>The job file as JSON, with its parameters put in.</summary>
+    /// <summary>The job file as JSON, with the values of its parameters inserted.</summary>
     public required JsonElement Text { get; init; }
 
     /// <summary>All workers.</summary>
@@ -29,14 +29,14 @@ public sealed record JobDocument
         init => field = value ?? new Dictionary<string, string>(StringComparer.Ordinal);
     } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Names of datasets on their devices, if the job uses other names.</summary>
+    /// <summary>Names of datasets on their agents, if the job uses other names.</summary>
     public IReadOnlyDictionary<string, string>? OnBoard { get; init; }
 
     /// <summary>SHA-256 of the checkpoint whose model the top aggregator starts from, if an earlier run of the job has left one.</summary>
     public string? Start { get; init; }
 }
 
-/// <summary>Where a worker runs.</summary>
+/// <summary>A worker and the agent that runs it.</summary>
 /// <param name="Id">Name of the worker.</param>
 /// <param name="Agent">Its agent.</param>
 /// <param name="Dataset">Its dataset.</param>
@@ -50,7 +50,7 @@ public sealed record PlacedWorker(
     int Attempt
 )
 {
-    /// <summary>The worker as roles know it.</summary>
+    /// <summary>Converts the worker to the plan that roles use.</summary>
     public WorkerPlan ToPlan() =>
         new()
         {

@@ -17,7 +17,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
 
     private IEnumerable<WorkerRecord> Tops => record.Workers.Where(Reading.IsTop);
 
-    // An aggregator knows only the workers that have a place.
+    // An aggregator knows only the workers that are placed on an agent.
     private bool HasNoPlacedLearner =>
         record.Workers.FindAll(Reading.IsLearner) is { Count: > 0 } learners && learners.TrueForAll(worker => worker.Agent is null);
 
@@ -32,7 +32,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         }
     }
 
-    /// <summary>True if no connected agent works on it any more, or the agents had enough time to stop.</summary>
+    /// <summary>True if no connected agent works on the job any more, or the agents had enough time to stop.</summary>
     public bool IsQuiet(FleetView fleet, Moment now) =>
         now.World - record.OverSince >= options.StopGrace
         || !fleet.Agents.Any(agent => agent.IsUp && agent.Works(record.Job, record.Generation));

@@ -51,7 +51,7 @@ internal sealed class JobLife
 
     private JobReading Reading => _places.Reading;
 
-    /// <summary>What has happened since the last call.</summary>
+    /// <summary>Returns the job's events since the last call.</summary>
     public IReadOnlyList<JobEvent> TakeEvents()
     {
         JobEvent[] taken = [.. _events];
@@ -73,7 +73,7 @@ internal sealed class JobLife
         }
     }
 
-    /// <summary>Takes a report from the agent of the top aggregator.</summary>
+    /// <summary>Handles a report from the agent of the top aggregator.</summary>
     public void TakeReport(string agent, TopAggregatorReport report)
     {
         if (!Record.Workers.Exists(worker => worker.Agent == agent && Reading.IsTop(worker) && worker.Phase is not null))
@@ -122,7 +122,9 @@ internal sealed class JobLife
     /// <summary>Notes that an agent has restarted or has new data. It may then get the workers that it refused or failed before.</summary>
     public void Forget(string agent) => _restarted.Add(agent);
 
-    /// <summary>Acts on <see cref="Forget"/>, in one pass for all agents. A review begins with it.</summary>
+    /// <summary>
+    /// Clears the refusals and failures of all agents passed to <see cref="Forget"/>, in one pass. Call it at the start of a review.
+    /// </summary>
     public void Forgive()
     {
         if (_restarted.Count == 0)
@@ -139,7 +141,7 @@ internal sealed class JobLife
         _restarted.Clear();
     }
 
-    /// <summary>Takes another text for the running job. <see cref="JobText.Differences"/> has allowed it.</summary>
+    /// <summary>Replaces the text of the running job. The caller has checked the change with <see cref="JobText.Differences"/>.</summary>
     public void Change(JsonElement text, IReadOnlyDictionary<string, string> files)
     {
         _hasNewRounds |= JobText.HasOtherRounds(Record.Text, text);
@@ -194,7 +196,7 @@ internal sealed class JobLife
     {
         foreach (var worker in Record.Workers.Where(worker => worker.Agent is not null && worker.RetryAt is null))
         {
-            var agent = worker.Agent!; // not null: checked above
+            var agent = worker.Agent!; // The loop takes only workers that have an agent.
             if (fleet.Find(agent)?.ReportOf(Record.Job, Record.Generation, worker) is not { } report)
             {
                 if (fleet.Find(agent)?.Refusal is { } refusal)
@@ -248,6 +250,6 @@ internal sealed class JobLife
         effects.Slices[Record.Job] = Tasks.Slices = JobSlices.Of(Record, Reading);
     }
 
-    // An agent may report any round.
+    // Limits a reported round to the job's number of rounds, because an agent may report any number.
     private int Possible(int? round) => Math.Min(round ?? 0, Job?.Rounds.Count ?? 0);
 }

@@ -1,11 +1,11 @@
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Which datasets and devices are in a job. It reads the job again when they change, and fits its workers to them.</summary>
+/// <summary>Tracks the datasets and agents of a job. When they change, it reads the job again and adjusts the job's workers.</summary>
 internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> patterns, WorkerPlaces places, List<JobEvent> events)
 {
     private List<string> _leftOut = [];
 
-    // The job is read again once, however many devices are retired together.
+    // With this flag the job is read again only once, even if many agents are retired together.
     private bool _hasLostData;
 
     /// <summary>Names the datasets that match a pattern and cannot join, if there are any.</summary>
@@ -32,7 +32,7 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
         FitWorkers();
     }
 
-    /// <summary>An agent was retired: its workers go elsewhere, and data that only it had leaves the job.</summary>
+    /// <summary>Removes a retired agent. Its workers move to other agents, and data that no other agent has leaves the job.</summary>
     public void Retire(string agent, FleetView fleet)
     {
         var workers = record.Workers.Where(worker => worker.Agent == agent).ToList();
@@ -49,7 +49,10 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
         }
     }
 
-    /// <summary>A device gets the workers of another. Its data takes the other's place, unless it has joined already.</summary>
+    /// <summary>
+    /// Moves the workers of a former agent to its replacement. The replacement's datasets take the place of the former ones, unless they
+    /// have already joined the job.
+    /// </summary>
     public void Replace(string former, string agent, FleetView fleet, Moment now)
     {
         var own = record.Joined.Where(dataset => dataset.Agent == agent).Select(dataset => dataset.Name).ToHashSet(StringComparer.Ordinal);

@@ -5,7 +5,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>The phase and the reason that a job shows to operators.</summary>
 internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMembers members, JobEnding ending, ControllerOptions options)
 {
-    /// <summary>Updates both. True if the phase has changed.</summary>
+    /// <summary>Updates the job's phase and reason. Returns true if the phase has changed.</summary>
     public bool Update(FleetView fleet, Moment now, Effects effects)
     {
         record.HasRun |= record.Document is not null && record.Workers.TrueForAll(HasStarted);

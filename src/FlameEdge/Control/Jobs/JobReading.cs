@@ -32,7 +32,7 @@ internal sealed class JobReading
         _tops.UnionWith(Job?.Graph.Roles.Select(role => role.Name).Where(role => Placement.IsTop(Job, role)) ?? []);
     }
 
-    /// <summary>The job file as JSON, its patterns filled.</summary>
+    /// <summary>The job file as JSON, with its patterns replaced by datasets.</summary>
     public JsonElement Filled { get; }
 
     /// <summary>The job that can be run; null while its patterns match nothing.</summary>
@@ -44,7 +44,7 @@ internal sealed class JobReading
     /// <summary>The job's fleet settings. They are known even while its patterns match nothing.</summary>
     public FleetSpec FleetSettings { get; }
 
-    /// <summary>True for a worker whose data are on one device alone.</summary>
+    /// <summary>True if the worker's dataset is bound to one agent.</summary>
     public bool IsBound(WorkerRecord worker) =>
         worker.Dataset is { } dataset && Job?.Datasets.GetValueOrDefault(new(dataset))?.NameOnDevice is not null;
 

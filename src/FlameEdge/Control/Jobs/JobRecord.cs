@@ -27,7 +27,7 @@ internal sealed class JobRecord
 
     public DesiredState Wish { get; set; }
 
-    /// <summary>How it ended; null while it goes on.</summary>
+    /// <summary>The job's outcome; null until the job has ended.</summary>
     public JobPhase? Outcome { get; set; }
 
     public DateTimeOffset? OverSince { get; set; }
@@ -108,7 +108,7 @@ internal sealed class JobRecord
     public JobRecord Copy() => (JobRecord)MemberwiseClone();
 }
 
-/// <summary>What the operator wants of a job.</summary>
+/// <summary>The state that the operator has requested for a job.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<DesiredState>))]
 internal enum DesiredState
 {
@@ -118,7 +118,7 @@ internal enum DesiredState
     Delete,
 }
 
-/// <summary>JSON of what a controller remembers, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for the controller's stored state.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
@@ -139,7 +139,7 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
     /// <summary>A random name that all copies of this state share; null if an earlier version wrote the state.</summary>
     public string? Origin { get; init; }
 
-    /// <summary>Devices that were retired; null for none.</summary>
+    /// <summary>The agents that were retired; null for none.</summary>
     public IReadOnlyList<string>? Forgotten { get; init; }
 
     /// <summary>Maps each replaced agent to its replacement; null for none.</summary>
@@ -155,7 +155,7 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
     public Channels.AcceptedSignature? ConfigSignature { get; init; }
 }
 
-/// <summary>What the controller reads of the messages of a job's top aggregator.</summary>
+/// <summary>The fields that the controller reads from the messages of a job's top aggregator.</summary>
 internal sealed record TopAggregatorReport(string? State, int? Round, double? Accuracy, string? Reason)
 {
     /// <summary>How the round ended, in the words of <see cref="RoundOutcome"/>; null in a message of the job's state.</summary>

@@ -20,7 +20,7 @@ internal sealed class JobRequests(
     /// <summary>Submissions whose files have not arrived yet.</summary>
     public IEnumerable<Submission> Awaited => _awaited.Values;
 
-    /// <summary>Takes a request that was read and checked for its size.</summary>
+    /// <summary>Handles a request that has been parsed and checked for its size.</summary>
     public void Take(string job, string from, DesiredJob request, Moment now)
     {
         var known = jobs.GetValueOrDefault(job);
@@ -47,7 +47,7 @@ internal sealed class JobRequests(
                 Turn(known, DesiredState.Delete, request);
                 break;
             case "deleted":
-                // A controller that has lost its state may have left it.
+                // A controller that has lost its state may have left the job's messages at the broker.
                 Clear(job);
                 break;
             case "previous" when known is not null && core.Models.BringBack(job):
@@ -100,7 +100,7 @@ internal sealed class JobRequests(
         posted.Clear(job);
     }
 
-    /// <summary>A name for a run that no other run has.</summary>
+    /// <summary>Creates a unique generation for a new run of a job.</summary>
     public string NewGeneration(string job)
     {
         var text = $"{job}|{options.Name}|{options.Session}|{core.Epoch}|{_generations++}";
@@ -109,7 +109,7 @@ internal sealed class JobRequests(
 
     private void Submit(Submission submission, JobLife? known, Moment now)
     {
-        // An agent that was renamed is listed twice, and only one of both is up.
+        // A renamed agent is listed under both names, and only one of them is online.
         var agents = core.Fleet.Agents;
         var onBoard = agents
             .OrderByDescending(agent => agent.IsUp)
@@ -133,7 +133,7 @@ internal sealed class JobRequests(
     private void Accept(Submission submission, JobLife? known, Moment now)
     {
         var (job, _, request) = submission;
-        var text = request.Text!.Value; // not null: it is a submission
+        var text = request.Text!.Value; // A submission always has a text.
         var files = request.Files ?? new Dictionary<string, string>(StringComparer.Ordinal);
         if (known is { IsOver: false, Record: var record })
         {

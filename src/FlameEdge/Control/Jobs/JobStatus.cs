@@ -28,7 +28,7 @@ public sealed record JobStatus
     /// <summary><c>true</c> for a job that learns from live data. It has no rounds, whatever <see cref="Rounds"/> is.</summary>
     public bool? IsLive { get; init; }
 
-    /// <summary>Accuracy after that round, from 0 to 1.</summary>
+    /// <summary>Accuracy after the last completed round, from 0 to 1.</summary>
     public double? Accuracy { get; init; }
 
     /// <summary>Number of rows that the accuracy was measured on.</summary>
@@ -66,7 +66,7 @@ public sealed record JobStatus
     /// <summary>Accuracy of the model that was in use when this run started.</summary>
     public double? FormerAccuracy { get; init; }
 
-    /// <summary>Errors of that model, in a job with <c>predict: number</c>.</summary>
+    /// <summary>Errors of the model that was in use when this run started, in a job with <c>predict: number</c>.</summary>
     public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
 
     /// <summary>The job's model in use on live data, such as <c>machines@3fa1c0de</c>.</summary>
@@ -87,21 +87,21 @@ public sealed record JobStatus
     /// <summary>The last request that the controller has answered, as the operator named it.</summary>
     public string? Request { get; init; }
 
-    /// <summary>Why the controller refused that request.</summary>
+    /// <summary>Why the controller refused the last request.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>A warning that the standby has no copy of that request, so it would be lost if the controller failed.</summary>
+    /// <summary>A warning that the standby has no copy of the last request, so it would be lost if the controller failed.</summary>
     public string? Warning { get; init; }
 }
 
-/// <summary>A worker that does nothing at present.</summary>
+/// <summary>A worker that is not working at present.</summary>
 /// <param name="Worker">Name of the worker.</param>
-/// <param name="Since">Time since when it is missing.</param>
+/// <param name="Since">When the worker went missing.</param>
 /// <param name="Why">
-/// <c>lost</c>: its device is away. <c>failed</c>: it ended with an error and is tried again. <c>waiting</c>: its device holds it back.
-/// <c>refused</c>, <c>unplaced</c>: no device takes it.
+/// <c>lost</c>: its agent is offline. <c>failed</c>: it ended with an error and is tried again. <c>waiting</c>: its agent holds it back.
+/// <c>refused</c>, <c>unplaced</c>: no agent takes it.
 /// </param>
-/// <param name="Agent">Its device.</param>
+/// <param name="Agent">The worker's agent.</param>
 public sealed record MissingWorker(
     string Worker,
     [property: JsonConverter(typeof(UtcSeconds))] DateTimeOffset Since,
@@ -109,14 +109,14 @@ public sealed record MissingWorker(
     string? Agent = null
 )
 {
-    /// <summary>What the agent reported about it.</summary>
+    /// <summary>The reason that the agent reported.</summary>
     public string? Reason { get; init; }
 }
 
 /// <summary>A model that some agents try on live data before it is adopted.</summary>
 /// <param name="Agents">Agents that try it, at most ten.</param>
 /// <param name="AgentCount">Number of agents that try it.</param>
-/// <param name="Taken">Number of those that use it by now.</param>
+/// <param name="Taken">Number of these agents that already use the model.</param>
 public sealed record JobTrial(IReadOnlyList<string> Agents, int AgentCount, int Taken)
 {
     /// <summary>Name and version of the model. Missing while it is being made.</summary>
@@ -152,15 +152,15 @@ public enum JobPhase
     [JsonStringEnumMemberName("running")]
     Running,
 
-    /// <summary>Operators have paused it.</summary>
+    /// <summary>An operator has paused the job.</summary>
     [JsonStringEnumMemberName("paused")]
     Paused,
 
-    /// <summary>It is being stopped.</summary>
+    /// <summary>The job is being stopped.</summary>
     [JsonStringEnumMemberName("stopping")]
     Stopping,
 
-    /// <summary>Operators have stopped it. Its last checkpoint is kept.</summary>
+    /// <summary>An operator has stopped the job. Its last checkpoint is kept.</summary>
     [JsonStringEnumMemberName("stopped")]
     Stopped,
 
@@ -172,11 +172,11 @@ public enum JobPhase
     [JsonStringEnumMemberName("failed")]
     Failed,
 
-    /// <summary>It never started: it cannot work as written, or no agent can run it.</summary>
+    /// <summary>The job never started, because it cannot work as written or no agent can run it.</summary>
     [JsonStringEnumMemberName("refused")]
     Refused,
 
-    /// <summary>Agents work on it, but the controller has no record of it. The reason has the remedy.</summary>
+    /// <summary>Agents work on the job, but the controller has no record of it. The reason explains what to do.</summary>
     [JsonStringEnumMemberName("unknown")]
     Unknown,
 }

@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>A job in brief.</summary>
+/// <summary>A short description of a job: its names, its size, and its newest document and checkpoint.</summary>
 public sealed record JobSummary
 {
     /// <summary>Name of the job in topics.</summary>
@@ -21,12 +21,12 @@ public sealed record JobSummary
     /// <summary>SHA-256 of the newest document for agents.</summary>
     public string? Document { get; init; }
 
-    /// <summary>Number of that document.</summary>
+    /// <summary>Revision of the newest document.</summary>
     public int Revision { get; init; }
 
     /// <summary>SHA-256 of the last checkpoint.</summary>
     public string? Checkpoint { get; init; }
 
-    /// <summary>Round of that checkpoint.</summary>
+    /// <summary>Round of the last checkpoint.</summary>
     public int? CheckpointRound { get; init; }
 }

@@ -53,7 +53,7 @@ internal static class JobTable
                     .. record
                         .Workers.Where(worker => worker.Agent is not null)
                         .Select(worker => new PlacedWorker(worker.Id, worker.Agent!, worker.Dataset, worker.Groups, worker.Attempt)),
-                ], // not null: checked above
+                ], // Only workers with an agent are selected, so Agent is not null.
                 Files = record.Files,
                 Start = record.Runs?.Start?.Checkpoint,
                 OnBoard = OnBoard(record),
@@ -63,7 +63,7 @@ internal static class JobTable
         return (content, Convert.ToHexStringLower(SHA256.HashData(content)));
     }
 
-    /// <summary>Names of datasets on their devices, if the job uses other names for any.</summary>
+    /// <summary>Names of datasets on their agents; null if the job uses the same names.</summary>
     public static Dictionary<string, string>? OnBoard(JobRecord record)
     {
         var renamed = record.Joined.Where(dataset => dataset.Id != dataset.Name).ToList();

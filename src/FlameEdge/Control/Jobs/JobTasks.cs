@@ -12,7 +12,10 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
 
     private bool IsOver => record.Outcome is not null;
 
-    /// <summary>Each agent's part. It lists no worker while all wait for their next attempt, so the agent keeps their state.</summary>
+    /// <summary>
+    /// Returns each agent's part of the job. If all of an agent's workers wait for their next attempt, its part is sent without workers, so
+    /// that the agent keeps their state.
+    /// </summary>
     public IEnumerable<(string Agent, TaskJob Task)> ByAgent(FleetView fleet, Moment now)
     {
         if (Desired(fleet, now) is not { } desired || record.Document is not { } document)

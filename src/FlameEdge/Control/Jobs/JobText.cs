@@ -25,7 +25,7 @@ internal static class JobText
         return JsonSpecReader.Read(bytes, File, problems) is { } root ? JobReader.Read(root, "/", [], null, s_allKinds, problems) : null;
     }
 
-    /// <summary>The patterns of its <c>onBoard</c> entries.</summary>
+    /// <summary>The patterns of the job's <c>onBoard</c> entries.</summary>
     public static IReadOnlyList<string> Patterns(JsonElement text) =>
         [
             .. (JsonObject.Create(text)?["datasets"] as JsonArray)
@@ -43,7 +43,7 @@ internal static class JobText
         && canoe.TryGetProperty("live", out var live)
         && string.Equals(live.ToString(), bool.TrueString, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>The names of its other datasets.</summary>
+    /// <summary>The names of the job's datasets that are not <c>onBoard</c> entries.</summary>
     public static IEnumerable<string> OwnDatasets(JsonElement text) =>
         (JsonObject.Create(text)?["datasets"] as JsonArray)
             ?.OfType<JsonObject>()
@@ -65,7 +65,7 @@ internal static class JobText
         var joined = onBoard
             .Concat(examples)
             .Select(dataset => new JoinedDataset(names.For(dataset.Name, "device", canChange: true)!, dataset.Name, null, dataset.Labels))
-            .ToList(); // not null: it can change
+            .ToList(); // A name that may be changed is never null.
         return Read(
             patterns.Count == 0 || patterns.Any(pattern => !NamePattern.IsOne(pattern)) ? text : WithoutQuorum(Fill(text, joined)),
             problems
@@ -121,7 +121,9 @@ internal static class JobText
         return JsonSerializer.SerializeToElement(job, FleetJson.Default.JsonObject);
     }
 
-    /// <summary>The job with each of these datasets bound to its device, and with the present name of devices that were replaced.</summary>
+    /// <summary>
+    /// Returns the job with each joined dataset bound to its agent, and with replaced agents changed to their replacements.
+    /// </summary>
     public static JobSpec? OnDevices(JobSpec? job, IReadOnlyList<JoinedDataset> joined, IReadOnlyDictionary<string, string> replaced)
     {
         var devices = joined.ToDictionary(dataset => new DatasetId(dataset.Id));
@@ -161,8 +163,8 @@ internal static class JobText
         !JsonNode.DeepEquals(JsonObject.Create(running)?["rounds"], JsonObject.Create(wanted)?["rounds"]);
 
     /// <summary>
-    /// The top-level keys in which two texts differ, other than what may change while a job runs: its datasets, its rounds, its section
-    /// <c>fleet</c>.
+    /// The top-level keys in which two texts differ. The datasets, the rounds and the section <c>fleet</c> are ignored, because they may
+    /// change while a job runs.
     /// </summary>
     public static IReadOnlyList<string> Differences(JsonElement running, JsonElement wanted)
     {

@@ -9,7 +9,7 @@ namespace FlameEdge.Control.Jobs;
 /// <param name="Labels">Its labels; null for none.</param>
 internal sealed record JoinedDataset(string Id, string Name, string? Agent = null, IReadOnlyDictionary<string, string>? Labels = null)
 {
-    /// <summary>The round after which it leaves the job, since its device is drained; null if it stays.</summary>
+    /// <summary>The round after which the dataset leaves the job, because its agent is drained; null if it stays.</summary>
     public int? LeavesAfter { get; init; }
 
     /// <summary>Creates a dataset that is identified by its name alone, on any agent.</summary>

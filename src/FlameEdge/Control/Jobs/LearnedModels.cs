@@ -20,7 +20,7 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
     /// </summary>
     public ILookup<string, string> Followers() => Users(static name => name.Version is null);
 
-    /// <summary>The files that a device uses, by the name that it gives them; null for none.</summary>
+    /// <summary>The hashes of the model files that an agent uses, by the names that the agent gives them; null for none.</summary>
     public IReadOnlyDictionary<string, string>? Of(SeenAgent agent)
     {
         if (agent.Birth?.Uses is null)
@@ -53,11 +53,12 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
                 record is { Outcome: JobPhase.Completed, Document: not null, Checkpoints.Count: > 0 }
                 && record.ModelFrom != record.Checkpoints[0].Hash
                 && users.Contains(record.Job)
-            select new ModelOrder(record.Job, record.Document!, record.Checkpoints[0].Hash); // not null: checked above
+            // The query takes only records that have a document.
+            select new ModelOrder(record.Job, record.Document!, record.Checkpoints[0].Hash);
     }
 
     /// <summary>Records the result of building a model.</summary>
-    /// <param name="order">What it was made of.</param>
+    /// <param name="order">The request to build the model.</param>
     /// <param name="model">The file's SHA-256; null if none can be made.</param>
     public void Made(ModelOrder order, string? model)
     {
@@ -99,10 +100,8 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
         }
     }
 
-    /// <summary>
-    /// Goes back to the model before the present one, or ends the trial of a new one. The one that is left is not offered again.
-    /// </summary>
-    /// <returns>False if there is none to go back to.</returns>
+    /// <summary>Returns to the previous model, or ends the trial of a new one. The withdrawn model is not offered again.</summary>
+    /// <returns>False if there is no previous model.</returns>
     public bool BringBack(string job)
     {
         if (jobs.GetValueOrDefault(job)?.Record is not { } record)
@@ -155,7 +154,7 @@ internal sealed record ModelOrder(string Job, string Document, string Checkpoint
 /// <param name="document">The job.</param>
 /// <param name="snapshot">The snapshot with the learned model.</param>
 /// <param name="fetch">Reads a file that the document names.</param>
-/// <exception cref="Diagnostics.ModelMismatchException">No such file can be made of it.</exception>
+/// <exception cref="Diagnostics.ModelMismatchException">The file cannot be built from this job's result.</exception>
 public delegate Task<ReadOnlyMemory<byte>> MakeModel(
     JobDocument document,
     ReadOnlyMemory<byte> snapshot,

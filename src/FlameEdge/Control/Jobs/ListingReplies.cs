@@ -6,7 +6,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Answers requests for the names of all agents and jobs. Requests that arrive together get one answer.</summary>
 internal sealed class ListingReplies(ControllerParts parts)
 {
-    // The names of a large fleet are many messages, and any client may ask for them.
+    // Limits the rate of replies, because the listing of a large fleet takes many messages and any client may ask for it.
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
     private TimeSpan _repliedAt = -s_pause;
     private bool _isAsked;

@@ -9,7 +9,7 @@ internal static class MissingWorkers
     private const int LongestReason = 200;
     private static readonly TimeSpan s_trial = TimeSpan.FromSeconds(10);
 
-    /// <summary>Notes for each worker since when it is missing.</summary>
+    /// <summary>Records for each worker why and since when it is missing.</summary>
     public static void Note(JobRecord record, FleetView fleet, Moment now)
     {
         foreach (var worker in record.Workers)
@@ -32,7 +32,7 @@ internal static class MissingWorkers
             .ToList()
             is { Count: > 0 } found
             ? found
-            : null; // neither is null: it is missing
+            : null; // A missing worker always has a time and a reason, so neither is null.
 
     /// <summary>The workers that were missing when the job ended, each with a readable reason.</summary>
     public static IEnumerable<(string Worker, string Why)> AtEnd(JobRecord record) =>

@@ -6,8 +6,7 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>Builds a controller's model files one at a time, because each may need as much memory as its job.</summary>
-/// <param name="blobs">Where content is kept.</param>
-/// <param name="make">Makes a file.</param>
+/// <param name="blobs">Stores the jobs' content and the model files.</param>
 internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
 {
     private readonly AsyncLock _turn = new();

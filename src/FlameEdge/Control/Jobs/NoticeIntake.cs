@@ -27,7 +27,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
     /// <summary>Operators that have asked to meet the controller on a job's <c>spec</c> channel.</summary>
     public IReadOnlyList<string> ReadersOf(string job) => _operators.ReadersOf(job);
 
-    /// <summary>Takes a message.</summary>
+    /// <summary>Handles a received message.</summary>
     public void Take(Bulletin notice, Moment now)
     {
         if (notice.Topic.Agent is not { } agent || !SafeName.IsSafe(agent.Value) || notice.Json.Length > JobText.MaximumBytes)
@@ -58,7 +58,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         }
     }
 
-    /// <summary>A standby has read its copy, and takes requests from here on.</summary>
+    /// <summary>Ends the standby mode after the standby has read its copy. From now on, requests are handled.</summary>
     public void EndStandby(Moment now)
     {
         core.IsStandby = false;

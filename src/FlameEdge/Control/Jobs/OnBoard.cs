@@ -11,13 +11,14 @@ internal static class OnBoard
     {
         var homes = record
             .Workers.Where(worker => worker is { Dataset: not null, Agent: not null })
-            .ToLookup(worker => worker.Dataset!, worker => worker.Agent!, StringComparer.Ordinal); // not null: checked above
+            // Only workers with a dataset and an agent are selected, so neither is null.
+            .ToLookup(worker => worker.Dataset!, worker => worker.Agent!, StringComparer.Ordinal);
         var now = record.OnBoard.Where(dataset => !HasLeft(dataset.Name, homes[dataset.Name].FirstOrDefault(), fleet)).ToList();
         var names = now.Select(dataset => dataset.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var agent in fleet.Agents.Where(agent => agent.IsCandidate))
         {
             now.AddRange(
-                agent.Birth!.Datasets.Where(dataset => // not null: it is a candidate
+                agent.Birth!.Datasets.Where(dataset => // A candidate always has a birth message.
                     SafeToName(dataset.Name)
                     && patterns.Any(pattern => NamePattern.Matches(pattern, dataset.Name))
                     && names.Add(dataset.Name)

@@ -16,7 +16,7 @@ internal sealed class OperatorIntake(ControllerCore core)
     /// <summary>Operators that have asked to meet the controller on a job's <c>spec</c> channel.</summary>
     public IReadOnlyList<string> ReadersOf(string job) => _readers.GetValueOrDefault(job) ?? [];
 
-    /// <summary>Takes the configuration of the controller.</summary>
+    /// <summary>Handles a message with the controller's configuration.</summary>
     /// <returns>Why the message is ignored; null if it was accepted.</returns>
     public string? TakeConfig(Bulletin notice, Moment now)
     {

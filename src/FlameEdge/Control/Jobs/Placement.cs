@@ -39,10 +39,10 @@ public static class Placement
 
 /// <summary>An agent that may be given a worker.</summary>
 /// <param name="Birth">The agent's description of itself.</param>
-/// <param name="Workers">Workers it has already.</param>
-/// <param name="MemoryTaken">Bytes of memory that these have asked for.</param>
-/// <param name="StorageTaken">Bytes of storage that these have asked for.</param>
-/// <param name="HasRoom">False if its task cannot name another worker.</param>
+/// <param name="Workers">The number of workers that the agent already has.</param>
+/// <param name="MemoryTaken">Bytes of memory that these workers need.</param>
+/// <param name="StorageTaken">Bytes of storage that these workers need.</param>
+/// <param name="HasRoom">False if another worker does not fit in the agent's task message.</param>
 /// <param name="Refusal">The agent's reason for refusing this worker; null if it has not refused it.</param>
 public sealed record PlacementOffer(
     AgentBirth Birth,
@@ -58,7 +58,7 @@ public sealed record PlacementOffer(
     /// </summary>
     internal long MemoryOfJob { get; init; }
 
-    /// <summary>Bytes that its task has left for the job's next worker.</summary>
+    /// <summary>Bytes left in the agent's task message for the job's next worker.</summary>
     internal int TaskBytesLeft { get; init; } = int.MaxValue;
 }
 

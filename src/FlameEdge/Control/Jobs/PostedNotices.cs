@@ -9,7 +9,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Remembers what a controller has published and stored, so that only changes are sent and written.</summary>
 internal sealed class PostedNotices(string controller)
 {
-    // More would push the events about the whole job out of the outbox.
+    // More worker events would push the events about the whole job out of the outbox.
     private const int MaxWorkerEvents = 1000;
 
     // A refusal about an unknown job is retained this long, so that the operator can read it. A refused submission stays retained, because
@@ -206,7 +206,8 @@ internal sealed class PostedNotices(string controller)
     private static bool IsSame(AgentTask one, AgentTask other) =>
         (one.Epoch, one.IsDraining, one.Models?.Count) == (other.Epoch, other.IsDraining, other.Models?.Count)
         && one.Jobs.SequenceEqual(other.Jobs)
-        && (one.Models is null || one.Models.SequenceEqual(other.Models!)); // Their counts are equal.
+        // Both have the same number of models, so the second map is not null either.
+        && (one.Models is null || one.Models.SequenceEqual(other.Models!));
 
     private static List<JobEvent> Bounded(string job, IReadOnlyList<JobEvent> events, Effects effects)
     {

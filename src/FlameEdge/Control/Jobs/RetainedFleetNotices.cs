@@ -35,9 +35,10 @@ internal sealed partial class RetainedFleetNotices(IBulletin bulletin, Func<Bull
     }
 
     /// <summary>
-    /// Reads which controller claims a higher epoch that an agent obeys: its task, then the birth of the controller named there.
+    /// Finds the controller that claims the higher epoch which an agent follows. Reads the agent's task, then the birth message of the
+    /// controller named there.
     /// </summary>
-    /// <returns>False if they could not be read.</returns>
+    /// <returns>False if the messages could not be read.</returns>
     public async Task<bool> ReadClaimAsync(BulletinTopic source, CancellationToken cancellationToken)
     {
         try
@@ -66,15 +67,13 @@ internal sealed partial class RetainedFleetNotices(IBulletin bulletin, Func<Bull
         }
         catch (ChannelException exception)
         {
-            LogNotRead(source.Agent.ToString()!, exception.Message); // not null: it names an agent or a controller
+            LogNotRead(source.Agent.ToString()!, exception.Message); // The topic always names an agent or a controller.
             return false;
         }
     }
 
     /// <summary>Deletes the retained messages of a retired agent.</summary>
-    /// <param name="agent">The device.</param>
-    /// <param name="more">Deletes its other retained data; null if there is none.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="more">Deletes the agent's other retained data; null if there is none.</param>
     public async Task TakeDownAsync(AgentId agent, Func<AgentId, CancellationToken, Task>? more, CancellationToken cancellationToken)
     {
         try

@@ -12,7 +12,6 @@ internal sealed class RetiredAgents
     private readonly Dictionary<string, TimeSpan> _due = new(StringComparer.Ordinal);
     private readonly Dictionary<string, TimeSpan> _cleared = new(StringComparer.Ordinal);
 
-    /// <summary>Their names.</summary>
     public IReadOnlyCollection<string> Names => _names;
 
     public bool Contains(string name) => _names.Contains(name);
@@ -20,7 +19,7 @@ internal sealed class RetiredAgents
     /// <summary>Restores the stored names.</summary>
     public void Load(IEnumerable<string> stored) => _names.UnionWith(stored);
 
-    /// <summary>Retires a device; false if it was retired before.</summary>
+    /// <summary>Retires an agent. Returns false if it was already retired.</summary>
     public bool Add(string name, TimeSpan now)
     {
         _due[name] = now + s_notice;

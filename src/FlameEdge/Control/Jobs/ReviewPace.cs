@@ -4,7 +4,7 @@ namespace FlameEdge.Control.Jobs;
 /// <param name="Least">The shortest pause.</param>
 internal readonly record struct ReviewPace(TimeSpan Least)
 {
-    // Below so many agents and workers a review costs too little to delay it.
+    // With fewer agents and workers than this, a review is too cheap to be worth delaying.
     private const int SmallFleet = 100;
     private const int QuietPauses = 10;
     private static readonly TimeSpan s_shortest = TimeSpan.FromMilliseconds(200);
@@ -18,7 +18,7 @@ internal readonly record struct ReviewPace(TimeSpan Least)
     /// </summary>
     public TimeSpan Quiet => Least * QuietPauses;
 
-    /// <summary>The pace for so many agents and workers together.</summary>
+    /// <summary>The pace for this total number of agents and workers.</summary>
     public static ReviewPace Of(int count) =>
         new(count < SmallFleet ? TimeSpan.Zero : new(Math.Clamp(count * s_forEach.Ticks, s_shortest.Ticks, s_longest.Ticks)));
 }

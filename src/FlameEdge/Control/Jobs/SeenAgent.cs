@@ -25,7 +25,7 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     /// </summary>
     public TimeSpan? LostSince { get; set; } = lostSince;
 
-    /// <summary>When its last metrics came, or when it was seen first, on the controller's own clock.</summary>
+    /// <summary>When the agent's last metrics arrived, or when it was first seen, on the controller's monotonic clock.</summary>
     public TimeSpan? LastHeartbeatAt { get; set; }
 
     /// <summary>True if it counts as lost because its metrics stopped, though the broker still shows it as connected.</summary>
@@ -34,10 +34,10 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     /// <summary>Why the agent refuses its latest task; null if it does not.</summary>
     public string? Refusal { get; set; }
 
-    /// <summary>Work in its task that another controller gave it.</summary>
+    /// <summary>The jobs in the agent's task that another controller has assigned.</summary>
     public IReadOnlyList<TaskJob> Foreign { get; set; } = [];
 
-    /// <summary>True if the broker has shown a task for it, also one without work.</summary>
+    /// <summary>True if the broker has delivered a task for the agent, even one without work.</summary>
     public bool HasTask { get; set; }
 
     /// <summary>The latest task that this controller sent to the agent; null for none.</summary>
@@ -71,7 +71,9 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
         }
     }
 
-    /// <summary>False if its state differs from an earlier one only in what no decision needs soon, such as its workers' rounds.</summary>
+    /// <summary>
+    /// True if the agent's state has changed in a way that needs a decision soon. Progress, such as a worker's new round, does not count.
+    /// </summary>
     public bool HasNewsSince(AgentState? before) =>
         !ReferenceEquals(before, State)
         && (
@@ -90,7 +92,7 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
         (IsUnderWay(_phaseOfRest) && Confirmed(job, generation) is not null)
         || State?.Work.Any(report => report.Job == job && report.Generation == generation && IsUnderWay(report.Phase)) == true;
 
-    /// <summary>True if it has confirmed a task without this worker, and the worker has ended its last step.</summary>
+    /// <summary>True if the agent has confirmed a task without this worker, and the worker has ended its last step.</summary>
     public bool HasGivenUp(string job, string generation, string worker) =>
         SentTask is { } task
         && State?.Epoch == task.Epoch

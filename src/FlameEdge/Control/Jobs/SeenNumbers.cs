@@ -3,7 +3,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>The numbers of signed requests. Each number is accepted once, and only if it is higher than the stored one.</summary>
 internal sealed class SeenNumbers
 {
-    // An operator sends some a second at most, and a broker repeats a message within seconds.
+    // This is enough, because an operator sends at most a few requests a second, and a broker repeats a message within seconds.
     private const int MaxPerSigner = 1000;
     private readonly SortedDictionary<string, Signer> _signers = new(StringComparer.Ordinal);
 

@@ -12,7 +12,6 @@ internal static class SubmissionChecks
     private const int ListedProblems = 10;
 
     /// <summary>Why the submission is refused; null if it is accepted.</summary>
-    /// <param name="submission">The submission.</param>
     /// <param name="known">The existing job of this name.</param>
     /// <param name="onBoard">Datasets that agents have.</param>
     /// <param name="kinds">Custom kinds that agents have.</param>
@@ -23,7 +22,7 @@ internal static class SubmissionChecks
         IReadOnlyCollection<string> kinds
     )
     {
-        var text = submission.Wish.Text!.Value; // not null: it is a submission
+        var text = submission.Wish.Text!.Value; // A submission always has a text.
         var problems = new SpecProblems();
         if (JobText.Check(text, onBoard, problems) is not { } job)
         {
@@ -73,9 +72,9 @@ internal static class SubmissionChecks
     public static IEnumerable<string> KindsOf(AgentBirth? agent) =>
         agent is null ? [] : [.. agent.Kinds ?? [], .. agent.Runtimes.Keys.Select(static name => $"{BuiltInKinds.Runtime}/{name}")];
 
-    /// <summary>True for the text and the files the job has already.</summary>
+    /// <summary>True if the request has the same text and files as the stored job.</summary>
     public static bool IsSame(JobRecord record, DesiredJob wish) =>
-        JsonNode.DeepEquals(JsonObject.Create(record.Text), JsonObject.Create(wish.Text!.Value)) // not null: it is a submission
+        JsonNode.DeepEquals(JsonObject.Create(record.Text), JsonObject.Create(wish.Text!.Value)) // A submission always has a text.
         && record
             .Files.OrderBy(file => file.Key, StringComparer.Ordinal)
             .SequenceEqual((wish.Files ?? new Dictionary<string, string>()).OrderBy(file => file.Key, StringComparer.Ordinal));

@@ -15,14 +15,14 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     /// <summary>True if the job's document no longer matches the places of its workers.</summary>
     public bool HasChanged { get; set; } = true;
 
-    /// <summary>Gives the workers of agents that were lost for longer than their lease to others.</summary>
+    /// <summary>Moves workers to other agents if their own agent has been lost for longer than the lease.</summary>
     public void Move(JobSpec job, FleetView fleet, FleetLoad load, Moment now, Effects effects)
     {
         foreach (
             var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null } && worker.Phase != WorkPhase.Done)
         )
         {
-            var from = worker.Agent!; // not null: checked above
+            var from = worker.Agent!; // The loop takes only workers that have an agent.
             if (fleet.Find(from) is not { IsUp: false } agent)
             {
                 continue;
@@ -40,7 +40,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             var lease = TimeSpan.FromSeconds(seconds);
             if (!fleet.IsOver(agent, lease))
             {
-                var over = FleetView.OverAt(agent, lease)!.Value; // not null: it is lost
+                var over = FleetView.OverAt(agent, lease)!.Value; // A lost agent always has a time of loss, so this is not null.
                 effects.WantsEcho |= over <= now.Own;
                 effects.Due(over <= now.Own ? TimeSpan.FromSeconds(1) : over - now.Own);
                 continue;
@@ -69,7 +69,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
                 worker.Why = $"{worker.Why}; {choice.Why}";
             }
 
-            Load(load, worker); // It stays where it was, or has moved.
+            Load(load, worker); // Count the worker again, on its former or its new agent.
         }
     }
 
@@ -87,7 +87,8 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             }
 
             if (
-                fleet.Find(worker.Agent!)?.Confirmed(record.Job, record.Generation) is { } confirmed // not null: checked above
+                // The loop takes only workers that have an agent.
+                fleet.Find(worker.Agent!)?.Confirmed(record.Job, record.Generation) is { } confirmed
                 && confirmed.Workers.GetValueOrDefault(worker.Id, -1) == worker.Attempt
                 && confirmed.Leased.Contains(worker.Id)
             )
@@ -102,7 +103,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         worker.Dataset is not { } dataset
         || (!Reading.IsBound(worker) && fleet.Holders(dataset).Any(other => other.Name != worker.Agent && other.IsCandidate));
 
-    /// <summary>Gives a place to each worker that has none.</summary>
+    /// <summary>Chooses an agent for each worker that has none.</summary>
     public void Place(JobSpec job, FleetView fleet, FleetLoad load, Moment now)
     {
         var placed = new List<WorkerRecord>();
@@ -161,7 +162,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         HasChanged = true;
     }
 
-    /// <summary>Takes a worker's place away.</summary>
+    /// <summary>Removes a worker from its agent.</summary>
     public void Unplace(WorkerRecord worker)
     {
         worker.Agent = null;
@@ -169,11 +170,11 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         HasChanged = true;
     }
 
-    /// <summary>Counts a worker that has a place.</summary>
-    // not null: it has a place
+    /// <summary>Adds a placed worker to its agent's load.</summary>
+    // A placed worker always has an agent.
     public void Load(FleetLoad load, WorkerRecord worker) => load.Add(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker));
 
-    /// <summary>No longer counts a worker at its place.</summary>
-    // not null: it has a place
+    /// <summary>Removes a placed worker from its agent's load.</summary>
+    // A placed worker always has an agent.
     public void Unload(FleetLoad load, WorkerRecord worker) => load.Remove(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker));
 }

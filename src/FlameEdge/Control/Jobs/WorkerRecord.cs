@@ -11,7 +11,7 @@ internal sealed class WorkerRecord
 
     public required string Id { get; set; }
 
-    /// <summary>The role its name begins with.</summary>
+    /// <summary>The worker's role, taken from the start of its name.</summary>
     [JsonIgnore]
     public RoleName Role => _role ??= new(Id[..Math.Max(0, Id.LastIndexOf('_'))]);
 
@@ -22,7 +22,7 @@ internal sealed class WorkerRecord
     /// <summary>The worker's agent; null if it is not placed.</summary>
     public string? Agent { get; set; }
 
-    /// <summary>Which placement this is; 0 before the first.</summary>
+    /// <summary>The number of this placement; 0 before the first.</summary>
     public int Attempt { get; set; }
 
     /// <summary>
@@ -36,18 +36,18 @@ internal sealed class WorkerRecord
     /// </summary>
     public bool IsLeaseSure { get; set; }
 
-    /// <summary>How often it has failed.</summary>
+    /// <summary>The number of failures that count against the worker.</summary>
     public int Failures { get; set; }
 
     /// <summary>
-    /// How often it has failed in a row, also while others were missing: the pause before its next attempt grows with it.
+    /// The number of failures in a row, including those while other workers were missing. The pause before the next attempt grows with it.
     /// </summary>
     public int Tries { get; set; }
 
     /// <summary>The reason for its last failure; null if it gave none, or has recovered.</summary>
     public string? Failure { get; set; }
 
-    /// <summary>True if others were missing during this attempt, so that its failure is not its own.</summary>
+    /// <summary>True if other workers were missing during this attempt, so a failure does not count against this worker.</summary>
     public bool WasShort { get; set; }
 
     /// <summary>When this attempt began; null before the first.</summary>
@@ -62,11 +62,11 @@ internal sealed class WorkerRecord
     /// <summary>When the worker went missing; null if it is not missing.</summary>
     public DateTimeOffset? MissingSince { get; set; }
 
-    /// <summary>Why it is missing, in one word; null if it is not.</summary>
+    /// <summary>Why the worker is missing, in one word; null if it is not missing.</summary>
     [JsonIgnore]
     public string? MissingWhy { get; set; }
 
-    /// <summary>When it is tried again; null if it is not held back.</summary>
+    /// <summary>When the worker is tried again; null if it does not wait for a retry.</summary>
     public DateTimeOffset? RetryAt { get; set; }
 
     /// <summary>True if the worker must leave its agent, because that agent is drained and another one can run it.</summary>

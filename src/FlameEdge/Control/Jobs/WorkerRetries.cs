@@ -11,7 +11,8 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
 {
     private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(1);
 
-    // For a trainer that the job does not need. Its data may be repaired at any time, but each attempt sends every agent a new document.
+    // The longest pause for a trainer that the job does not need. Its data may be repaired at any time, but each attempt sends every agent
+    // a new document.
     private static readonly TimeSpan s_longestPauseOfSpare = TimeSpan.FromHours(1);
 
     // An aggregator hands over its last checkpoint after it has dismissed its workers, which takes up to half a minute.
@@ -47,7 +48,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         _learnersLeft = record.Workers.Count(worker => worker.Failures <= reading.FleetSettings.Retries && reading.IsLearner(worker));
     }
 
-    /// <summary>A worker's attempt has failed.</summary>
+    /// <summary>Records that a worker's attempt has failed.</summary>
     /// <returns>True if the job cannot go on.</returns>
     public bool Fail(WorkerRecord worker, JobReading reading, Moment now)
     {
@@ -177,7 +178,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         {
             null => false,
             "refused" or "unplaced" => !reading.IsLearner(worker), // An aggregator does not know the trainers that have no place.
-            // Two that fail must not excuse each other forever.
+            // Two failing workers must not excuse each other forever.
             "failed" => worker.Failures > 0 && worker.Failures <= reading.FleetSettings.Retries,
             _ => true,
         };

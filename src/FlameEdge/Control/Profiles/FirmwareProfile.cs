@@ -3,9 +3,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Profiles;
 
-/// <summary>
-/// The hardware and limits of a class of devices that run an agent, from <c>firmware-profiles/CLASS/profile.json</c>. Immutable.
-/// </summary>
+/// <summary>The hardware and limits of a class of gateways, from <c>firmware-profiles/CLASS/profile.json</c>. Immutable.</summary>
 /// <remarks>A <see cref="SensorProfile"/> describes devices that only send data and run no agent.</remarks>
 public sealed record FirmwareProfile
 {
@@ -36,10 +34,10 @@ public sealed record FirmwareProfile
     /// <summary>Threads learning may use; at least 1.</summary>
     public required int Threads { get; init; }
 
-    /// <summary>Engines that run there: <c>onnx</c>, <c>torch</c>.</summary>
+    /// <summary>Engines that run on such a gateway: <c>onnx</c>, <c>torch</c>.</summary>
     public required IReadOnlyList<string> Runtimes { get; init; }
 
-    /// <summary>Number formats it computes with: <c>float32</c>, <c>float16</c>, <c>bfloat16</c>, <c>int8</c>.</summary>
+    /// <summary>Number formats that the gateway computes with: <c>float32</c>, <c>float16</c>, <c>bfloat16</c>, <c>int8</c>.</summary>
     public required IReadOnlyList<string> Precision { get; init; }
 
     /// <summary>The largest batch of a training step, in samples.</summary>
@@ -54,7 +52,7 @@ public sealed record FirmwareProfile
     /// <summary>The MQTT keep-alive interval: the idle time before the agent pings the broker, in seconds.</summary>
     public required int KeepAliveSeconds { get; init; }
 
-    /// <summary>How long the broker keeps the session of a device that is away, in seconds.</summary>
+    /// <summary>How long the broker keeps the session of an offline agent, in seconds.</summary>
     public required int SessionExpirySeconds { get; init; }
 
     /// <summary>Bytes a day, both ways; null for no limit.</summary>
@@ -66,18 +64,18 @@ public sealed record FirmwareProfile
     /// <summary><c>mains</c>, <c>battery</c> or <c>solar</c>.</summary>
     public required string Power { get; init; }
 
-    /// <summary>The charge below which training waits while on battery, in percent; null for a device without one.</summary>
+    /// <summary>The charge below which training waits while on battery, in percent; null for a gateway without a battery.</summary>
     public int? LeastBatteryPercent { get; init; }
 
     /// <summary>
-    /// Times of day at which training is allowed, by the device's clock, such as <c>22:00-06:00</c>; null or empty for always.
+    /// Times of day at which training is allowed, by the gateway's clock, such as <c>22:00-06:00</c>; null or empty for always.
     /// </summary>
     public IReadOnlyList<string>? TrainingWindows { get; init; }
 
     /// <summary>The processor's temperature above which training waits, in degrees Celsius.</summary>
     public required int TemperatureLimitCelsius { get; init; }
 
-    /// <summary>The limits for an agent on such a device.</summary>
+    /// <summary>Returns the limits for an agent on such a gateway.</summary>
     public AgentLimits ToLimits() =>
         new()
         {
@@ -97,7 +95,7 @@ public sealed record FirmwareProfile
 
     /// <summary>Reads a profile.</summary>
     /// <exception cref="TopologyException">
-    /// The file is missing, no JSON, lacks a key or holds a value out of its range; the message names the key and the range.
+    /// The file is missing, is not JSON, lacks a key or has a value out of range. The message names the key and the range.
     /// </exception>
     public static FirmwareProfile Read(string path) =>
         ProfileFile.Read(

@@ -5,11 +5,10 @@ internal static class InfluxReport
 {
     private const long MillisecondNanoseconds = 1_000_000;
 
-    /// <summary>The line. Its measurement is the topic's last level.</summary>
-    /// <param name="topic">Where it is sent.</param>
+    /// <summary>Returns the line. Its measurement is the topic's last level.</summary>
     /// <param name="device">The tag <c>host</c>.</param>
     /// <param name="milliseconds">The time since 1970.</param>
-    /// <param name="fields">Names, and values as JSON has them.</param>
+    /// <param name="fields">The fields' names, and their values in JSON form.</param>
     public static string Of(string topic, string device, long milliseconds, IEnumerable<(string Name, string Value)> fields)
     {
         var values = string.Join(',', fields.Select(static field => $"{Escaped(field.Name)}={field.Value}"));

@@ -40,7 +40,7 @@ internal static class ProfileFile
 
         var problems = profile is null ? ["the file holds only null"] : problemsOf(profile).ToArray();
         return problems.Length == 0
-            ? profile! // not null: that would be a problem
+            ? profile! // A null profile counts as a problem, so it is not null here.
             : throw new TopologyException(
                 $"{path} is no firmware profile: {string.Join("; ", problems)}. {schema} lists what its keys may be."
             );

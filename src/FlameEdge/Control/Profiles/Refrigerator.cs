@@ -11,7 +11,7 @@ internal sealed class Refrigerator(PortableRandom random)
     private const double StepSeconds = 10;
     private const double DaySeconds = 86_400;
 
-    // It takes hours to warm up behind a closed door, and cools down within a quarter of an hour.
+    // With a closed door, the refrigerator takes hours to warm up. It cools down within a quarter of an hour.
     private const double LeakSeconds = 11_000;
     private const double OpenDoorLeaks = 6;
     private const double CoolingPerSecond = 0.0048;
@@ -50,7 +50,7 @@ internal sealed class Refrigerator(PortableRandom random)
     // Warmest at three in the afternoon.
     private double RoomCelsius => 21 + (2 * PortableMath.SinTurns((_seconds / DaySeconds) - 0.375));
 
-    /// <summary>Lets time pass and measures.</summary>
+    /// <summary>Advances the simulated time, and takes new measurements.</summary>
     public void Advance(double seconds, bool isOpen)
     {
         for (var rest = seconds; rest > 0; rest -= StepSeconds)

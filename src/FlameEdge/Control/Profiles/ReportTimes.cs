@@ -1,13 +1,15 @@
 namespace FlameEdge.Control.Profiles;
 
-/// <summary>When a simulated device reports: after its interval, and at once when a field has changed by its <c>change</c>.</summary>
-/// <param name="telemetry">The contract of a device with <see cref="SensorTopic.IntervalSeconds"/>.</param>
+/// <summary>
+/// Decides when a simulated device reports: after its interval, and at once when a field has changed by its <c>change</c>.
+/// </summary>
+/// <param name="telemetry">The topic of a device with <see cref="SensorTopic.IntervalSeconds"/>.</param>
 internal sealed class ReportTimes(SensorTopic telemetry)
 {
     // A device that reports changes is measured more often than its interval.
     private const int StepsOfInterval = 6;
     private const double LongestStep = 60;
-    private readonly double _interval = telemetry.IntervalSeconds!.Value; // not null: only such devices are played here
+    private readonly double _interval = telemetry.IntervalSeconds!.Value; // This class is used only for devices that have an interval.
     private readonly SensorField[] _watched = [.. telemetry.Fields.Where(static field => field.Change is not null)];
     private double[]? _reported;
     private int _steps;

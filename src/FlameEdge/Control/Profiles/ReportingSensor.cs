@@ -17,7 +17,7 @@ internal sealed class ReportingSensor(
     /// <summary>The state of a refrigerator whose door stays open.</summary>
     public const string DoorOpen = "door-open";
 
-    // Any day would do; it has to be the same at each run.
+    // The start date is arbitrary, but it must be the same in each run.
     private static readonly DateTime s_begin = new(2026, 1, 5, 0, 0, 0, DateTimeKind.Unspecified);
 
     private static readonly Dictionary<string, Func<Refrigerator, double>> s_numbers = new(StringComparer.Ordinal)
@@ -46,7 +46,7 @@ internal sealed class ReportingSensor(
     private double _changeAt;
     private string _state = states[0];
 
-    /// <summary>What a field can show.</summary>
+    /// <summary>The quantities that a field can show.</summary>
     public static IReadOnlyList<string> Quantities { get; } =
     [.. s_numbers.Keys, "localTime", "minute", "energyByMinute", "utcTime", "device"];
 
@@ -67,7 +67,8 @@ internal sealed class ReportingSensor(
 
         _seconds += StepSeconds;
         _refrigerator.Advance(StepSeconds, _state == DoorOpen);
-        return _times.IsDue(field => InUnit(s_numbers[field.Shows!](_refrigerator), field.Unit)) ? Report() : []; // not null: checked
+        // The profile's checks ensure that a field with a change shows a quantity.
+        return _times.IsDue(field => InUnit(s_numbers[field.Shows!](_refrigerator), field.Unit)) ? Report() : [];
     }
 
     private List<SensorMessage> Report()
@@ -100,7 +101,7 @@ internal sealed class ReportingSensor(
     private string TextOf(SensorField field) =>
         field.Shows switch
         {
-            null => field.Value!.Value.GetRawText(), // not null: the profile was checked
+            null => field.Value!.Value.GetRawText(), // The profile's checks ensure that a field without a quantity has a value.
             "localTime" => $"\"{s_begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss}\"",
             "utcTime" => $"\"{s_begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss.fffffff}Z\"",
             "device" => $"\"{JsonEncodedText.Encode(device)}\"",

@@ -36,13 +36,13 @@ public sealed record SensorProfile
     /// <summary><c>mains</c>, <c>battery</c> or <c>solar</c>.</summary>
     public string? Power { get; init; }
 
-    /// <summary>The largest MQTT packet its client builds, in bytes.</summary>
+    /// <summary>The largest MQTT packet that the sensor's client builds, in bytes.</summary>
     public int LargestPacketBytes { get; init; }
 
     /// <summary>The MQTT keep-alive interval: the idle time before the sensor pings the broker, in seconds.</summary>
     public int KeepAliveSeconds { get; init; }
 
-    /// <summary>What it measures and how it sends it.</summary>
+    /// <summary>The topic, format and fields of the sensor's measurements.</summary>
     public required SensorTopic Telemetry { get; init; }
 
     /// <summary>
@@ -79,7 +79,7 @@ public sealed record SensorTopic
     /// <c>json</c>: an object whose fields hold arrays of samples, or single values with <see cref="IntervalSeconds"/>; <c>csv</c>: a line
     /// per sample, without a head; <c>value</c>: a message per field, on a topic with <see cref="FieldPlace"/>.
     /// </summary>
-    /// <remarks>With <see cref="IntervalSeconds"/> also <c>influx</c> and <c>sparkplug</c>.</remarks>
+    /// <remarks>With <see cref="IntervalSeconds"/>, the formats <c>influx</c> and <c>sparkplug</c> are also allowed.</remarks>
     public required string Format { get; init; }
 
     /// <summary>Seconds between two reports of single values; null for a device that sends samples at a rate.</summary>

@@ -54,7 +54,7 @@ public sealed class SensorSimulator
     public TimeSpan Period =>
         TimeSpan.FromSeconds(_reporting?.StepSeconds ?? (_profile.Telemetry.SamplesPerMessage / _profile.Telemetry.SampleRateHz));
 
-    /// <summary>True if it reports when a value changes.</summary>
+    /// <summary>True if the device reports when a value changes.</summary>
     internal bool ReportsChanges => _profile.Telemetry.Fields.Any(static one => one.Change is not null);
 
     /// <summary>The states that a sensor of this profile can simulate.</summary>

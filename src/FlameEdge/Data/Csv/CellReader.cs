@@ -2,7 +2,7 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>Reads the rows of a file once more, cell by cell, after <see cref="CsvTable"/> has found it sound.</summary>
+/// <summary>Reads the rows of a file again, cell by cell, after <see cref="CsvTable"/> has validated the file.</summary>
 internal sealed class CellReader : IDisposable
 {
     private readonly string _path;

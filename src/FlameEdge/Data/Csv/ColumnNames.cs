@@ -4,7 +4,7 @@ namespace FlameEdge.Data.Csv;
 
 /// <summary>Finds a job's columns among those of a file, in a time that does not grow with their number.</summary>
 /// <param name="columns">The file's columns.</param>
-/// <param name="composes">True to compare names in their composed form.</param>
+/// <param name="composes">True to compare names in their composed Unicode form.</param>
 internal sealed class ColumnNames(IReadOnlyList<string> columns, bool composes = true)
 {
     private readonly HashSet<string> _exact = new(columns, StringComparer.Ordinal);
@@ -14,7 +14,9 @@ internal sealed class ColumnNames(IReadOnlyList<string> columns, bool composes =
     /// <summary>True if the file has such a column.</summary>
     public bool Has(string name) => _exact.Contains(Like(name));
 
-    /// <summary>The column of the same name, else the only one that differs in its capitals, else the name itself.</summary>
+    /// <summary>
+    /// Returns the column of the same name, or else the only column that differs in case. Otherwise returns the name itself.
+    /// </summary>
     public string Like(string name)
     {
         if (_exact.Contains(name))

@@ -3,10 +3,10 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>Decides which columns can be learned from where a job names none.</summary>
+/// <summary>Decides which columns can be features if a job names none.</summary>
 internal static class ColumnUse
 {
-    /// <summary>Reasons why a column is no feature.</summary>
+    /// <summary>The reasons why a column is not a feature.</summary>
     public const string TimeStamp = "time stamp",
         RowNumber = "row number",
         Text = "text",
@@ -14,7 +14,7 @@ internal static class ColumnUse
         Empty = "empty",
         NotInAll = "not in all files";
 
-    // In a shorter file any column may rise evenly.
+    // In a file with fewer rows, any column may rise evenly by chance.
     private const int MinRowsToCount = 10;
 
     private static readonly string[] s_partsOfTime =

@@ -1,6 +1,6 @@
 namespace FlameEdge.Data.Csv;
 
-/// <summary>Which columns of a file are kept, and as what; a column may be both.</summary>
+/// <summary>The columns of a file to keep as numbers and as texts. A column may be kept as both.</summary>
 /// <param name="Numbers">Columns that are read as numbers.</param>
 /// <param name="Texts">Columns whose texts matter: labels, conditions, compass points, categories.</param>
 /// <param name="Required">Columns whose empty fields drop the row; <c>*</c> for any.</param>

@@ -9,7 +9,7 @@ internal static class CsvFaults
     /// <summary>The error for a column name that the file does not have.</summary>
     public static DatasetException NoColumn(CsvTable table, string name) => NoColumn(table.Path, table.Columns, name);
 
-    /// <summary>The same for a file of which only the column names are known.</summary>
+    /// <summary>The error for a missing column, if only the file's column names are known.</summary>
     public static DatasetException NoColumn(string path, IReadOnlyList<string> names, string name) =>
         SourceFile.Fault(
             path,
@@ -47,8 +47,8 @@ internal static class CsvFaults
         return RequireOneReading(table, column);
     }
 
-    /// <summary>A column whose numbers have one meaning.</summary>
-    /// <exception cref="DatasetException">They can be read in two ways.</exception>
+    /// <summary>Returns the column if its decimal mark is unambiguous.</summary>
+    /// <exception cref="DatasetException">The column's numbers can be read in two ways.</exception>
     public static NumberColumn RequireOneReading(CsvTable table, NumberColumn column) =>
         column.IsSettled
             ? column

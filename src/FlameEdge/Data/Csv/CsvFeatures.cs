@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Data.Csv;
 
 /// <summary>
-/// The columns of a source that can be learned from: those that the job names, else all that hold numbers and are no time stamps or row
+/// The feature columns of a source. These are the columns that the job names, or else all numeric columns except time stamps and row
 /// numbers.
 /// </summary>
 /// <param name="Features">In the job's order, else in that of the first file.</param>
@@ -54,7 +54,7 @@ internal sealed record CsvFeatures(
                     : []
                 )
                 .Distinct(StringComparer.Ordinal),
-        ]; // Bands are of a label.
+        ]; // A source with bands always has a label.
         return found with
         {
             Warnings =
@@ -67,7 +67,9 @@ internal sealed record CsvFeatures(
         };
     }
 
-    /// <summary>The same without columns that turn out to be row numbers or time stamps once the rows are in order.</summary>
+    /// <summary>
+    /// Returns the features without the columns that turn out to be row numbers or time stamps once the rows are in order.
+    /// </summary>
     public CsvFeatures Without(SourceSpec source, IReadOnlyList<CsvTable> ordered)
     {
         var leftOut = new Dictionary<string, string>(LeftOut, StringComparer.Ordinal);
@@ -147,7 +149,7 @@ internal sealed record CsvFeatures(
                 .Where(text => text.Length > 0)
                 .Distinct(StringComparer.Ordinal)
                 .Order(StringComparer.Ordinal),
-        ]; // Described has looked for the column.
+        ]; // Described has checked that every table has the column.
         return values.Length is > 0 and <= DescriptionText.MaxCategoryValues
             ? values
             : throw SourceFile.Fault(
@@ -168,7 +170,7 @@ internal sealed record CsvFeatures(
             .. source.Rows.Where.Keys,
             .. source.Labels.Select(static label => label.Column),
             .. source.Time,
-        ]; // Open refused a source without a label.
+        ]; // Open has checked that the source has a label.
         string[] others = [string.Empty, .. tables.SelectMany(table => used.Select(table.NameLike))];
         var names = tables.Any(table =>
             table
@@ -217,7 +219,7 @@ internal sealed record CsvFeatures(
             return ColumnUse.NotInAll;
         }
 
-        string?[] reasons = [.. columns.Select(column => ColumnUse.WhyNot(column!))]; // None is null.
+        string?[] reasons = [.. columns.Select(column => ColumnUse.WhyNot(column!))]; // The check above has excluded null columns.
         return Array.Find(reasons, reason => reason is not null and not ColumnUse.Empty)
             ?? (Array.TrueForAll(reasons, reason => reason == ColumnUse.Empty) ? ColumnUse.Empty : null);
     }

@@ -8,7 +8,7 @@ namespace FlameEdge.Data.Csv;
 /// <param name="FirstLine">The line on which its rows start.</param>
 /// <param name="Marks">The decimal mark of each column; null for one whose cells can be read in two ways.</param>
 /// <param name="Units">The unit after most numbers of each column, such as <c>°C</c>; empty for none.</param>
-/// <param name="Heads">The header and the lines of units below it, as the file has them: joined files repeat them.</param>
+/// <param name="Heads">The header and the lines of units below it, as the file has them. Joined files repeat these lines.</param>
 /// <param name="Notes">Readable notes on the lines that were skipped.</param>
 internal sealed record CsvForm(
     char Separator,

@@ -6,8 +6,8 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The classes of a source by its own rows: names in ordinal order, numbers as they are, bands of a measured value.</summary>
-/// <remarks>Decided over the whole source before any row is selected, so that all parts of it agree.</remarks>
+/// <summary>The classes that a source's own rows define: names in ordinal order, class numbers, or bands of a measured value.</summary>
+/// <remarks>The classes are found over the whole source before any row is selected, so that all its parts agree.</remarks>
 internal sealed class CsvLabels
 {
     // Class numbers have few gaps. In a measured value, most whole numbers of the range never occur.
@@ -30,7 +30,7 @@ internal sealed class CsvLabels
         Names = names;
         _classes = classes;
         Kind = kind;
-        _texts = [.. tables.Select(table => table.Texts(column)!)]; // Of has looked for the column.
+        _texts = [.. tables.Select(table => table.Texts(column)!)]; // The method Of has checked that every table has the column.
     }
 
     private CsvLabels(string column, IReadOnlyList<CsvTable> tables, double[] bands)
@@ -47,7 +47,7 @@ internal sealed class CsvLabels
         Kind = LabelKind.Measured;
     }
 
-    /// <summary>What the labels are.</summary>
+    /// <summary>The kind of the labels.</summary>
     public LabelKind Kind { get; }
 
     /// <summary>
@@ -62,7 +62,7 @@ internal sealed class CsvLabels
     /// <exception cref="Diagnostics.DatasetException">The column holds no classes. The message gives the remedy.</exception>
     public static CsvLabels Of(SourceSpec source, string name, IReadOnlyList<CsvTable> tables)
     {
-        var label = source.Label!; // Open refused a source without one.
+        var label = source.Label!; // Open has checked that the source has a label.
         foreach (var table in tables.Where(table => !table.Has(label)))
         {
             throw CsvFaults.NoColumn(table, label);
@@ -100,14 +100,15 @@ internal sealed class CsvLabels
         var numbers = Array.ConvertAll(texts, text => Number(text, mark));
         return Array.Exists(numbers, number => number is null) || texts.Any(source.ClassNames.Contains)
             ? Named(label, tables, texts)
-            : Numbered(source, name, label, tables, texts, Array.ConvertAll(numbers, number => number!.Value)); // None is null.
+            // The condition above has excluded null numbers.
+            : Numbered(source, name, label, tables, texts, Array.ConvertAll(numbers, number => number!.Value));
     }
 
     /// <summary>True for a class that the files have, whether its rows are selected or not.</summary>
     public bool Occurs(string name) =>
         Array.IndexOf(Names, name) is >= 0 and var place && Array.Exists(_classes, codes => Array.IndexOf(codes, place) >= 0);
 
-    /// <summary>The classes of the selected rows, and the measured values behind them where they are bands.</summary>
+    /// <summary>The classes of the selected rows. If the classes are bands, the measured values are returned too.</summary>
     /// <exception cref="Diagnostics.DatasetException">A field is empty.</exception>
     public (int[] Classes, MeasuredLabels? Measured) Of(SelectedRows rows)
     {
@@ -122,7 +123,7 @@ internal sealed class CsvLabels
             }
             else
             {
-                // Limits are inclusive: the first one not below the value.
+                // Limits are inclusive, so the class is that of the first limit at or above the value.
                 measured[i] = _numbers[table][row];
                 var at = Array.BinarySearch(_bands, measured[i]);
                 classes[i] =
@@ -184,7 +185,8 @@ internal sealed class CsvLabels
             ],
             LabelKind.Names
         );
-        labels.Warnings.AddRange(spellings.Warnings.Select(warning => (DataText)$"{warning:shown}")); // It has names of classes only.
+        // The warning may be shown to others, because it contains only class names.
+        labels.Warnings.AddRange(spellings.Warnings.Select(warning => (DataText)$"{warning:shown}"));
         return labels;
     }
 
@@ -269,7 +271,7 @@ internal sealed class CsvLabels
         return labels;
     }
 
-    // Plain numbers only: 2- and (3) are names of classes, and 1,3 is one where the file's numbers have decimal points.
+    // Accepts plain numbers only. "2-" and "(3)" are class names, and so is "1,3" if the file's numbers have decimal points.
     private static double? Number(string text, char mark) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) ? number
         : mark == ',' && NumberText.TryReadPlain(text, mark, out var digits, out var decimals) ? digits / Math.Pow(10, decimals)

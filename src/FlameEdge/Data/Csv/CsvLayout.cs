@@ -32,16 +32,18 @@ internal sealed class CsvLayout
     /// <summary>The field separator.</summary>
     public char Separator { get; }
 
-    /// <summary>Fields that most records have.</summary>
+    /// <summary>The number of fields that most records have.</summary>
     public int Width { get; }
 
-    /// <summary>The index of the header; 0 where none looks like one.</summary>
+    /// <summary>The index of the header; 0 if no record looks like a header.</summary>
     public int Header { get; }
 
     /// <summary>Records that are not blank, each with its line.</summary>
     public IReadOnlyList<(int Line, string[] Cells)> Records => _records;
 
-    /// <summary>How well the separator fits: at least two fields, as many in each record, and names at the top.</summary>
+    /// <summary>
+    /// A score for the separator. It is high if all records have the same number of fields, at least two, and the first record has names.
+    /// </summary>
     public double Fit =>
         Width < 2
             ? 0
@@ -115,7 +117,7 @@ internal sealed class CsvLayout
         return at;
     }
 
-    // A row that starts with its time and lacks its values has no number either.
+    // A data row with a time and no values has no number either, so a record that starts with a time is not a header.
     private bool IsHeader(int at) =>
         _records[at].Cells.Length == Width
         && IsText(_records[at].Cells)

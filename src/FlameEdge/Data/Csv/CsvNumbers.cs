@@ -5,13 +5,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The selected rows that have a measured label, and its values: the row's own, or those of a later row.</summary>
+/// <summary>
+/// The selected rows that have a measured label, and the label values. These come from the row itself or from a later row.
+/// </summary>
 internal sealed class CsvNumbers
 {
     private readonly SourceSpec _source;
     private readonly NumberValues[][] _values;
 
-    // By table: the row whose value is the label of a row, and those of older values; null for the row itself.
+    // For each table and row, the rows that hold its label and its lagged values. Null means the row itself.
     private readonly int[]?[] _labelled;
     private readonly int[]?[][] _older;
 
@@ -75,7 +77,7 @@ internal sealed class CsvNumbers
         for (var i = 0; i < Rows.Count; i++)
         {
             var (table, row) = Rows[i];
-            // Lags ascend: the first is the newest.
+            // Lags are in ascending order, so the first one gives the newest value.
             var known = _source.Ahead is null && last.Length > 0 ? _older[table][0]?[row] ?? row : row;
             for (var label = 0; label < width; label++)
             {
@@ -134,7 +136,7 @@ internal sealed class CsvNumbers
             );
     }
 
-    // A label must come from rows that the dataset may know: those that pass its conditions, from the first that it selects to the last.
+    // A label may come only from a row that passes the dataset's conditions and lies between its first and last selected rows.
     private Func<int, bool> Fitting(CsvTable table, int at, SelectedRows selected)
     {
         var condition = new RowCondition(_source, table);

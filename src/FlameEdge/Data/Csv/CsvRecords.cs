@@ -36,7 +36,7 @@ internal sealed class CsvRecords : IDisposable
     public long Chars { get; private set; }
 
     /// <summary>
-    /// A cell without quotes and blanks around it; empty behind the end of the record. Valid until the next <see cref="Read"/>.
+    /// A cell without surrounding quotes and blanks; empty beyond the end of the record. Valid until the next <see cref="Read"/>.
     /// </summary>
     public ReadOnlySpan<char> this[int column]
     {

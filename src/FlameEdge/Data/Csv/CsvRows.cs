@@ -50,10 +50,9 @@ internal sealed class CsvRows : RowTable
         ];
     }
 
-    /// <summary>The files.</summary>
     public IReadOnlyList<CsvTable> Tables => _tables;
 
-    /// <summary>The rows that are selected in them.</summary>
+    /// <summary>The selected rows of the files.</summary>
     public SelectedRows Selected => _rows;
 
     /// <summary>The columns that are read.</summary>
@@ -63,10 +62,9 @@ internal sealed class CsvRows : RowTable
         _source.HasFormerRules ? _source.ClassNames : [.. _source.ClassNames.Select(ComposedText.Of).Distinct(StringComparer.Ordinal)];
 
     /// <summary>Opens the files, selects the rows and finds classes and features.</summary>
-    /// <param name="source">What to read.</param>
     /// <param name="partColumn">The column that will cut the rows into parts, or null.</param>
-    /// <param name="read">Reads one file, or takes it from where it has been read already.</param>
-    /// <param name="order">Puts one file in order, or takes it from where that is done already; null to do it here.</param>
+    /// <param name="read">Reads one file, or takes it from a cache.</param>
+    /// <param name="order">Sorts one file by time, or takes the result from a cache. If null, this method sorts the files.</param>
     /// <exception cref="DatasetException">The files do not match the source's settings.</exception>
     public static CsvRows Open(
         SourceSpec source,
@@ -278,7 +276,7 @@ internal sealed class CsvRows : RowTable
 
     private ExactMoments MomentsOf(int[] rows, int label)
     {
-        var values = Measured!.Values.Span; // They are there with the numbers.
+        var values = Measured!.Values.Span; // A source with measured labels always has their values.
         var counter = new MomentsCounter();
         foreach (var row in rows)
         {
@@ -288,7 +286,7 @@ internal sealed class CsvRows : RowTable
         return counter.ToMoments();
     }
 
-    // The report lists classes without rows too: a device's part may lack what its file has.
+    // The report also lists classes without rows, because a trainer's part may lack a class that its file has.
     private List<ReportedClass> ClassesIn(int[] rows, bool isNumbered)
     {
         var counts = new long[_labels.Names.Length];
@@ -391,7 +389,7 @@ internal sealed class CsvRows : RowTable
         }
         else
         {
-            (source.Bands.Count > 0 ? numbers : texts).Add(source.Label!); // Open refused a source without a label.
+            (source.Bands.Count > 0 ? numbers : texts).Add(source.Label!); // Open has checked that the source has a label.
         }
 
         foreach (var feature in source.Features)

@@ -14,13 +14,13 @@ internal sealed class CsvTable
     /// <summary>The maximum number of bytes of numbers and text indices one file may keep.</summary>
     private const long MaxBytes = 1L << 33;
 
-    // Their classes and numbers alone fill MaxBytes. Arrays that double end at 2^30 items.
+    // The classes and row numbers of this many rows alone fill MaxBytes. An array that grows by doubling also ends at 2^30 items.
     private const int MaxRows = 1_000_000_000;
 
-    // Memory is counted after so many characters. They add a few megabytes at most.
+    // Memory is checked each time this many characters have been read. They add a few megabytes at most.
     private const int CheckedChars = 1 << 18;
 
-    // One reading is usual. Another is needed if later cells show a decimal mark that the first cells left open.
+    // A file is usually read once. It is read again if later cells show a decimal mark that the first cells left ambiguous.
     private const int MaxReadings = 3;
 
     private static long s_readings;
@@ -35,7 +35,7 @@ internal sealed class CsvTable
     private readonly ColumnNames _names;
     private readonly bool _hasOtherForms;
 
-    // Reads the cells of ascending rows again; null once the rows are in another order.
+    // Reads the cells of the given ascending rows from the file again. Null after the rows have been reordered.
     private Func<int[], IEnumerable<IReadOnlyList<string>>>? _cells;
 
     private CsvTable(string path, CsvColumns columns, CsvForm form, CsvSpec spec)
@@ -76,17 +76,17 @@ internal sealed class CsvTable
     /// <summary>A number that no other table of this process has.</summary>
     public long Reading { get; } = Interlocked.Increment(ref s_readings);
 
-    /// <summary>True if it was read by <see cref="Models.Description.DataRules.Former"/>.</summary>
+    /// <summary>True if the table was read by <see cref="Models.Description.DataRules.Former"/>.</summary>
     public bool HasFormerRules { get; }
 
-    /// <summary>True if <see cref="Models.Description.DataRules.Former"/> give it other names or numbers.</summary>
+    /// <summary>True if <see cref="Models.Description.DataRules.Former"/> would give the table other names or numbers.</summary>
     public bool DependsOnRules =>
         _hasOtherForms || _numbers.Values.Any(static column => column.IsYesNo) || _texts.Values.Any(static column => column.HasOtherForms);
 
-    /// <summary>The file.</summary>
+    /// <summary>The path of the file.</summary>
     public string Path { get; }
 
-    /// <summary>The file as messages call it.</summary>
+    /// <summary>The file's name for messages.</summary>
     public string Name => System.IO.Path.GetFileName(Path);
 
     /// <summary>Number of rows.</summary>
@@ -95,10 +95,10 @@ internal sealed class CsvTable
     /// <summary>All column names of the file, in its order; empty for a column without one.</summary>
     public IReadOnlyList<string> Columns { get; }
 
-    /// <summary>What was skipped in the file, and how its text was read.</summary>
+    /// <summary>Notes on the lines that were skipped and on the file's encoding.</summary>
     public IReadOnlyList<DataText> Notes => _notes;
 
-    /// <summary>Roughly the memory this holds.</summary>
+    /// <summary>The approximate memory of the table, in bytes.</summary>
     public long Bytes => _numbers.Values.Sum(column => column.Values.Bytes) + _texts.Values.Sum(column => column.Bytes) + _lines.Bytes;
 
     /// <summary>Reads a file from front to back.</summary>
@@ -107,7 +107,8 @@ internal sealed class CsvTable
         Sample(folder, path, columns, spec, step: 1).Table;
 
     /// <summary>
-    /// Reads one of every <paramref name="step"/> rows, from the first on. The form has the decimal marks that they show.
+    /// Reads one of every <paramref name="step"/> rows, starting with the first. The returned form has the decimal marks found in these
+    /// rows.
     /// </summary>
     /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
     public static (CsvTable Table, CsvForm Form) Sample(DataFolder folder, string path, CsvColumns columns, CsvSpec spec, int step)
@@ -127,7 +128,9 @@ internal sealed class CsvTable
         }
     }
 
-    /// <summary>Reads a file in tables of at most <paramref name="rows"/> rows, so that its length needs no memory.</summary>
+    /// <summary>
+    /// Reads a file in tables of at most <paramref name="rows"/> rows, so that memory does not grow with the file's length.
+    /// </summary>
     /// <returns>The number of all rows.</returns>
     /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
     public static long ReadParts(string path, CsvColumns columns, CsvSpec spec, CsvForm form, int rows, Action<CsvTable> take) =>
@@ -147,7 +150,7 @@ internal sealed class CsvTable
             }
         });
 
-    /// <summary>Takes the rows of a JSON file.</summary>
+    /// <summary>Creates a table from the rows of a JSON file.</summary>
     public static CsvTable Of(string path, JsonRows rows, CsvColumns columns, CsvSpec spec)
     {
         using var records = SourceFile.Guarded(path, rows.Open);
@@ -201,7 +204,7 @@ internal sealed class CsvTable
     /// <summary>The position of a row for messages: <c>file:line</c>.</summary>
     public string Place(int row) => $"{Path}:{_lines[row]}";
 
-    // Two columns of one file stay two, even if their names look the same.
+    // Keeps the original names if composing them would give two columns the same name.
     private static IReadOnlyList<string> Composed(IReadOnlyList<string> names)
     {
         string[] composed = [.. names.Select(ComposedText.Of)];

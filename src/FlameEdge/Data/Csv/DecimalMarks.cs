@@ -3,16 +3,16 @@ namespace FlameEdge.Data.Csv;
 /// <summary>Counts the cells of a column that indicate its decimal mark.</summary>
 internal struct DecimalMarks
 {
-    /// <summary>Cells that are numbers with a decimal comma only, such as <c>21,5</c>.</summary>
+    /// <summary>The number of cells that can be read only with a decimal comma, such as <c>21,5</c>.</summary>
     public long Commas { get; set; }
 
-    /// <summary>Cells that are numbers with a decimal point only, such as <c>21.5</c>.</summary>
+    /// <summary>The number of cells that can be read only with a decimal point, such as <c>21.5</c>.</summary>
     public long Points { get; set; }
 
-    /// <summary>Cells such as <c>1,956</c>.</summary>
+    /// <summary>The number of ambiguous cells with a comma, such as <c>1,956</c>.</summary>
     public long EitherComma { get; set; }
 
-    /// <summary>Cells such as <c>1.956</c>.</summary>
+    /// <summary>The number of ambiguous cells with a point, such as <c>1.956</c>.</summary>
     public long EitherPoint { get; set; }
 
     /// <summary>Counts a cell that is a number with either decimal mark.</summary>

@@ -21,7 +21,7 @@ internal sealed record FarValue(double Value, int Row, double Least, double Most
             return null;
         }
 
-        // The two least and the two largest values. Few rows change them, and NaN none.
+        // Tracks the two smallest and the two largest values. Few rows change them, and NaN never does.
         var least = double.PositiveInfinity;
         var nextLeast = double.PositiveInfinity;
         var nextMost = double.NegativeInfinity;

@@ -30,20 +30,19 @@ internal abstract class FeatureColumn(int width)
     /// <summary>Number of features.</summary>
     public int Width => width;
 
-    /// <summary>Reads the features of some rows, those of the n-th to <c>into[n * stride]</c> and behind it; NaN if missing.</summary>
+    /// <summary>Reads the features of some rows. Those of the n-th row start at <c>into[n * stride]</c>. A missing value is NaN.</summary>
     public abstract void Read(ReadOnlySpan<int> rows, Span<double> into, int stride);
 
-    /// <summary>What messages call the features of a column.</summary>
+    /// <summary>The names of a column's features for messages.</summary>
     public static string[] Names(FeatureSpec feature) => Names(feature.Column, feature.Kind, []);
 
-    /// <summary>What messages call the features of a column.</summary>
+    /// <summary>The names of a column's features for messages.</summary>
     public static string[] Names(DescribedFeature feature) => Names(feature.Input, feature.Kind, feature.Values ?? []);
 
-    /// <summary>The features of a table; all missing where it lacks the column.</summary>
-    /// <param name="feature">What is made of which column.</param>
-    /// <param name="table">The file.</param>
-    /// <param name="times">The file in time; null if no older values are asked for.</param>
-    /// <exception cref="Diagnostics.DatasetException">The column is not what the feature is made of.</exception>
+    /// <summary>Creates the reader for a feature of a table. If the table lacks the column, all values are missing.</summary>
+    /// <param name="feature">The column and the kind of feature.</param>
+    /// <param name="times">The file's time line; null if no lagged values are needed.</param>
+    /// <exception cref="Diagnostics.DatasetException">The column does not fit the kind of feature.</exception>
     public static FeatureColumn Of(DescribedFeature feature, CsvTable table, TimeLine? times) =>
         feature.Kind switch
         {
@@ -82,7 +81,7 @@ internal abstract class FeatureColumn(int width)
         var points = new int[column?.Distinct.Count ?? 0];
         for (var code = 0; code < points.Length; code++)
         {
-            var text = column!.Distinct[code]; // There are no points without a column.
+            var text = column!.Distinct[code]; // Without a column the array is empty, so the column is not null here.
             points[code] = Array.FindIndex(s_compass, point => point.Equals(text, StringComparison.OrdinalIgnoreCase));
             if (points[code] < 0 && text.Length > 0)
             {

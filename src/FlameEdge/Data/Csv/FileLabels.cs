@@ -4,8 +4,8 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The classes that a file's own label column gives its rows, among those of a job.</summary>
-/// <param name="Classes">[rows]: the job's class; -1 where the cell is empty or names another.</param>
+/// <summary>Maps the values of a file's label column to the classes of a job.</summary>
+/// <param name="Classes">[rows]: the job's class; -1 if the cell is empty or names an unknown class.</param>
 /// <param name="Unknown">One warning line for each class that the job does not know.</param>
 internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
 {
@@ -41,7 +41,7 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
         return new([.. Enumerable.Range(0, table.Count).Select(row => places[column.Code(row)])], [.. unknown.Take(NamesShown)]);
     }
 
-    // Limits are inclusive: the first one not below the value.
+    // Limits are inclusive, so the band is that of the first limit at or above the value.
     private static int BandOf(double value, double[] limits)
     {
         var found = Array.BinarySearch(limits, value);

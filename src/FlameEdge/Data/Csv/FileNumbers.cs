@@ -4,17 +4,17 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The measured values that a file has for its own rows, so that a model can be judged by them.</summary>
+/// <summary>Reads the measured label values of a file's rows, so that a model can be scored on them.</summary>
 internal static class FileNumbers
 {
-    /// <summary>The values; null if the file lacks a label, or the times that a later one needs.</summary>
-    /// <param name="table">The file.</param>
-    /// <param name="description">What the model gives; it has measured labels.</param>
+    /// <summary>Returns the values. Returns null if the file lacks a label column, or the times needed to find a later label.</summary>
+    /// <param name="description">The model's data description, which has measured labels.</param>
     /// <param name="times">The file's time line; null if it has no times.</param>
-    /// <param name="others">Its rows that are not scored.</param>
+    /// <param name="others">The file's rows that are not scored.</param>
     public static MeasuredLabels? Of(CsvTable table, DataDescription description, TimeLine? times, OtherSeries others)
     {
-        NumberLabel[] labels = [.. description.Measured!.Select(static label => label.Scaled)]; // The caller has checked it.
+        // The caller has checked that the labels are measured.
+        NumberLabel[] labels = [.. description.Measured!.Select(static label => label.Scaled)];
         NumberValues[] columns =
         [
             .. labels
@@ -29,7 +29,7 @@ internal static class FileNumbers
             return null;
         }
 
-        var later = ahead is { } offset ? times!.Shifted(offset) : null; // Checked above.
+        var later = ahead is { } offset ? times!.Shifted(offset) : null; // The check above ensures that the file has a time line.
         var values = new double[table.Count * labels.Length];
         var last = new double[later is null ? 0 : table.Count * labels.Length];
         for (var at = 0; at < values.Length; at++)

@@ -16,7 +16,7 @@ internal static class ForeignFile
         ([.. "<html"u8], "a web page"),
     ];
 
-    /// <summary>What a file is by its first bytes; null if it may be text.</summary>
+    /// <summary>Names the type of a file from its first bytes; null if it may be text.</summary>
     public static string? NameOf(ReadOnlySpan<byte> start)
     {
         foreach (var (known, name) in s_known)

@@ -4,10 +4,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>Finds out how a file is written by looking at its start.</summary>
+/// <summary>Detects the layout of a csv file from its start.</summary>
 internal static class FormFinder
 {
-    /// <summary>Characters that are looked at.</summary>
+    /// <summary>The number of characters that are examined.</summary>
     public const int StartChars = 1 << 16;
 
     private const int MaxUnitRows = 3;
@@ -15,9 +15,9 @@ internal static class FormFinder
     private static readonly char[] s_separators = [',', ';', '\t', '|'];
 
     /// <summary>The form of a file.</summary>
-    /// <param name="path">For messages.</param>
-    /// <param name="start">Its first characters.</param>
-    /// <param name="isWhole">True if these are all.</param>
+    /// <param name="path">The file's path, for messages.</param>
+    /// <param name="start">The file's first characters.</param>
+    /// <param name="isWhole">True if these characters are the whole file.</param>
     /// <param name="spec">The dataset's settings, which override what is detected.</param>
     /// <exception cref="Diagnostics.DatasetException">There is no header, or it has a name twice.</exception>
     public static CsvForm Find(string path, string start, bool isWhole, CsvSpec spec)
@@ -25,7 +25,7 @@ internal static class FormFinder
         var stated = Stated(start);
         var layout = (spec.Separator ?? stated) is { } separator
             ? CsvLayout.Of(start, isWhole, separator)
-            // MaxBy takes the first of equals: the comma.
+            // In a tie, MaxBy takes the first separator, which is the comma.
             : s_separators.Select(candidate => CsvLayout.Of(start, isWhole, candidate)).MaxBy(layout => layout.Fit)!;
         if (
             layout.Width < 2
@@ -102,7 +102,7 @@ internal static class FormFinder
         var rows = layout.Records.Skip(at + 1).ToList();
         if (names.Count == layout.Width - 1 && rows.Count > 0)
         {
-            // R leaves out the name of the row names; other programs end each row with a separator.
+            // R writes no header for its column of row names. Other programs end each row with a separator.
             names.Insert(rows.TrueForAll(row => row.Cells[^1].Length == 0) ? names.Count : 0, string.Empty);
         }
 
@@ -121,7 +121,7 @@ internal static class FormFinder
             : [.. names];
     }
 
-    // Numbers with decimal commas between commas make more fields than the header has.
+    // In a comma-separated file, numbers with decimal commas give a row more fields than the header has.
     private static void RequireSameWidth(string path, CsvLayout layout, int at)
     {
         if (
@@ -149,7 +149,7 @@ internal static class FormFinder
             .Records.Skip(row + 1)
             .Select(record => record.Cells)
             .Where(other => !other.SequenceEqual(cells) && !other.SequenceEqual(above))
-            .ToList(); // Joined files repeat both.
+            .ToList(); // Joined files repeat the header and the units.
         var missing = new MissingMarks([]);
         var numeric = Enumerable.Range(0, cells.Length).Where(column => IsNumeric(below, column, missing)).ToList();
         return numeric.Count > 0
@@ -202,7 +202,7 @@ internal static class FormFinder
         return Settle(marks);
     }
 
-    /// <summary>The decimal mark of each column: by its own cells, else by those of the other columns.</summary>
+    /// <summary>Decides the decimal mark of each column from its own cells, or else from those of the other columns.</summary>
     public static char?[] Settle(IReadOnlyList<DecimalMarks> marks)
     {
         var hasComma = marks.Any(column => column.Commas > column.Points);

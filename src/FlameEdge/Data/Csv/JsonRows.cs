@@ -16,7 +16,7 @@ internal sealed class JsonRows
     // Rows are held as texts, which take several times the file's size.
     private const int MaxBytes = 1 << 28;
 
-    // A cell is at least a reference, and three characters twice in the text that Open makes.
+    // A cell takes at least one reference, plus two copies of three characters in the text that Open builds.
     private const int CellBytes = 20;
     private const int CheckedCells = 1 << 12;
 
@@ -35,7 +35,7 @@ internal sealed class JsonRows
     public IEnumerable<IReadOnlyList<string>> Cells =>
         _rows.Select(row => row.Length == _names.Count ? row : [.. row, .. Enumerable.Repeat(string.Empty, _names.Count - row.Length)]);
 
-    /// <summary>True for a file that is named as JSON.</summary>
+    /// <summary>True if the file has a JSON extension.</summary>
     public static bool IsOne(string path)
     {
         var name = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? path[..^3] : path;
@@ -44,7 +44,7 @@ internal sealed class JsonRows
 
     /// <summary>Reads a file.</summary>
     /// <exception cref="DatasetException">
-    /// It is missing, too large or malformed, or holds something else than rows of numbers and texts.
+    /// The file is missing, too large or malformed, or holds something other than rows of numbers and texts.
     /// </exception>
     public static JsonRows Read(string path)
     {
@@ -110,7 +110,7 @@ internal sealed class JsonRows
                 {
                     ReadRow(ref cursor);
 
-                    // Each row counts with a cell for each key of any row.
+                    // Every row is counted with one cell for each key in the file.
                     if ((long)_rows.Count * _names.Count is var cells && cells >= checkedCells + CheckedCells)
                     {
                         checkedCells = cells;

@@ -14,8 +14,8 @@ namespace FlameEdge.Models.Loading.Csv;
 /// A csv or JSON file as input for a learned model. The job's columns are found by name. Nothing is scaled or standardized.
 /// </summary>
 /// <remarks>
-/// Immutable; safe for many readers. The file must stay as it is while <see cref="Cells"/> are read. For a model of windows, a file of raw
-/// samples is cut. Each row is then a window, with the cells and the class of its last sample.
+/// Immutable; safe for many readers. The file must not change while <see cref="Cells"/> are read. If the model takes windows, a file of raw
+/// samples is cut into windows. Each row is then a window, with the cells and the class of its last sample.
 /// </remarks>
 public sealed class MeasuredFile
 {
@@ -74,7 +74,7 @@ public sealed class MeasuredFile
     /// <summary>The cell separator; a comma for JSON.</summary>
     public char Separator => _form.Separator;
 
-    /// <summary>The decimal mark of its numbers.</summary>
+    /// <summary>The decimal mark of the file's numbers.</summary>
     public char DecimalMark { get; }
 
     /// <summary>Warnings about the file, one line each, such as absent columns and cells that count as missing.</summary>
@@ -103,12 +103,13 @@ public sealed class MeasuredFile
 
     /// <summary>Reads a file.</summary>
     /// <param name="path">
-    /// The file: csv, or JSON where its name ends in <c>.json</c>, <c>.jsonl</c> or <c>.ndjson</c>; <c>.gz</c> is unpacked.
+    /// The file. It is read as JSON if its name ends in <c>.json</c>, <c>.jsonl</c> or <c>.ndjson</c>, and otherwise as csv. A <c>.gz</c>
+    /// file is unpacked.
     /// </param>
     /// <param name="description">The data that the model was learned from.</param>
     /// <param name="decimalMark">The file's decimal mark; null to find it.</param>
     /// <exception cref="DatasetException">
-    /// It is missing or broken, lacks more than half of the job's columns, or has numbers that can be read in two ways.
+    /// The file is missing or broken, lacks more than half of the job's columns, or has numbers that can be read in two ways.
     /// </exception>
     public static MeasuredFile Read(string path, DataDescription description, char? decimalMark = null)
     {
@@ -184,7 +185,7 @@ public sealed class MeasuredFile
     /// <exception cref="DatasetException">The file cannot be read any more.</exception>
     public IEnumerable<IReadOnlyList<string>> Cells() => _windows?.LastCells() ?? _json?.Cells ?? ReadCells();
 
-    /// <summary>True for a row of a series that the model is not for.</summary>
+    /// <summary>True for a row of a series that the model was not trained for.</summary>
     internal bool IsOfOtherSeries(int row) => _others.Contains(RowOf(row));
 
     private int RowOf(int row) => _windows?.RowOf(row) ?? row;
@@ -269,7 +270,7 @@ public sealed class MeasuredFile
         // Compass points may be in lower case.
         var isCompass = _features[name].All(feature => feature.Kind == "compass");
 
-        // A model of version 59fe7813 may know a text in another form than the composed one.
+        // A model of version 59fe7813 may know a text in a Unicode form other than the composed one.
         var known = _features[name].SelectMany(static feature => feature.Values ?? []).ToLookup(ComposedText.Of, StringComparer.Ordinal);
         string[] distinct = [.. column.Distinct.Select(text => isCompass ? text.ToUpperInvariant() : known[text].LastOrDefault(text))];
         return [.. Enumerable.Range(first, count).Select(row => _others.Contains(row) ? string.Empty : distinct[column.Code(row)])];

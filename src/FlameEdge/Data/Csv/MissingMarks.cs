@@ -2,7 +2,7 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The texts that programs write where a value is missing, and those that a dataset adds.</summary>
+/// <summary>The texts that programs write for a missing value, and those that a dataset adds.</summary>
 internal sealed class MissingMarks
 {
     private static readonly string[] s_numbers =
@@ -45,7 +45,7 @@ internal sealed class MissingMarks
         "1.#IND",
     ];
 
-    // Fewer than for numbers: '-' and 'none' can be names of classes.
+    // Text columns have fewer marks than number columns, because '-' and 'none' can be class names.
     private static readonly string[] s_texts =
     [
         "?",
@@ -86,7 +86,7 @@ internal sealed class MissingMarks
         ];
     }
 
-    /// <summary>True if a dataset names numbers, such as -9999.</summary>
+    /// <summary>True if the dataset names numbers as marks of a missing value, such as -9999.</summary>
     public bool HasValues => _values.Length > 0;
 
     /// <summary>True for a number that marks a missing value.</summary>

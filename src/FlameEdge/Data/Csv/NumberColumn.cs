@@ -4,7 +4,6 @@ using FlameEdge.Models.Description;
 namespace FlameEdge.Data.Csv;
 
 /// <summary>A column read as numbers. Other cells count as missing, and are recorded for messages.</summary>
-/// <param name="name">The column's name.</param>
 /// <param name="index">Its place in the file.</param>
 /// <param name="mark">Its decimal mark.</param>
 /// <param name="unit">The unit that may follow its numbers; empty for none.</param>
@@ -18,10 +17,9 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
     private int _withDecimals;
     private int _withThousandths;
 
-    /// <summary>The column's name.</summary>
     public string Name => name;
 
-    /// <summary>Its place in the file.</summary>
+    /// <summary>The column's position in the file.</summary>
     public int Index => index;
 
     /// <summary>The decimal mark that it was read with.</summary>
@@ -47,7 +45,7 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
     /// <summary>The values, NaN if missing.</summary>
     public NumberValues Values => _values;
 
-    /// <summary>Cells that are numbers.</summary>
+    /// <summary>The number of cells that are numbers.</summary>
     public int Numbers { get; private set; }
 
     /// <summary>Cells that mark a missing value.</summary>
@@ -97,8 +95,8 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
         _values.Add(digits, decimals);
     }
 
-    /// <summary>Makes numbers of yes and no, if the column holds little else. Call it after the last row.</summary>
-    /// <param name="isAsked">True if a job or a model names the column as one of numbers.</param>
+    /// <summary>Converts yes and no to 1 and 0, if the column holds little else. Call it after the last row.</summary>
+    /// <param name="isAsked">True if a job or a model names the column as numeric.</param>
     public void ReadYesNo(bool isAsked)
     {
         foreach (var words in _spellings)

@@ -4,10 +4,10 @@ using System.Runtime.CompilerServices;
 namespace FlameEdge.Data.Csv;
 
 /// <summary>
-/// A column of doubles in four bytes each where its numbers have few digits: 21.53 is kept as 2153 and divided by 100 when it is read.
+/// A column of doubles. Numbers with few digits take four bytes each: 21.53 is stored as 2153 and divided by 100 when it is read.
 /// </summary>
 /// <remarks>
-/// The quotient of two whole numbers that a double holds exactly is rounded once, as by a parser, so the bits are the same.
+/// Both whole numbers are exact in a double, so their quotient is rounded only once. The result has the same bits as a parsed number.
 /// </remarks>
 internal sealed class NumberValues
 {
@@ -29,7 +29,9 @@ internal sealed class NumberValues
     /// <summary>Memory of the values.</summary>
     public long Bytes => _chunks.Sum(chunk => chunk.Bytes);
 
-    /// <summary>The memory that the next value allocates: the first chunk doubles, and the others are as large as it.</summary>
+    /// <summary>
+    /// The memory that adding the next value allocates. The first chunk grows by doubling, and later chunks have its full size.
+    /// </summary>
     public long GrowthBytes =>
         !GrowsAfter(Count) ? 0
         : Count < ChunkRows ? 2 * _last.Bytes
@@ -38,10 +40,12 @@ internal sealed class NumberValues
     /// <summary>The value of a row, NaN if it is missing.</summary>
     public double this[int row] => _chunks[row >> Shift][row & (ChunkRows - 1)];
 
-    /// <summary>True if a column of so many rows is full. All columns of a table then grow at once.</summary>
+    /// <summary>True if a column with this many rows is full. All columns of a table then grow at once.</summary>
     public static bool GrowsAfter(int rows) => rows >= FirstRows && (int.IsPow2(rows) || (rows & (ChunkRows - 1)) == 0);
 
-    /// <summary>Appends <paramref name="digits"/> / 10^<paramref name="decimals"/>: below 2^53, at most 15 decimals.</summary>
+    /// <summary>
+    /// Appends <paramref name="digits"/> / 10^<paramref name="decimals"/>. The digits must be below 2^53, with at most 15 decimals.
+    /// </summary>
     public void Add(long digits, int decimals)
     {
         if (!_last.TryAdd(digits, decimals))
@@ -79,7 +83,7 @@ internal sealed class NumberValues
         return values;
     }
 
-    /// <summary>Reads some rows, the n-th to <c>into[n * stride]</c>.</summary>
+    /// <summary>Reads some rows. The value of the n-th row goes to <c>into[n * stride]</c>.</summary>
     public void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
     {
         for (var (i, at) = (0, 0); i < rows.Length; )
@@ -110,7 +114,7 @@ internal sealed class NumberValues
 
     private sealed class Chunk(int capacity)
     {
-        // One of the two is in use, none while all rows are missing.
+        // Only one of the two arrays is in use. Both are null while all rows are missing.
         private int[]? _scaled;
         private double[]? _values;
         private int _count;
@@ -211,7 +215,7 @@ internal sealed class NumberValues
 
         private double Value(int digits) => digits == Missing ? double.NaN : digits / s_powers[_decimals];
 
-        // All numbers of the chunk have the same decimals: those of the one that has most.
+        // All numbers of a chunk are stored with the same number of decimals, the largest that any of them has.
         private bool TryScale(long digits, int decimals, out int scaled)
         {
             scaled = 0;

@@ -2,16 +2,15 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>Cells that a message names: how many there are, and the first with its line.</summary>
+/// <summary>Counts cells for a message, and keeps the first one with its line.</summary>
 internal sealed class OddCells
 {
-    /// <summary>How many.</summary>
     public int Count { get; private set; }
 
-    /// <summary>The first one, as a message may show it.</summary>
+    /// <summary>The first cell, shortened for messages.</summary>
     public string First { get; private set; } = string.Empty;
 
-    /// <summary>The line of the first.</summary>
+    /// <summary>The line of the first cell.</summary>
     public int Line { get; private set; }
 
     /// <summary>Counts a cell.</summary>

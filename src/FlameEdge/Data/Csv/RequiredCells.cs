@@ -13,10 +13,10 @@ internal sealed class RequiredCells(int[] columns, bool isAny, MissingMarks miss
 {
     private readonly BitArray _lacking = new(0);
 
-    /// <summary>True if the row lacks one.</summary>
+    /// <summary>True if the row lacks a required cell.</summary>
     public bool AreLacking(int row) => row < _lacking.Length && _lacking[row];
 
-    /// <summary>The same for some of the rows, in another order.</summary>
+    /// <summary>Returns a copy for some of the rows, in another order.</summary>
     public RequiredCells Reordered(int[] rows)
     {
         var cells = new RequiredCells(columns, isAny, missing);
@@ -29,7 +29,7 @@ internal sealed class RequiredCells(int[] columns, bool isAny, MissingMarks miss
         return cells;
     }
 
-    /// <summary>Looks at the current record, which becomes this row.</summary>
+    /// <summary>Checks the current record, and stores the result for this row.</summary>
     public void Add(CsvRecords records, int row)
     {
         foreach (var column in columns)

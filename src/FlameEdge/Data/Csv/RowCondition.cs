@@ -2,7 +2,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The conditions by column of a source, bound to one table.</summary>
+/// <summary>A source's conditions on columns, bound to one table.</summary>
 internal sealed class RowCondition
 {
     private readonly CsvTable _table;
@@ -29,7 +29,7 @@ internal sealed class RowCondition
             throw CsvFaults.NoColumn(table, name);
         }
 
-        // A cell such as "Bad Input" is no empty field, but no number either.
+        // A cell such as "Bad Input" is not empty, but it is not a number either.
         _required =
         [
             .. table
@@ -44,7 +44,7 @@ internal sealed class RowCondition
     /// <summary>True if there is no condition.</summary>
     public bool HoldsAlways { get; }
 
-    /// <summary>True if the row passes all of them; one that lacks a compared number does not.</summary>
+    /// <summary>True if the row passes all conditions. A row that lacks a compared number fails.</summary>
     public bool Holds(int row) => IsComplete(row) && IsChosen(row);
 
     /// <summary>True for a row that is left out only because it lacks a required value.</summary>
@@ -76,7 +76,8 @@ internal sealed class RowCondition
         return (_from.Length == 0 || Compare(_from, row) >= 0) && (_before.Length == 0 || Compare(_before, row) < 0);
     }
 
-    // Like a date: the first column that differs decides. Null if a number is missing, which is neither before nor after.
+    // Compares like dates, so the first column that differs decides. Returns null if a number is missing, which is neither before nor
+    // after.
     private static int? Compare((NumberValues Values, double Bound)[] bounds, int row)
     {
         foreach (var (values, bound) in bounds)

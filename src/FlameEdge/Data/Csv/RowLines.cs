@@ -10,7 +10,7 @@ internal sealed class RowLines
     /// <summary>Number of rows.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Roughly the memory this holds.</summary>
+    /// <summary>The approximate memory in bytes.</summary>
     public long Bytes => 2L * sizeof(int) * _rows.Capacity;
 
     /// <summary>The line of a row.</summary>

@@ -2,10 +2,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The rows that a source selects in each of its files, numbered through in their order.</summary>
+/// <summary>The rows that a source selects in each of its files, numbered consecutively across the files.</summary>
 internal sealed class SelectedRows
 {
-    // Null for a file of which all rows are selected: the ordinary case costs no memory.
+    // An entry is null if all rows of the file are selected, so the usual case needs no memory.
     private readonly int[]?[] _rows;
     private readonly int[] _starts;
 
@@ -48,7 +48,7 @@ internal sealed class SelectedRows
     /// <summary>The selected rows of a table, ascending.</summary>
     public int[] RowsOf(int table) => _rows[table] ?? ChosenRows.All(CountOf(table));
 
-    /// <summary>The first and the last selected row of a table; a range without rows where none is selected.</summary>
+    /// <summary>The first and the last selected row of a table; an empty range if none is selected.</summary>
     public (int First, int Last) RangeOf(int table)
     {
         var end = table + 1 < _starts.Length ? _starts[table + 1] : Count;
@@ -58,8 +58,10 @@ internal sealed class SelectedRows
     /// <summary>Some of the rows, by their ascending numbers.</summary>
     public SelectedRows Of(int[] places, IReadOnlyList<CsvTable> tables) => new(Among(places), tables);
 
-    /// <summary>Applies the conditions by column, then those by index: over all files, or over those of each device.</summary>
-    /// <exception cref="Diagnostics.DatasetException">Nothing is left, or a condition cannot be.</exception>
+    /// <summary>
+    /// Applies the conditions on columns, then those on the index. The index counts over all files, or over the files of each gateway.
+    /// </summary>
+    /// <exception cref="Diagnostics.DatasetException">No row is left, or a condition is invalid.</exception>
     public static SelectedRows Of(SourceSpec source, string name, IReadOnlyList<CsvTable> tables)
     {
         int[]?[] rows = [.. tables.Select(table => Passing(source, table))];

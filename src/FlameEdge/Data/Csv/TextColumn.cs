@@ -4,10 +4,9 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Data.Csv;
 
 /// <summary>A column of texts without blanks around them, each distinct one kept once.</summary>
-/// <param name="name">The column's name.</param>
 /// <param name="index">Its place in the file.</param>
 /// <param name="missing">Texts that mark a missing value.</param>
-/// <param name="composes">True to keep and compare texts in their composed form.</param>
+/// <param name="composes">True to keep and compare texts in their composed Unicode form.</param>
 internal sealed class TextColumn(string name, int index, MissingMarks missing, bool composes)
 {
     private readonly Dictionary<string, int> _codes = new(StringComparer.Ordinal);
@@ -19,13 +18,12 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
     private int _lastCode = -1;
     private long _chars;
 
-    /// <summary>The column's name.</summary>
     public string Name => name;
 
-    /// <summary>The distinct texts in order of appearance; empty for all that is missing.</summary>
+    /// <summary>The distinct texts in order of appearance. The empty text represents all missing values.</summary>
     public IReadOnlyList<string> Distinct => _distinct;
 
-    /// <summary>True if the file writes a text in another form than the composed one.</summary>
+    /// <summary>True if the file has a text in a Unicode form other than the composed one.</summary>
     public bool HasOtherForms { get; private set; }
 
     /// <summary>Roughly the memory of the column.</summary>
@@ -37,7 +35,7 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
     /// <summary>The line on which a distinct text first occurs.</summary>
     public int LineOf(int code) => _firstLines[code];
 
-    /// <summary>Rows of each distinct text.</summary>
+    /// <summary>The number of rows with each distinct text.</summary>
     public long[] Counts()
     {
         var counts = new long[_distinct.Count];
@@ -123,7 +121,7 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
         return code;
     }
 
-    // A byte a row while there are few texts, as in a column of classes.
+    // Uses one byte per row while there are few distinct texts, as in a column of classes.
     private void Append(int code)
     {
         if (_large is null && code > byte.MaxValue)

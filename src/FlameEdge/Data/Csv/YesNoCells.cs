@@ -2,27 +2,29 @@ using System.Collections;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The cells of a column that hold yes or no, true or false, on or off. They count once the whole column is known.</summary>
-/// <param name="letters">The letters for yes and for no, such as <c>yn</c>, to look for these and not for words.</param>
+/// <summary>
+/// Collects the cells of a column that hold yes or no, true or false, on or off. They are converted once the whole column is read.
+/// </summary>
+/// <param name="letters">The letters for yes and no, such as <c>yn</c>, to look for instead of words.</param>
 internal sealed class YesNoCells(string? letters = null)
 {
     // Two bits a row: whether it has such a word, and whether that is a yes.
     private readonly BitArray _words = new(0);
     private readonly BitArray _yes = new(0);
 
-    // Home Assistant writes this for a device without a connection. It is no third state, however often it occurs.
+    // Home Assistant writes "unavailable" for a device without a connection. It does not count as a third state, however often it occurs.
     private int _unavailable;
 
     private int _yesCount;
     private bool _hasOtherLetter;
 
-    /// <summary>How many.</summary>
+    /// <summary>The number of cells with a yes or a no.</summary>
     public int Count { get; private set; }
 
     /// <summary>Cells that are neither such a word nor a number.</summary>
     public OddCells Others { get; } = new();
 
-    /// <summary>Takes a cell that is no number.</summary>
+    /// <summary>Records a cell that is not a number.</summary>
     public void Add(ReadOnlySpan<char> cell, int row, int line)
     {
         if (Meaning(cell) is not { } isYes)
@@ -44,10 +46,10 @@ internal sealed class YesNoCells(string? letters = null)
         Count++;
     }
 
-    /// <summary>The column's numbers with 1 and 0 for the words; null if it is no column of yes and no.</summary>
-    /// <param name="numbers">What the column holds without the words.</param>
+    /// <summary>The column's numbers with 1 and 0 for the words; null if it is not a column of yes and no.</summary>
+    /// <param name="numbers">The column's values without the words.</param>
     /// <param name="numberCount">How many of these are not missing.</param>
-    /// <param name="isAsked">True if a job or a model names the column as one of numbers.</param>
+    /// <param name="isAsked">True if a job or a model names the column as numeric.</param>
     public NumberValues? Among(NumberValues numbers, int numberCount, bool isAsked)
     {
         // A letter has many meanings: f beside m, N beside S, T for a trace of rain.

@@ -73,7 +73,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
                 chosen.Rows,
                 DescriptionMerge.Of([new(dataset.Id.Value, report)]).Description,
                 report: null
-            ); // It throws: no row may be lost.
+            ); // Without a report, LeaveOut throws the error for the unknown class.
         }
 
         return report;
@@ -116,7 +116,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     }
 
     /// <summary>
-    /// The description with the mean and deviation of every feature, where the dataset is standardized by <c>pooled</c> or <c>given</c>
+    /// Adds the mean and deviation of every feature to the description, if the dataset is standardized by <c>pooled</c> or <c>given</c>
     /// figures.
     /// </summary>
     /// <exception cref="DatasetException">
@@ -141,7 +141,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     /// </exception>
     public Dataset LoadReleased(DatasetSpec dataset) =>
         dataset.Source is { Window: not null } or { Ignore.Count: > 0 }
-            ? Load(dataset) // That version did not know these keys.
+            ? Load(dataset) // Version 6f28c15 did not know 'window' and 'ignore'.
             : Cut(
                 dataset,
                 OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column)
@@ -198,7 +198,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         }
     }
 
-    // What another call has read takes memory too.
+    // A cached value counts against this call's budget too, even if another call has read it.
     private T Cached<T>(string key, string path, Func<T> read, Func<T, long> bytes, string what = "table")
         where T : class
     {
@@ -280,7 +280,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         return source.Window is { } window ? WindowTable.Of(Windows(source, window, rows, cuts), source.Scale) : rows;
     }
 
-    // The parts of a file share its windows. These keep the tables alive, so the cache counts both.
+    // The parts of a file share its windows. The windows keep the tables in memory, so the cache counts both.
     private SourceWindows Windows(SourceSpec source, WindowSpec window, Data.Csv.CsvRows rows, SignalCuts cuts)
     {
         var readings = string.Join(' ', rows.Tables.Select(static table => table.Reading));
@@ -294,7 +294,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         return windows;
     }
 
-    // The parts of a file share its order. The key names the table, because the file may have changed since it was read.
+    // The parts of a file share its sorted rows. The key identifies the table, because the file may have changed since it was read.
     private TimedFile Order(SourceSpec source, Data.Csv.CsvTable table, string? partColumn)
     {
         ReadingBudget.Current.Hold(table.Path, "order", (long)table.Count * (sizeof(long) + ReadingBudget.RowBytes));
@@ -336,7 +336,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     private IdxFile ReadIdx(DataFolder folder, string path) =>
         Cached($"idx {SourceFile.Stamp(folder, path)}", path, () => IdxFile.Read(folder, path), file => file.Bytes.Length);
 
-    // Parts of one dataset share one reading. A folder does not show that a file in it has changed: it is read each time.
+    // Parts of one dataset share one reading. A folder is read each time, because a change of a file in it cannot be detected.
     private RowTable ReadOwn(OwnKind kind, SourceSpec source) =>
         source.Paths.Append(source.LabelsPath).OfType<string>().All(File.Exists)
             ? _cache.Get(KeyOf(kind, source), () => OwnRows.Open(kind, source), BytesOf)
@@ -401,7 +401,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             throw Fault(dataset, "it is standardized with pooled statistics, but the pool names no source");
         }
 
-        // A column that names the device is no feature of the pool either; sources with named features need not have it.
+        // The column that names the parts is not a feature of the pool either. Sources with named features need not have it.
         var isFormer = description is null or { Rules: DataRules.Former };
         var partColumn = pool.Any(source => source.Features.Count == 0 || source.Window is not null || (source.NeedsTime && !isFormer))
             ? dataset.Part?.Column

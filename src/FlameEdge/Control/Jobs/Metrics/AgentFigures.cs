@@ -12,13 +12,13 @@ internal sealed class AgentFigures
     private long _incarnation;
     private IReadOnlyDictionary<string, long> _windows = new Dictionary<string, long>();
 
-    /// <summary>What it last published.</summary>
+    /// <summary>The agent's latest metrics.</summary>
     public AgentMetrics Last { get; private set; }
 
     /// <summary>Bytes that the agent has sent and received since the controller got its first metrics.</summary>
     public long Bytes { get; private set; }
 
-    /// <param name="first">Its first figures.</param>
+    /// <param name="first">The first metrics received from the agent.</param>
     public AgentFigures(AgentMetrics first)
     {
         Last = first;
@@ -27,7 +27,7 @@ internal sealed class AgentFigures
         _windows = first.Windows ?? _windows;
     }
 
-    /// <summary>Takes newer figures.</summary>
+    /// <summary>Updates the figures from newer metrics.</summary>
     public void Take(AgentMetrics metrics)
     {
         // The agent counts bytes from midnight, and windows from its start.

@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Metrics;
 
-/// <summary>A fleet in figures, at one moment.</summary>
+/// <summary>The figures of a fleet at one moment.</summary>
 /// <param name="Agents">Number of agents by condition.</param>
 /// <param name="Jobs">Number of jobs by phase.</param>
 /// <param name="Alarms">Number of alarms by kind.</param>
@@ -25,10 +25,8 @@ internal sealed record FleetFigures(
     private static readonly JobPhase[] s_phases = Enum.GetValues<JobPhase>();
 
     /// <summary>Counts a controller's fleet.</summary>
-    /// <param name="core">What the controller knows.</param>
-    /// <param name="now">Now.</param>
     /// <param name="measured">Names of the agents that have series of their own; new ones are added while there is room.</param>
-    /// <param name="most">How many agents may have them.</param>
+    /// <param name="most">The maximum number of agents with series of their own.</param>
     public static FleetFigures Of(ControllerCore core, Moment now, HashSet<string> measured, int most)
     {
         var agents = core.Fleet.Agents.Where(static agent => agent.Birth is not null).ToList();
@@ -78,12 +76,12 @@ internal sealed record FleetFigures(
     }
 }
 
-/// <summary>A job in figures.</summary>
+/// <summary>The latest round and accuracy of a job.</summary>
 internal sealed record JobFigures(string Job, int Round, double? Accuracy);
 
-/// <summary>An agent in figures; null for what it has not published.</summary>
+/// <summary>The figures of an agent. Those that it has not published are null.</summary>
 internal sealed record SeenFigures(string Agent, bool IsUp, Fleet.AgentMetrics? Last, long? Bytes)
 {
-    /// <summary>Alarms of its devices; null if it watches none.</summary>
+    /// <summary>The number of alarms of the agent's devices; null if it watches none.</summary>
     public int? Alarms => Last?.Devices is null ? null : Last.Alarms?.Values.Sum() ?? 0;
 }

@@ -52,7 +52,7 @@ internal sealed class FleetMetrics(int most, Action wake)
         }
     }
 
-    /// <summary>Counts what the controller knows.</summary>
+    /// <summary>Updates the fleet's figures from the controller's state.</summary>
     public void Count(ControllerCore core, Moment now, Effects effects)
     {
         if (!IsWanted)

@@ -3,14 +3,13 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Control.Jobs.Metrics;
 
 /// <summary>Records the rounds that a job's top aggregator reports, so that agents need no exporter.</summary>
-/// <param name="job">The job.</param>
 internal sealed class ReportedRounds(string job)
 {
     // A round is reported again with its score, and the broker repeats the last one after a reconnect.
     private const int Remembered = 16;
     private const string Other = "other";
 
-    // Only these make a series.
+    // Only these verdicts get a metric series of their own.
     private static readonly string[] s_verdicts = ["late", "left", "absent", "refused", "unheard", "not-selected", "surplus"];
     private readonly Queue<(int Round, double Seconds)> _recorded = new();
 

@@ -39,6 +39,6 @@ internal sealed class AgentHeap(IReadOnlyList<PlacementOffer> offers, OfferJudge
         return best;
     }
 
-    /// <summary>What agents are ordered by.</summary>
+    /// <summary>The sort key of an agent.</summary>
     internal readonly record struct Rank(int Workers, string Agent);
 }

@@ -4,7 +4,7 @@ namespace FlameEdge.Control.Jobs.Placing;
 
 /// <summary>Judges whether an agent has room for one more worker of a role.</summary>
 /// <param name="Needs">What the role needs.</param>
-/// <param name="TaskBytes">What the worker adds to the agent's task.</param>
+/// <param name="TaskBytes">The bytes that the worker adds to the agent's task.</param>
 internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
 {
     /// <summary>One sentence for each need that the agent does not meet. More load never removes one.</summary>

@@ -29,7 +29,7 @@ internal sealed class Placer
     public RoleNeeds NeedsOf(RoleName role) =>
         _needs.TryGetValue(role, out var needs) ? needs : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role));
 
-    /// <summary>Changes the offer of an agent that has got more to do. Its load must not fall.</summary>
+    /// <summary>Updates the offer of an agent whose load has grown. The load must not fall.</summary>
     public void Load(string agent, Func<PlacementOffer, PlacementOffer> change)
     {
         foreach (var index in _byName[agent])
@@ -40,9 +40,8 @@ internal sealed class Placer
     }
 
     /// <summary>The best agent for a worker, or why there is none.</summary>
-    /// <param name="worker">The worker.</param>
     /// <param name="refused">Agents that have refused it, with their reasons.</param>
-    /// <param name="taskBytes">What it adds to a task.</param>
+    /// <param name="taskBytes">The bytes that the worker adds to an agent's task.</param>
     public PlacementChoice Choose(WorkerPlan worker, IReadOnlyDictionary<string, string>? refused = null, int taskBytes = 0)
     {
         refused ??= ReadOnlyDictionary<string, string>.Empty;

@@ -4,7 +4,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Placing;
 
-/// <summary>What a role's workers need of an agent. Finding it out walks the job's datasets, so it is done once for a role.</summary>
+/// <summary>
+/// The requirements of a role's workers for an agent. Finding them reads all of the job's datasets, so it is done once for each role.
+/// </summary>
 internal sealed class RoleNeeds(JobSpec job, RoleSpec role)
 {
     public RoleSpec Role { get; } = role;
@@ -14,7 +16,7 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role)
     /// <summary>The memory that the model takes at least, in bytes.</summary>
     public long LeastMemory { get; } = WorkerMemory.LeastOf(job, role);
 
-    /// <summary>The kinds that the agent's program must bring.</summary>
+    /// <summary>The custom kinds that the agent's program must provide.</summary>
     public IReadOnlyList<OwnKind> Kinds => field ??= [.. job.OwnKindsOf(Role)];
 
     /// <summary>What the agent must list under <c>supports</c>.</summary>

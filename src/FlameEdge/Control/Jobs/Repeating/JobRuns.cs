@@ -9,7 +9,7 @@ internal sealed class JobRuns
     /// <summary>Number of the present run, from 1.</summary>
     public int Count { get; set; } = 1;
 
-    /// <summary>The model that the present run starts from; null for one from the seed.</summary>
+    /// <summary>The model that the present run starts from; null if the run starts with a new model from the seed.</summary>
     public AcceptedModel? Start { get; set; }
 
     /// <summary>The last two accepted models, newest first. The first one is in use.</summary>
@@ -21,7 +21,7 @@ internal sealed class JobRuns
     /// <summary>The checkpoint of the last completed run.</summary>
     public string? Last { get; set; }
 
-    /// <summary>Why the model of that run is not in use; null if it is.</summary>
+    /// <summary>Why the model of the last completed run is not in use; null if it is.</summary>
     public string? Refused { get; set; }
 
     /// <summary>SHA-256 of all content that must be kept.</summary>
@@ -47,7 +47,7 @@ internal sealed class JobRuns
             Accepted[known] = Accepted[known] with { Model = model };
         }
 
-        return known < 0 && Last == checkpoint; // Its trial has ended without it.
+        return known < 0 && Last == checkpoint; // True if the trial ended before the model file was built.
     }
 
     /// <summary>Accepts a model. If it equals the current model, the previous one stays available for an operator to bring back.</summary>
@@ -78,7 +78,7 @@ internal sealed class JobRuns
     }
 }
 
-/// <summary>What a run has learned, and the next one can start from.</summary>
+/// <summary>The model that a run has learned. The next run can start from it.</summary>
 /// <param name="Checkpoint">SHA-256 of the run's last checkpoint.</param>
 /// <param name="Model">SHA-256 of the file for live data that was made of it; null for none.</param>
 /// <param name="Accuracy">Its accuracy at the end of its run.</param>
@@ -103,13 +103,13 @@ internal sealed class FleetTrial
     /// <summary>When its run ended.</summary>
     public DateTimeOffset Since { get; init; }
 
-    /// <summary>True if the file for live data was made, or cannot be.</summary>
+    /// <summary>True if the model file for live data has been built, or cannot be built.</summary>
     public bool IsMade { get; set; }
 
-    /// <summary>SHA-256 of that file; null before, and where there can be none.</summary>
+    /// <summary>SHA-256 of the model file; null before it is built, or if it cannot be built.</summary>
     public string? Model { get; set; }
 
-    /// <summary>Agents that try it.</summary>
+    /// <summary>The agents that try the model.</summary>
     public HashSet<string> Agents { get; set; } = new(StringComparer.Ordinal);
 
     /// <summary>The agents that already use the model.</summary>

@@ -7,9 +7,8 @@ namespace FlameEdge.Control.Jobs.Repeating;
 /// Decides which models of a job are accepted. A new model first goes to a few canaries, or to all agents that use the job's models. Their
 /// reports decide. Without such agents, the model is accepted at once.
 /// </summary>
-/// <param name="fleet">The agents.</param>
 /// <param name="models">The models for live data.</param>
-/// <param name="mayWork">False for devices that were retired.</param>
+/// <param name="mayWork">Returns false for agents that were retired.</param>
 internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<string, bool> mayWork)
 {
     // A trial takes a day if the agent is online. After this limit, offline agents no longer delay the job.
@@ -19,7 +18,7 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
     private static readonly TimeSpan s_longestLoss = TimeSpan.FromHours(1);
     private const int LongestReason = 200;
 
-    /// <summary>An agent reports on the model of a dataset.</summary>
+    /// <summary>Handles an agent's report on the model of a dataset.</summary>
     public void TakeReport(string agent, ReadOnlySpan<byte> json, IReadOnlyDictionary<string, JobLife> jobs)
     {
         if (

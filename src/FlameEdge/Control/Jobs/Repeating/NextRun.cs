@@ -9,7 +9,7 @@ internal static class NextRun
 {
     private const string Repeat = "repeat";
 
-    /// <summary>When it starts; null if the job runs, does not repeat, was stopped, or has a model on trial.</summary>
+    /// <summary>When the next run starts; null if the job is running, does not repeat, was stopped, or has a model on trial.</summary>
     public static DateTimeOffset? TimeOf(JobLife life) =>
         life.FleetSettings.Repeat is { } pause
         && life.Record is { Outcome: not null, Wish: DesiredState.Run, OverSince: { } end, Runs: null or { Trial: null } }

@@ -6,14 +6,14 @@ namespace FlameEdge.Control.Jobs.Repeating;
 /// <param name="begin">Starts a run.</param>
 internal sealed class Repeater(IReadOnlyDictionary<string, JobLife> jobs, Func<string, string> name, Action<JobRecord> begin)
 {
-    /// <summary>Starts what is due.</summary>
+    /// <summary>Starts the runs that are due.</summary>
     public void Step(Moment now, Effects effects)
     {
         foreach (var life in jobs.Values.Where(life => life.FleetSettings.Repeat is not null && life.IsOver).ToList())
         {
             if (life.Record.OverSince > now.World)
             {
-                // The clock was ahead when the run ended: without this the next one might wait for years.
+                // The clock was ahead when the run ended. Without this correction, the next run might wait for years.
                 life.Record.OverSince = now.World;
             }
 

@@ -78,7 +78,7 @@ internal sealed class JobSlices
         var agents = plan.Workers.GroupBy(static worker => worker.RunsOn.Value, StringComparer.Ordinal);
         foreach (var alike in agents.GroupBy(own => string.Join('\n', own.Select(members.KeyOf)), StringComparer.Ordinal))
         {
-            // A worker that is alone in its plan would take itself for the whole job.
+            // A worker that is alone in its slice would assume that it is the job's only worker.
             if (members.Of(alike.First()) is not { Length: > 1 } places)
             {
                 continue;

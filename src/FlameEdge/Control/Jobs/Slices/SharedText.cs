@@ -5,12 +5,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Slices;
 
-/// <summary>The text in all slices of a job. Of datasets that differ only in name and labels, it keeps the first.</summary>
-/// <param name="Text">The job file without the others.</param>
+/// <summary>The job text that all slices of a job share. Of datasets that differ only in name and labels, it keeps the first.</summary>
+/// <param name="Text">The job file without the datasets that were left out.</param>
 /// <param name="Likes">For each dataset that was left out, the one in the text that has the same settings.</param>
 internal sealed record SharedText(JsonElement Text, IReadOnlyDictionary<string, string> Likes)
 {
-    // An entry with any other key names files or devices, and stays.
+    // An entry with any other key names files or gateways, so it stays in the text.
     private static readonly string[] s_plainKeys = ["name", "description", "labels", "holdOut", "standardize"];
 
     /// <summary>Shortens a job's text. Returns null if the result is not a valid job.</summary>
@@ -26,7 +26,7 @@ internal sealed record SharedText(JsonElement Text, IReadOnlyDictionary<string, 
         }
 
         var likes = LikesOf(entries, job, keepsGroups);
-        var root = JsonObject.Create(text)!; // not null: it has a property
+        var root = JsonObject.Create(text)!; // The text has a property, so it is an object and this is not null.
         root["datasets"] = new JsonArray([
             .. entries
                 .EnumerateArray()

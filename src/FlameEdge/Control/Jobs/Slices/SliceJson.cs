@@ -14,5 +14,5 @@ namespace FlameEdge.Control.Jobs.Slices;
 [JsonSerializable(typeof(SlicedDocument))]
 internal sealed partial class SliceJson : JsonSerializerContext;
 
-/// <summary>What a job's document may have beside the members of <see cref="JobDocument"/>.</summary>
+/// <summary>The member that a job's document may have in addition to those of <see cref="JobDocument"/>.</summary>
 internal sealed record SlicedDocument(JobSlice? Slice = null);

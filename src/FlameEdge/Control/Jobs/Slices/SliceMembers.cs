@@ -26,8 +26,8 @@ internal sealed class SliceMembers
     public int[] Of(IEnumerable<WorkerPlan> own) =>
         [.. own.DistinctBy(KeyOf).SelectMany(KnownTo).Concat(_common).Distinct().Select(id => _places[id]).Order()];
 
-    // Every worker needs the top aggregator, a worker whose data may need an agreement, and the dataset that sets the common scale. The
-    // oldest worker is used for the second, because no agent that joins later replaces it.
+    // Every slice includes the top aggregator, one worker whose data may need an agreement, and the worker whose dataset sets the common
+    // scale. For the agreement the oldest worker is chosen, because no agent that joins later replaces it.
     private static WorkerPlan?[] CommonWorkers(JobPlan plan) =>
         [
             plan.Top,
@@ -46,7 +46,7 @@ internal sealed class SliceMembers
     private IEnumerable<ChannelSpec> ChannelsOf(WorkerPlan worker) =>
         _plan.Job.Graph.Channels.Where(channel => worker.Groups.ContainsKey(channel.Name));
 
-    // The top reports on every worker. An aggregator below it passes on the reports of all datasets beneath it.
+    // The top aggregator reports on every worker. A lower aggregator passes on the reports of all datasets beneath it.
     private IEnumerable<WorkerId> KnownTo(WorkerPlan worker) =>
         _plan.IsTop(worker)
             ? _places.Keys

@@ -7,7 +7,7 @@ namespace FlameEdge.Control.Jobs.Slices;
 /// <param name="job">The whole job.</param>
 /// <param name="placed">The workers that have a place, in the order of the plan.</param>
 /// <param name="shared">The text that the slices share.</param>
-/// <param name="onBoard">Names of datasets on their devices, if the job uses other names.</param>
+/// <param name="onBoard">Names of datasets on their agents, if the job uses other names.</param>
 internal sealed class SliceWriter(JobSpec job, List<WorkerRecord> placed, SharedText shared, Dictionary<string, string>? onBoard)
 {
     /// <summary>The JSON for the workers at these positions.</summary>

@@ -3,14 +3,13 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Control.Jobs.Standby;
 
-/// <summary>Brings a job's record up to what agents have been given. A copy or a backup may be behind.</summary>
+/// <summary>Updates a job's record from the tasks that agents already have, because a copy or a backup may be out of date.</summary>
 internal static class CatchUp
 {
     /// <summary>Takes the highest attempt of each worker from tasks and states, and the job's end from its former state.</summary>
     /// <param name="record">The job as it was stored.</param>
-    /// <param name="fleet">Has the tasks of earlier epochs.</param>
-    /// <param name="former">What an earlier controller last published of the job; null for nothing.</param>
-    /// <param name="now">Now.</param>
+    /// <param name="fleet">The agents, with their tasks from earlier epochs.</param>
+    /// <param name="former">The last status of the job that an earlier controller published; null if there is none.</param>
     public static void Apply(JobRecord record, FleetView fleet, JobStatus? former, Moment now)
     {
         if (record.Outcome is not null)
@@ -82,7 +81,7 @@ internal static class CatchUp
         worker.Checkpoint = attempt > 1 ? record.Checkpoints.Find(checkpoint => checkpoint.Worker == worker.Id)?.Hash : null;
     }
 
-    // A device has joined after the copy. It joins again under another name, so that no name is given twice.
+    // An agent joined the job after the copy was made. Its worker gets a new name when it joins again, so that no name is used twice.
     private static void Reserve(JobRecord record, string id)
     {
         var at = id.LastIndexOf('_');

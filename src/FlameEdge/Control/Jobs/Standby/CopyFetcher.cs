@@ -6,7 +6,9 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs.Standby;
 
-/// <summary>A standby's side of the copies: it fetches each list of the active controller, and publishes which one it has.</summary>
+/// <summary>
+/// Copies the active controller's state to a standby. It fetches each state list, and publishes which one the standby has.
+/// </summary>
 internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend, StateCopy copy)
 {
     private static readonly TimeSpan s_afterFailure = TimeSpan.FromSeconds(5);
@@ -20,7 +22,7 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
     /// <summary>The controller whose state the folder has; null if this run has copied none.</summary>
     public string? Source => _source;
 
-    /// <summary>Takes the hash of the list that the active controller offers.</summary>
+    /// <summary>Sets the hash of the state list that the active controller offers.</summary>
     public void Want(string? hash)
     {
         if (hash != _wanted)
@@ -30,7 +32,7 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
         }
     }
 
-    /// <summary>Publishes the standby's birth.</summary>
+    /// <summary>Publishes the standby's birth message.</summary>
     public Task AnnounceAsync(CancellationToken cancellationToken)
     {
         var json = FleetJson.Write(parts.Birth() with { Standby = true, Copy = _held }, FleetJson.Default.ControllerBirth);

@@ -6,7 +6,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Standby;
 
-/// <summary>The active controller's side of the copies: it lists its state, and keeps the listed parts until they are fetched.</summary>
+/// <summary>
+/// Serves the active controller's state to standbys. It lists the state, and keeps the listed parts until they are fetched.
+/// </summary>
 internal sealed class CopyServer(ControllerParts parts, IChannelBackend backend) : IAsyncDisposable
 {
     // A standby may still fetch from an earlier list.
@@ -57,8 +59,7 @@ internal sealed class CopyServer(ControllerParts parts, IChannelBackend backend)
 
     /// <summary>Makes a new list if a standby is ready for one.</summary>
     /// <param name="isUrgent">True if an answer waits for the list.</param>
-    /// <param name="effects">Gets the time of the next list.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="effects">Receives the time at which the next list is due.</param>
     public async Task OfferAsync(bool isUrgent, Effects effects, CancellationToken cancellationToken)
     {
         var now = parts.Inbox.Now.Own;

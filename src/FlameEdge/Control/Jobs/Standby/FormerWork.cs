@@ -20,7 +20,7 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
     /// <summary>Number of jobs that agents work on without a record here.</summary>
     public int UnknownCount => _unknown.Count;
 
-    /// <summary>Takes the state of a job that another controller has published.</summary>
+    /// <summary>Records a job status that another controller has published.</summary>
     public void Take(string job, JobStatus status)
     {
         if (status.Controller != controller && (_states.Count < MaxStates || _states.ContainsKey((job, status.Controller))))
@@ -41,7 +41,8 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
         foreach (var agent in _overwritten.Where(agent => agent.SentTask is not null && core.Fleet.Find(agent.Name) == agent))
         {
             var topic = BulletinTopic.OfFleet(new AgentId(agent.Name), BulletinKind.Task);
-            effects.Notices.Add((topic, FleetJson.Write(agent.SentTask!, FleetJson.Default.AgentTask))); // It was checked above.
+            // The loop takes only agents to which a task was sent.
+            effects.Notices.Add((topic, FleetJson.Write(agent.SentTask!, FleetJson.Default.AgentTask)));
         }
 
         _overwritten.Clear();

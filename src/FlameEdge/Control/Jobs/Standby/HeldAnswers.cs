@@ -27,7 +27,9 @@ internal sealed class HeldAnswers(ControllerCore core, string controller)
     public void Hold(string job, long number, TimeSpan now) =>
         _held[job] = new(number, _held.GetValueOrDefault(job)?.Until ?? now + Patience) { Json = _held.GetValueOrDefault(job)?.Json };
 
-    /// <summary>Takes the states of held jobs out of the messages, and adds those that have waited enough.</summary>
+    /// <summary>
+    /// Removes the states of held jobs from the messages to publish. Adds them again once the request is copied or the timeout expires.
+    /// </summary>
     public void Sort(Effects effects, long copied, TimeSpan now)
     {
         foreach (var (job, held) in _held.ToList())

@@ -8,7 +8,7 @@ internal sealed class SeenControllers(ControllerOptions options)
     /// <summary>The time between two echoes of a standby. The active controller answers each.</summary>
     public static readonly TimeSpan Beat = TimeSpan.FromSeconds(2);
 
-    /// <summary>A controller without an echo for this long is away.</summary>
+    /// <summary>A controller counts as offline after this time without an echo.</summary>
     public static readonly TimeSpan Silence = TimeSpan.FromSeconds(10);
 
     private const int MaxControllers = 64;
@@ -34,7 +34,7 @@ internal sealed class SeenControllers(ControllerOptions options)
     /// <summary>True if a standby waits for an echo.</summary>
     public bool OwesEcho { get; set; }
 
-    /// <summary>Takes a birth whose sender was checked.</summary>
+    /// <summary>Records a birth message whose sender has been checked.</summary>
     public void Take(ControllerBirth birth, TimeSpan now)
     {
         var known = _births.GetValueOrDefault(birth.Controller);
@@ -51,7 +51,7 @@ internal sealed class SeenControllers(ControllerOptions options)
         }
     }
 
-    /// <summary>Takes the echo of a controller, also of this one.</summary>
+    /// <summary>Records an echo of any controller, including this one.</summary>
     public void TakeEcho(string name, TimeSpan now)
     {
         if (name == options.Name)

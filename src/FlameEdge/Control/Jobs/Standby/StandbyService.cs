@@ -4,7 +4,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Standby;
 
-/// <summary>What the active controller does for standbys after each review. Without one it sends nothing.</summary>
+/// <summary>Serves the standbys of the active controller after each review. Without a standby, it sends nothing.</summary>
 internal sealed class StandbyService(ControllerParts parts, IChannelBackend channels) : IAsyncDisposable
 {
     private readonly HeldAnswers _answers = new(parts.Core, parts.Options.Name);
@@ -17,7 +17,9 @@ internal sealed class StandbyService(ControllerParts parts, IChannelBackend chan
     /// <summary>Notes the last request of each stored job, so that only later ones wait for a copy.</summary>
     public void Begin() => _answers.TakeRequested();
 
-    /// <summary>Offers what a review has stored, and changes its messages. Call it before they are published.</summary>
+    /// <summary>
+    /// Offers the state that a review has stored to standbys, and adjusts the review's messages. Call it before they are published.
+    /// </summary>
     public async Task FollowAsync(Effects effects, CancellationToken cancellationToken)
     {
         Copies.Note(effects.Changes);

@@ -43,7 +43,7 @@ internal sealed class StandbyWait
         _parts.Log.LogTakesOver(_parts.Options.Name, why);
     }
 
-    // True to take over, and false when another run of a controller is active.
+    // Returns true if this standby must take over, and false once another run of a controller is active.
     private async Task<bool> FollowAsync(ControllerBirth? active, CancellationToken cancellationToken)
     {
         await using var copying = new TaskGroup(_parts.Inbox.Fail, cancellationToken);

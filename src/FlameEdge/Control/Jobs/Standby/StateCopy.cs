@@ -5,7 +5,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Control.Jobs.Standby;
 
-/// <summary>The state folder of a standby. It changes from one whole list of the active controller to the next.</summary>
+/// <summary>The state folder of a standby. It always holds one complete state list of the active controller.</summary>
 internal sealed class StateCopy(IStateStore state)
 {
     private readonly IBlobStore _blobs = state.BlobsOf(ContentEndpoint.Controller);
@@ -18,7 +18,7 @@ internal sealed class StateCopy(IStateStore state)
     /// <summary>The epoch with which the state was written; 0 for an empty folder.</summary>
     public long Epoch => Interlocked.Read(ref _epoch);
 
-    /// <summary>Reads what the folder has.</summary>
+    /// <summary>Reads the state that is stored in the folder.</summary>
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
         var self = await state.ReadAsync(ControllerCore.Self, ControllerCore.Self, cancellationToken);
@@ -32,8 +32,8 @@ internal sealed class StateCopy(IStateStore state)
         );
     }
 
-    /// <summary>Fetches what the folder lacks of a list, then replaces the state in one commit.</summary>
-    /// <exception cref="FlameEdgeException">A part did not come, or the list must not replace the state.</exception>
+    /// <summary>Fetches the parts of a list that the folder lacks, then replaces the state in one commit.</summary>
+    /// <exception cref="FlameEdgeException">A part was not received, or the list must not replace the state.</exception>
     public async Task ReplaceAsync(StateList list, Func<string, Task<byte[]>> fetch, CancellationToken cancellationToken)
     {
         RequireNewer(list);

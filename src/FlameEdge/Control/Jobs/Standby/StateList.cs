@@ -2,11 +2,11 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Standby;
 
-/// <summary>All that a controller has stored at one moment, each part by its SHA-256.</summary>
+/// <summary>Lists the stored state of a controller at one moment, each part by its SHA-256.</summary>
 /// <param name="Epoch">The controller's epoch.</param>
 /// <param name="Number">Counts the lists of this epoch.</param>
 /// <param name="Origin">The name that this state keeps through all its copies.</param>
-/// <param name="Self">What the controller remembers of itself.</param>
+/// <param name="Self">The controller's own stored state.</param>
 /// <param name="Jobs">The records, by job.</param>
 /// <param name="Content">Files, documents, checkpoints and models.</param>
 internal sealed record StateList(
@@ -20,7 +20,7 @@ internal sealed record StateList(
 {
     private const int HashDigits = 64;
 
-    /// <summary>Reads a list; null if it is none.</summary>
+    /// <summary>Reads a list. Returns null if the JSON is not a valid list.</summary>
     public static StateList? Read(byte[] json) =>
         Fleet.FleetJson.ReadStored(json, ControllerJson.Default.StateList) is { Jobs: not null, Content: not null } list
         && list.Jobs.Keys.All(SafeName.IsSafe)

@@ -11,7 +11,7 @@ namespace FlameEdge.Control.Jobs.Storing;
 /// <param name="isSame">True if two items are stored alike.</param>
 internal sealed class PagedList<T>(JsonTypeInfo<List<T>> json, Func<T, string> nameOf, Func<T, T> copy, Func<T, T, bool> isSame)
 {
-    // About 70 kB of workers: one write costs little more than its fsync.
+    // A page of workers has about 70 kB, so writing it costs little more than its fsync.
     private const int PageSize = 256;
     private Dictionary<string, Page> _pages = new(StringComparer.Ordinal);
 
@@ -33,7 +33,7 @@ internal sealed class PagedList<T>(JsonTypeInfo<List<T>> json, Func<T, string> n
         return hashes;
     }
 
-    // It cuts where the stored pages begin, and divides a part that has grown too long evenly.
+    // Cuts the list where the stored pages begin, and evenly divides any part that has grown too long.
     private IEnumerable<List<T>> Cut(List<T> items)
     {
         var start = 0;

@@ -10,7 +10,7 @@ namespace FlameEdge.Control.Jobs.Storing;
 /// <remarks>Content is written before the record and deleted after it, so a kill leaves the old or the new record whole.</remarks>
 internal sealed class StoredJob
 {
-    // The record changes with every round, and a text that lists thousands of datasets does not.
+    // A longer text is stored separately. The record changes with every round, but a text that lists thousands of datasets does not.
     private const int LongestText = 64 << 10;
     private static readonly JsonElement s_noText = JsonElement.Parse("{}");
 

@@ -1,6 +1,6 @@
 namespace FlameEdge.Data.Csv.Times;
 
-/// <summary>How a date such as 03/04/05 is read.</summary>
+/// <summary>The order of day, month and year in a date such as 03/04/05.</summary>
 internal enum DateOrder
 {
     /// <summary>Month, day, year. This also reads dates that begin with a year of four digits.</summary>

@@ -9,7 +9,9 @@ internal sealed class OtherSeries
     private readonly List<(ChosenSeries Chosen, TextColumn Column, bool[] Matching)> _conditions = [];
     private readonly bool _isOtherThroughout;
 
-    /// <summary>Binds the model's choice to a file. A file without the column has no such rows.</summary>
+    /// <summary>
+    /// Compares a file with the series that the model learned from. A file without the series column has no rows of other series.
+    /// </summary>
     /// <remarks>
     /// If no row belongs to the chosen series, all rows are predicted, because the user wants to apply the model to another series.
     /// </remarks>

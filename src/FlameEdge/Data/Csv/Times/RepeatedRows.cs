@@ -7,7 +7,7 @@ namespace FlameEdge.Data.Csv.Times;
 /// <summary>Finds rows that are equal to an earlier one in all columns, as in exports that overlap.</summary>
 internal static class RepeatedRows
 {
-    /// <summary>For each such row the first one that it repeats.</summary>
+    /// <summary>Maps each repeated row to the first row that it repeats.</summary>
     /// <remarks>The table keeps only some columns. So the file is read again, but only if rows agree in time and label.</remarks>
     public static Dictionary<int, int> Of(TimedRows rows, IEnumerable<int[]> series)
     {

@@ -8,15 +8,17 @@ namespace FlameEdge.Data.Csv.Times;
 /// <param name="Values">Its first different texts.</param>
 internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
 {
-    /// <summary>Pairs of rows that <see cref="Between"/> needs at most.</summary>
+    /// <summary>The maximum number of row pairs that <see cref="Between"/> needs.</summary>
     public const int PairsLookedAt = 2000;
 
-    // Enough for several turns of some hundred tags.
+    // Enough rows to see each of a few hundred series several times.
     private const int RowsLookedAt = 2048;
 
     private const int ValuesShown = 3;
 
-    /// <summary>The column with few values that differs in nearly all of some pairs of rows; null if there is none.</summary>
+    /// <summary>
+    /// Finds a column with few distinct values that differs within nearly all given pairs of rows; null if there is none.
+    /// </summary>
     public static SeriesColumn? Between(TimedRows rows, IReadOnlyList<(int First, int Second)> pairs)
     {
         var cells = rows.Table.CellsOf(pairs.SelectMany(static pair => new[] { pair.First, pair.Second })).ToDictionary();
@@ -56,7 +58,7 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
     /// <param name="rows">The file.</param>
     /// <param name="series">Some of its rows, in the file's order.</param>
     /// <param name="column">The column of the condition.</param>
-    /// <param name="text">What it must hold.</param>
+    /// <param name="text">The text that the condition requires.</param>
     public static bool IsChosenBy(TimedRows rows, int[] series, TextColumn column, string text)
     {
         var matching = column.Matching(text);
@@ -75,7 +77,7 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         int Changes(int[] order) => order.Zip(order.Skip(1)).Count(pair => Matches(pair.First) != Matches(pair.Second));
     }
 
-    /// <summary>What to write in a job, or what to do with a file to predict.</summary>
+    /// <summary>Advice on how to choose a series in a job, or on how to prepare a file for prediction.</summary>
     public DataText Advice(bool isPredicted)
     {
         DataText name = $"Column '{FaultText.Short(Name):shown}' tells the series apart.";

@@ -5,7 +5,7 @@ internal static class SeriesTurns
 {
     private const int FewestTurns = 10;
 
-    // A value is four times nearer to the last one of its own series than to the row before it.
+    // Values indicate separate series if they are four times nearer to the previous value of their own series than to the previous row.
     private const int Nearer = 4;
 
     // A logger writes its sensors within a tenth of its period.
@@ -26,7 +26,7 @@ internal static class SeriesTurns
     /// <summary>True if the values or the times of some rows show several series.</summary>
     /// <param name="rows">The file.</param>
     /// <param name="order">Some of its rows in the order of their times, each with the number of its supposed series.</param>
-    /// <param name="counts">The series to look at.</param>
+    /// <param name="counts">Returns true for the series to examine.</param>
     public static bool AreIn(TimedRows rows, (int Row, int Series)[] order, Func<int, bool> counts) =>
         HaveOwnLevels(rows, order, counts) || AreWrittenTogether(rows.Times, order, counts);
 

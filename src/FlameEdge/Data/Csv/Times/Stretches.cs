@@ -7,14 +7,15 @@ namespace FlameEdge.Data.Csv.Times;
 /// </remarks>
 internal sealed class Stretches
 {
-    // Summer time ends with one hour twice, in a few places with two.
+    // At the end of summer time, one hour repeats; in a few places, two hours do.
     private const double LongestDoubled = 2 * 3600;
 
-    // Fewer rows among earlier ones are late rows. Without a steady rate, late rows leave no gap that would show it.
+    // Fewer rows than this among earlier times count as late rows. Without a steady rate the limit is higher, because late rows then leave
+    // no visible gap.
     private const int FewestRepeating = 3,
         FewestRepeatingUnsteady = 8;
 
-    // In a shuffled file every second step goes back. In a short one it may be far fewer by chance, but its rate is never steady.
+    // In a shuffled file, half of the steps go back. A short shuffled file may have far fewer by chance, but its rate is never steady.
     private const double ShuffledShare = 0.4,
         ShuffledShareUnsteady = 0.25;
 
@@ -112,7 +113,7 @@ internal sealed class Stretches
         return steps;
     }
 
-    /// <summary>True if most of some sorted steps, at least one, are near the usual one.</summary>
+    /// <summary>True if most steps are near the median step. The list must be sorted and not empty.</summary>
     public static bool AreSteady(List<double> steps)
     {
         var usual = steps[steps.Count / 2];
@@ -150,7 +151,7 @@ internal sealed class Stretches
         _seen.Add(times);
     }
 
-    // At a steady rate: the times that have a row nearby. Else: the first time in each gap between two rows.
+    // At a steady rate, returns the times that are close to an earlier row. Otherwise returns the first time in each gap between two rows.
     private List<double> Repeating(double[] times)
     {
         List<double> repeating = [];

@@ -7,8 +7,10 @@ internal static class TimeColumn
 {
     private const int RowsLookedAt = 20;
 
-    /// <summary>The only such column, and whether <see cref="Models.Description.DataRules.Former"/> would miss it.</summary>
-    /// <exception cref="DatasetException">There is none, or there are several.</exception>
+    /// <summary>
+    /// Returns the only column with time stamps, and whether <see cref="Models.Description.DataRules.Former"/> would miss it.
+    /// </summary>
+    /// <exception cref="DatasetException">No column has time stamps, or several do.</exception>
     public static (string Name, bool DependsOnRules) Find(CsvTable table)
     {
         NumberColumn[] columns = [.. table.Columns.Where(static name => name.Length > 0).Select(table.Numbers).OfType<NumberColumn>()];
@@ -61,7 +63,7 @@ internal static class TimeColumn
         var values = column.Values.ToArray();
         if (TimeNumbers.OfStamps(values) is not { } times)
         {
-            // A counter can look like the days of a spreadsheet, so these need a name.
+            // A counter can look like the day numbers of a spreadsheet, so such a column must also have a name like "time".
             return ColumnUse.HasTimeName(column) && TimeNumbers.Of(values) != values;
         }
 

@@ -21,10 +21,10 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     /// <summary>Rows whose time occurs again with other values. They have no partner and are never a partner.</summary>
     public HashSet<int> Doubled { get; init; } = [];
 
-    /// <summary>Rows without a value, which the search for a partner passes over.</summary>
+    /// <summary>Rows without a value, which the search for a partner skips.</summary>
     public HashSet<int> Passed { get; init; } = [];
 
-    /// <summary>For each row that repeats an earlier one in all columns, that row.</summary>
+    /// <summary>Maps each row that repeats an earlier row in all columns to that earlier row.</summary>
     public Dictionary<int, int> Twins { get; init; } = [];
 
     /// <summary>The first line whose time is before that of the row above it; null if there is none.</summary>
@@ -33,7 +33,7 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     /// <summary>The columns that identify the series of a row.</summary>
     public IReadOnlyList<string> Series { get; init; } = [];
 
-    /// <summary>Those of them in which <c>rows.where</c> chooses one series.</summary>
+    /// <summary>The series columns in which <c>rows.where</c> chooses one series.</summary>
     public IReadOnlyList<string> Chosen { get; init; } = [];
 
     /// <summary>Warnings, one line each.</summary>
@@ -42,16 +42,16 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     /// <summary>True if <see cref="Models.Description.DataRules.Former"/> may find other partners.</summary>
     public bool DependsOnRules { get; init; }
 
-    /// <summary>Roughly the memory this holds.</summary>
+    /// <summary>The approximate memory in bytes.</summary>
     public long Bytes => (Times.Length * 12L) + ((Doubled.Count + Passed.Count + Twins.Count) * 24L);
 
     /// <summary>True if the rows are close enough in time to find a partner at this offset.</summary>
     public bool CanShift(TimeSpan offset) => Hold is not null || Math.Abs(offset.TotalSeconds) > Tolerance;
 
-    /// <summary>For each row its partner: the row whose value counts at its time plus an offset; -1 where there is none.</summary>
+    /// <summary>Finds each row's partner, the row whose value applies at the row's time plus an offset; -1 if there is none.</summary>
     /// <param name="offset">Above zero for later rows.</param>
-    /// <param name="isFit">Which rows may be found; null for all.</param>
-    /// <exception cref="DatasetException">The rows lie too far apart for it.</exception>
+    /// <param name="isFit">Returns true for rows that may be partners; null for all rows.</param>
+    /// <exception cref="DatasetException">The rows are too far apart for this offset.</exception>
     public int[] Shifted(TimeSpan offset, Func<int, bool>? isFit = null)
     {
         if (!CanShift(offset))
@@ -131,7 +131,7 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
         }
     }
 
-    // The last row that is not later. Nothing is known of the time after the last row that may be found.
+    // The partner is the last row at or before the wanted time. No value is known after the last row that may be a partner.
     private void FindHeld(int[] stretch, double offset, double hold, Func<int, bool> isFit, int[] found)
     {
         var filled = Array.FindAll(stretch, row => !Passed.Contains(row));

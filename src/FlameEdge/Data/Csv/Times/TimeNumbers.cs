@@ -1,6 +1,9 @@
 namespace FlameEdge.Data.Csv.Times;
 
-/// <summary>Times that are written as one number. Most cells of the column decide on the form, so a wrong one spoils no other.</summary>
+/// <summary>
+/// Reads times that are written as one number. The majority of a column's cells decides the format, so a wrong cell does not affect the
+/// others.
+/// </summary>
 internal static class TimeNumbers
 {
     // Seconds since 1970 of the years 2000 to 2100, and days of a spreadsheet from 1970 to 2100.
@@ -9,7 +12,7 @@ internal static class TimeNumbers
         FirstDay = 25_569,
         LastDay = 73_050;
 
-    // A spreadsheet writes a day of its first year where it has no date.
+    // A spreadsheet writes a day of its first year for a missing date.
     private const double LastWrongDay = 366;
 
     private static readonly double[] s_units = [1, 1e3, 1e6, 1e9];
@@ -17,7 +20,7 @@ internal static class TimeNumbers
     // The factors that extend yyyyMMdd, yyyyMMddHH, yyyyMMddHHmm and yyyyMMddHHmmss to the longest form.
     private static readonly double[] s_lacking = [1e6, 1e4, 1e2, 1];
 
-    /// <summary>The seconds of each number. Numbers of no known form are seconds already.</summary>
+    /// <summary>Converts each number to seconds. Numbers of no known format are taken as seconds.</summary>
     public static double[] Of(double[] values) => OfStamps(values) ?? OfDays(values, LastWrongDay);
 
     /// <summary>The seconds of dates such as 2026020213, and of times since 1970; null for other numbers.</summary>
@@ -36,7 +39,7 @@ internal static class TimeNumbers
             return null;
         }
 
-        // A logger may change its unit. A time before 2000 does not show one.
+        // A logger may change its unit. A time before 2000 does not reveal its unit, so it gets the first unit found.
         var usual = values.Select(UnitOf).First(static unit => unit > 0);
         return Array.ConvertAll(values, value => value / (UnitOf(value) is > 0 and var unit ? unit : usual));
     }
@@ -87,7 +90,7 @@ internal static class TimeNumbers
 
     private static bool IsDay(double value) => value is >= FirstDay and <= LastDay;
 
-    // 0 for a number that is no time since 1970.
+    // Returns the units per second of a time since 1970, or 0 if the number is not such a time.
     private static double UnitOf(double value)
     {
         foreach (var unit in s_units)

@@ -3,12 +3,11 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>Puts the series of a file in the order of their times, and finds the rows that 'ahead' and 'lags' cannot use.</summary>
-/// <param name="rows">The file.</param>
-/// <param name="holds">True if a value counts until the next one. Of two values with one time, the second then counts.</param>
+/// <param name="holds">True if a value applies until the next one. If two values have the same time, the second then applies.</param>
 /// <param name="isPredicted">True for a file to predict, false for one to learn from.</param>
 internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
 {
-    // Rows at both sides of a step back that show which column changes there.
+    // The number of rows on each side of a step back that are compared to find the column that changes there.
     private const int RowsAtStep = 8;
 
     private readonly List<(int First, int Second)> _pairs = [];
@@ -17,7 +16,7 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
     /// <summary>The rows of each stretch, in the order of their times.</summary>
     public List<int[]> All { get; } = [];
 
-    /// <summary>For each row that repeats an earlier one in all columns, that row. Such rows are in no stretch.</summary>
+    /// <summary>Maps each row that repeats an earlier row in all columns to that earlier row. Repeated rows are in no stretch.</summary>
     public Dictionary<int, int> Twins { get; } = [];
 
     /// <summary>Rows of a time that occurs again with other values.</summary>
@@ -26,14 +25,14 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
     /// <summary>Rows that have no value, and for which another row is used.</summary>
     public HashSet<int> Passed { get; } = [];
 
-    /// <summary>For each place in the file that gets another row, that row. A series keeps the places that it has.</summary>
+    /// <summary>Maps each position whose row changes to its new row. A series keeps the same set of positions in the file.</summary>
     public Dictionary<int, int> Moved { get; } = [];
 
     /// <summary>Warnings, one line each.</summary>
     public List<DataText> Notes { get; } = [];
 
     /// <summary>Orders all series of the file.</summary>
-    /// <exception cref="DatasetException">The maximum number of rows of a series share their time with a row of other values.</exception>
+    /// <exception cref="DatasetException">Most rows of a series have the same time as a row with other values.</exception>
     public void Add(List<int[]> series)
     {
         var rising = series.ToLookup(rows.AreRising);
@@ -53,7 +52,7 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
         var stretches = Stretches.Of(rows, kept);
         if (stretches.All.Count > 1 && kept.Length < series.Length)
         {
-            // Two series may agree in a row by chance. Only a row that follows its twin repeats it.
+            // Two series may have an equal row by chance. So a row counts as repeated only if it directly follows an equal row.
             kept = [.. series.Where((row, at) => at == 0 || FirstOf(row) != FirstOf(series[at - 1]))];
             stretches = Stretches.Of(rows, kept);
         }

@@ -4,7 +4,7 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv.Times;
 
-/// <summary>When the rows of a file were measured, in seconds from a moment that all of them share.</summary>
+/// <summary>The times at which the rows of a file were measured, in seconds from a common origin.</summary>
 /// <param name="Seconds">The time of each row, NaN if it has none.</param>
 /// <param name="DependsOnRules">True if <see cref="DataRules.Former"/> may give other times.</param>
 internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
@@ -21,7 +21,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         select date + time,
     ];
 
-    /// <summary>How dates that are texts were read.</summary>
+    /// <summary>The order of day, month and year with which text dates were read.</summary>
     public DateOrder Order { get; init; }
 
     /// <summary>True if the texts are ranges, of which the start counts.</summary>
@@ -29,7 +29,9 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
 
     /// <summary>Reads the times.</summary>
     /// <param name="table">The file; its columns were kept as numbers and as texts.</param>
-    /// <param name="columns">One with time stamps, a date and a time of day, or year, month and so on down to the second.</param>
+    /// <param name="columns">
+    /// One column with time stamps; or a date and a time of day; or year, month and so on, down to the second.
+    /// </param>
     /// <exception cref="DatasetException">A column is missing or holds no times.</exception>
     public static TimeStamps Of(CsvTable table, IReadOnlyList<string> columns)
     {
@@ -45,7 +47,8 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     }
 
     /// <summary>
-    /// Reads the texts of other rows of the same file in the same way. Few rows alone may fit another order of day and month.
+    /// Reads the times of further rows of the same file with the same date order. A few rows alone might fit another order of day and
+    /// month.
     /// </summary>
     public double[] OfMore(CsvTable table, IReadOnlyList<string> columns)
     {
@@ -53,7 +56,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         return [.. Enumerable.Range(0, table.Count).Select(row => SecondsOf(TextOf(texts, row), Order))];
     }
 
-    /// <summary>The time of a text of this file, if its date has this order; NaN if it is no time.</summary>
+    /// <summary>Converts a text of this file to seconds, using the given date order. Returns NaN if the text is not a time.</summary>
     public double SecondsOf(string text, DateOrder order)
     {
         var (plain, more) = TimeTexts.Plain(text, AreRanges);
@@ -96,7 +99,8 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
 
     private static TimeStamps OfTexts(CsvTable table, IReadOnlyList<string> columns)
     {
-        TextColumn[] texts = [.. columns.Select(column => table.Texts(column)!)]; // Of has looked for them.
+        // The method Of has checked that the table has these columns.
+        TextColumn[] texts = [.. columns.Select(column => table.Texts(column)!)];
         var isRange = TimeTexts.AreRanges(Enumerable.Range(0, table.Count).Select(row => TextOf(texts, row)).Distinct());
         var known = new Dictionary<string, (double Month, double Day, double Year)>(StringComparer.Ordinal);
         var monthFirst = new double[table.Count];

@@ -6,10 +6,10 @@ namespace FlameEdge.Data.Csv.Times;
 /// <summary>Rewrites forms of time that .NET does not read: a range, a zone's name, <c>24:00</c>, and dates without separators.</summary>
 internal static partial class TimeTexts
 {
-    // No time is longer, and the patterns stay quick.
+    // No time text is longer, and the limit keeps the regular expressions fast.
     private const int LongestText = 100;
 
-    // Capitals behind fewer characters are a month, as in "2026 FEB".
+    // Capital letters after fewer characters than this are a month and not a zone, as in "2026 FEB".
     private const int ShortestDate = 8;
 
     // Offsets change twice a year. The ends of ranges change in each row.
@@ -76,7 +76,7 @@ internal static partial class TimeTexts
             .DistinctBy(static end => end.Value, StringComparer.Ordinal)
             .Count() > MaxOffsets;
 
-    /// <summary>A text that .NET reads, and the seconds to add to its time.</summary>
+    /// <summary>Returns a text that .NET can parse, and the seconds to add to the parsed time.</summary>
     /// <param name="text">A cell.</param>
     /// <param name="isRange">The result of <see cref="AreRanges"/> for its column.</param>
     public static (string Text, double Seconds) Plain(string text, bool isRange)

@@ -4,18 +4,20 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv.Times;
 
-/// <summary>A file as 'ahead' and 'lags' need it.</summary>
-/// <param name="Ordered">The rows with each series in the order of its times, and without twins; null if the file is so already.</param>
-/// <param name="Line">These rows in time.</param>
+/// <summary>A file in the order of its times, as 'ahead' and 'lags' need it.</summary>
+/// <param name="Ordered">
+/// The table with each series sorted by time and without repeated rows; null if the file already has this form.
+/// </param>
+/// <param name="Line">The time line of the ordered rows.</param>
 internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
 {
-    /// <summary>What to do if many rows find no partner.</summary>
+    /// <summary>The advice for a file in which many rows have no partner.</summary>
     public const string HoldAdvice = "If the file has a row only when the value changes, add 'hold' to the dataset, such as hold: 12h";
 
-    /// <summary>Roughly the memory this holds.</summary>
+    /// <summary>The approximate memory in bytes.</summary>
     public long Bytes => (Ordered?.Bytes ?? 0) + Line.Bytes;
 
-    /// <summary>A file to learn from.</summary>
+    /// <summary>Sorts a training file by time, and builds its time line.</summary>
     /// <param name="source">Names times and labels.</param>
     /// <param name="table">One of its files.</param>
     /// <param name="partColumn">The column that names the device; null if the file has one device.</param>
@@ -56,11 +58,10 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
         return new(table.Reordered(order), line.Reordered(order));
     }
 
-    /// <summary>A file to predict. Its rows keep their places.</summary>
-    /// <param name="description">What the model has learned from.</param>
+    /// <summary>Builds the time line of a file for prediction. Its rows keep their order.</summary>
+    /// <param name="description">The data that the model has learned from.</param>
     /// <param name="time">The columns with the time of each row.</param>
-    /// <param name="table">The file.</param>
-    /// <param name="others">Its rows that are not predicted.</param>
+    /// <param name="others">The file's rows that are not predicted.</param>
     /// <exception cref="DatasetException">The columns hold no times, or the file mixes several series.</exception>
     public static TimeLine Of(DataDescription description, IReadOnlyList<string> time, CsvTable table, OtherSeries others)
     {
@@ -85,7 +86,7 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
         return new(table, stamps.Seconds, [.. values], [.. time, .. labels, .. parts]);
     }
 
-    // Rows that fail another condition stay: their values were known when the later rows were measured.
+    // Rows that fail a condition which chooses no series are kept, because their values were known when the later rows were measured.
     private static List<string> ChooseSeries(SourceSpec source, TimedRows rows, List<int[]> series)
     {
         List<string> chosen = [];

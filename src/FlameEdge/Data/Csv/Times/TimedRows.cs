@@ -13,7 +13,7 @@ internal sealed record TimedRows(CsvTable Table, double[] Times, NumberValues[] 
     /// <summary>True if two rows have the same value of each label.</summary>
     public bool AreAlike(int row, int other) => Array.TrueForAll(Labels, values => values[row].Equals(values[other]));
 
-    /// <summary>True if each of some rows is later than the one before it.</summary>
+    /// <summary>True if each of the given rows is later than the one before it.</summary>
     public bool AreRising(int[] rows)
     {
         for (var at = 1; at < rows.Length; at++)
@@ -27,10 +27,10 @@ internal sealed record TimedRows(CsvTable Table, double[] Times, NumberValues[] 
         return true;
     }
 
-    /// <summary>Some rows in the order of their times. Rows of one time keep their order.</summary>
+    /// <summary>Sorts rows by time. Rows with the same time keep their order.</summary>
     public int[] Sorted(IEnumerable<int> rows) => [.. rows.OrderBy(row => Times[row])];
 
-    /// <summary>Among sorted rows, each group of two or more that have one time.</summary>
+    /// <summary>Finds the groups of two or more sorted rows that have the same time.</summary>
     public IEnumerable<int[]> EqualTimes(int[] sorted)
     {
         for (var (start, end) = (0, 1); end <= sorted.Length; end++)
@@ -49,7 +49,7 @@ internal sealed record TimedRows(CsvTable Table, double[] Times, NumberValues[] 
         }
     }
 
-    /// <summary>The rows that have a time, in the file's order: a list for each combination of texts in some columns.</summary>
+    /// <summary>Groups the rows that have a time by their texts in the given columns. Each group keeps the file's order.</summary>
     public List<int[]> SeriesBy(IEnumerable<TextColumn> columns)
     {
         List<int[]> series =

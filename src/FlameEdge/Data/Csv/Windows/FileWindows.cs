@@ -15,12 +15,11 @@ internal sealed class FileWindows
     // The places, with those of one series next to each other; null if there is one series.
     private readonly int[]? _order;
 
-    // Where each window starts in this order.
+    // The start of each window, as an index into the order above.
     private readonly List<int> _starts = [];
 
-    /// <summary>Cuts rows.</summary>
-    /// <param name="table">The file.</param>
-    /// <param name="rows">Its rows that count, ascending.</param>
+    /// <summary>Cuts rows into windows.</summary>
+    /// <param name="rows">The file's rows to use, in ascending order.</param>
     /// <param name="window">Length and step.</param>
     /// <param name="series">The column that distinguishes several signals, whose rows may be mixed; null for one signal.</param>
     /// <param name="follows">True if the row at the second place continues the one at the first.</param>
@@ -41,7 +40,6 @@ internal sealed class FileWindows
         }
     }
 
-    /// <summary>The file.</summary>
     public CsvTable Table { get; }
 
     /// <summary>Number of windows.</summary>
@@ -50,7 +48,7 @@ internal sealed class FileWindows
     /// <summary>The most rows that follow each other without a break.</summary>
     public int LongestStretch { get; private set; }
 
-    /// <summary>Roughly the memory this holds, without the file.</summary>
+    /// <summary>The approximate memory in bytes, without the file's table.</summary>
     public long Bytes => sizeof(int) * ((long)_rows.Length + (_order?.Length ?? 0) + _starts.Capacity);
 
     /// <summary>A line with the number of rows that are in no window; null if there are none.</summary>
@@ -69,7 +67,7 @@ internal sealed class FileWindows
                 + $"A new class, file or part starts a new window. {remedy:shown}"
         );
 
-    /// <summary>Where a window starts. Two windows share rows if their starts are less than a window apart.</summary>
+    /// <summary>The start of a window. Two windows share rows if their starts are less than a window apart.</summary>
     public int StartOf(int window) => _starts[window];
 
     /// <summary>The place of a window's last row.</summary>

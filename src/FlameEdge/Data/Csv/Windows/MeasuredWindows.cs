@@ -13,10 +13,9 @@ internal sealed class MeasuredWindows
     private readonly NumberValues?[] _columns;
     private readonly int[] _order;
 
-    /// <summary>Cuts a file as a job does.</summary>
-    /// <param name="table">The file.</param>
-    /// <param name="model">What the model takes.</param>
-    /// <param name="description">The data that it was learned from.</param>
+    /// <summary>Cuts a file into windows in the same way as a job does.</summary>
+    /// <param name="model">The windows that the model takes.</param>
+    /// <param name="description">The data that the model was learned from.</param>
     /// <param name="labels">The file's classes; null if it has none.</param>
     /// <exception cref="DatasetException">The file has rows, but no window.</exception>
     public MeasuredWindows(CsvTable table, ModelWindow model, DataDescription description, FileLabels? labels)

@@ -4,11 +4,11 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv.Windows;
 
-/// <summary>How a file of raw samples is cut for a model that has learned from windows, of files or of telemetry.</summary>
+/// <summary>Describes how to cut a file of raw samples for a model that has learned from windows of files or of telemetry.</summary>
 /// <param name="Window">Length and step.</param>
 /// <param name="Columns">The columns that are cut.</param>
-/// <param name="Recipe">What is made of each.</param>
-/// <param name="Places">Where each input of the model is among the values of a window.</param>
+/// <param name="Recipe">The features that are computed for each column.</param>
+/// <param name="Places">The index of each model input among the values of a window.</param>
 internal sealed record ModelWindow(WindowSpec Window, IReadOnlyList<string> Columns, WindowRecipe Recipe, int[] Places)
 {
     /// <summary>Derives the window from the names of the model's inputs; null if some inputs need more than one window.</summary>

@@ -4,7 +4,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv.Windows;
 
-/// <summary>The windows of all files of a source, with their values. They are computed once: that costs more than reading.</summary>
+/// <summary>
+/// The windows of all files of a source, with their values. They are computed only once, because that costs more than reading the files.
+/// </summary>
 /// <remarks>Immutable; safe for many readers.</remarks>
 internal sealed class SourceWindows
 {
@@ -16,9 +18,7 @@ internal sealed class SourceWindows
     private readonly List<DataText> _warnings = [];
     private readonly float[] _values;
 
-    /// <summary>Cuts the rows.</summary>
-    /// <param name="source">What was read.</param>
-    /// <param name="window">Its window.</param>
+    /// <summary>Cuts the rows into windows.</summary>
     /// <param name="rows">The samples.</param>
     /// <param name="cuts">The parts that no window may cross.</param>
     /// <exception cref="DatasetException">No window is left, or they are too large.</exception>
@@ -54,7 +54,7 @@ internal sealed class SourceWindows
     /// <summary>The columns that are cut.</summary>
     public IReadOnlyList<string> Columns => field ??= [.. Rows.Features.Select(static feature => feature.Column)];
 
-    /// <summary>[windows]: the last of <see cref="Rows"/> in each.</summary>
+    /// <summary>[windows]: the index in <see cref="Rows"/> of each window's last row.</summary>
     public IReadOnlyList<int> LastRows => _lastRows;
 
     /// <summary>[windows]: the start of each. Two windows share rows if their starts are less than a window apart.</summary>
@@ -66,7 +66,7 @@ internal sealed class SourceWindows
     /// <summary>Warnings about rows that gave no window, one line each.</summary>
     public IReadOnlyList<DataText> Warnings => _warnings;
 
-    /// <summary>Roughly the memory this holds, without the files.</summary>
+    /// <summary>The approximate memory in bytes, without the files' tables.</summary>
     public long Bytes => (sizeof(float) * _values.LongLength) + (_lastRows.Count * WindowBytes);
 
     private int Width => Columns.Count * _recipe.Count;

@@ -10,7 +10,7 @@ internal sealed class WindowTable : RowTable
     private readonly SourceWindows _windows;
     private readonly IReadOnlyList<DescribedFeature> _features;
 
-    // Where each feature is among the values of a window; -1 for one that the files lack.
+    // The index of each feature among the values of a window; -1 for a feature that the files lack.
     private readonly int[] _places;
 
     private WindowTable(SourceWindows windows, IReadOnlyList<DescribedFeature> features, int[] places)
@@ -26,7 +26,7 @@ internal sealed class WindowTable : RowTable
 
     /// <summary>The table with the source's own classes and features.</summary>
     /// <param name="windows">The source's windows.</param>
-    /// <param name="scale">Multiplies the features, not the samples: a predictor knows only those.</param>
+    /// <param name="scale">Multiplies the features and not the samples, because a predictor knows only the features.</param>
     public static WindowTable Of(SourceWindows windows, double scale)
     {
         var features = OwnFeatures(windows);
