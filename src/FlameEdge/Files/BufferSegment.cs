@@ -11,7 +11,7 @@ internal sealed class BufferSegment : ReadOnlySequenceSegment<byte>
         RunningIndex = runningIndex;
     }
 
-    /// <summary><paramref name="first"/>, then <paramref name="rest"/>, without a copy.</summary>
+    /// <summary>Joins <paramref name="first"/> and <paramref name="rest"/> into one sequence, without copying.</summary>
     public static ReadOnlySequence<byte> Concat(ReadOnlyMemory<byte> first, ReadOnlySequence<byte> rest)
     {
         var parts = new List<ReadOnlyMemory<byte>> { first };

@@ -131,7 +131,8 @@ internal sealed class DataFolder
     // For systems that cannot report the real path of an open file.
     private FileStream OpenWithoutLinks(string path)
     {
-        for (var part = path; !_folders.Contains(part); part = Path.GetDirectoryName(part)!) // Not null: one of the folders is above.
+        // The path is inside one of the folders, so this is not null.
+        for (var part = path; !_folders.Contains(part); part = Path.GetDirectoryName(part)!)
         {
             if (new FileInfo(part).LinkTarget is not null)
             {

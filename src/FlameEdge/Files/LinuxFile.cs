@@ -24,7 +24,7 @@ internal static partial class LinuxFile
     /// <summary>The real path of an open file, without links; null if the system cannot report it.</summary>
     public static string? PathOf(SafeFileHandle file) => new FileInfo(Link(file)).LinkTarget;
 
-    /// <summary>Opens for reading exactly the file that <see cref="Find"/> has found, whatever its name leads to by now.</summary>
+    /// <summary>Opens the file that <see cref="Find"/> has found for reading, even if its name now leads to another file.</summary>
     public static SafeFileHandle Read(SafeFileHandle found) =>
         Directory.Exists(Link(found)) ? throw new FileNotFoundException("this is a folder") : Open(Link(found), DoNotWait);
 

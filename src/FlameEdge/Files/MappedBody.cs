@@ -117,7 +117,7 @@ internal sealed partial class MappedBody : IDisposable
             }
         }
 
-        // The mapping never moves: pinning needs nothing.
+        // The mapping never moves, so it needs no pinning.
         public override MemoryHandle Pin(int elementIndex = 0) => new(_start + elementIndex);
 
         public override void Unpin() { }

@@ -21,7 +21,7 @@ internal static partial class FreedMemory
 
         try
         {
-            _ = Trim(0); // The result, whether memory was returned, is not needed.
+            _ = Trim(0); // The result only shows whether memory was returned, and is not needed.
         }
         catch (EntryPointNotFoundException)
         {

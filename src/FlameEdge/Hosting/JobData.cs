@@ -28,7 +28,7 @@ internal sealed class JobData(JobSetup setup)
     /// <summary>True if this process runs all workers, and has therefore read all data.</summary>
     public bool IsSettled { get; private set; }
 
-    /// <summary>What each dataset holds.</summary>
+    /// <summary>The report on each dataset's content.</summary>
     public IReadOnlyList<SourceReport> Reports { get; private set; } = [];
 
     private bool IsDescribed { get; set; }
@@ -111,7 +111,7 @@ internal sealed class JobData(JobSetup setup)
 
     private void ReportSurvey(DataSurvey survey, MergedData merged)
     {
-        var lines = survey.Reports.Select(report => DataLine.Of(report, Description!)).ToList(); // It was set just before.
+        var lines = survey.Reports.Select(report => DataLine.Of(report, Description!)).ToList(); // The caller has just set the description.
         if (!(lines.Count <= LinesShown))
         {
             lines = [.. lines.Take(LinesShown), $"and {lines.Count - LinesShown} more datasets; result.json names them all"];

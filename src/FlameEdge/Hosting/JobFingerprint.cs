@@ -111,7 +111,7 @@ public static class JobFingerprint
 
     private static void AddGraph(JobSpec job, Action<string> add)
     {
-        // Only what is not the default: a run from before codecs could be chosen can still be resumed.
+        // Default codecs are left out, so that a run from a version without a choice of codecs can still be resumed.
         foreach (
             var channel in job.Graph.Channels.Where(channel => channel.UpCodec != CodecSpec.Plain || channel.DownCodec != CodecSpec.Plain)
         )

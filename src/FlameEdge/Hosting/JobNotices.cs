@@ -8,7 +8,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Posts the summary, the state and the newest round of a job on its topics, and the verdicts of each round as events.</summary>
+/// <summary>
+/// Publishes the summary, the state and the newest round of a job on its topics, and the verdicts of each round as events.
+/// </summary>
 public sealed class JobNotices : IJobObserver, IAsyncDisposable
 {
     private const int ListedInRound = 20;
@@ -28,7 +30,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     /// <param name="plan">The job.</param>
     /// <param name="agent">The agent under whose name they are published.</param>
     /// <param name="announcesSpec">False if a controller publishes the job's summary.</param>
-    /// <param name="announcesStart">False for a worker that reports only when the first of its peers is offline.</param>
+    /// <param name="announcesStart">False for a worker that reports only while the first of its peers is offline.</param>
     public JobNotices(IBulletin bulletin, JobPlan plan, AgentId agent, bool announcesSpec = true, bool announcesStart = true)
     {
         _plan = plan;
@@ -151,7 +153,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         {
             EvaluationRows = round.EvaluationRows,
             Matrix = round.Matrix,
-            Numbers = round.AsFormer().Numbers, // Their matrices do not fit.
+            Numbers = round.AsFormer().Numbers, // The matrices of the measured values would not fit the message.
         };
         Post(BulletinKind.Round, Fit(notice));
     }
@@ -199,14 +201,14 @@ public sealed record StateNotice(string State, int Round, int Rounds, string? Ru
 /// <summary>The newest round in brief.</summary>
 /// <param name="Round">Number of the round, from 1.</param>
 /// <param name="Rounds">Number of rounds of the job.</param>
-/// <param name="Outcome">How it ended.</param>
+/// <param name="Outcome">How the round ended.</param>
 /// <param name="Accuracy">Accuracy of the new model, from 0 to 1.</param>
 /// <param name="Loss">Loss of the new model on the same rows.</param>
 /// <param name="Seconds">Duration of the round.</param>
 /// <param name="BytesUp">Bytes that the top aggregator received.</param>
-/// <param name="BytesDown">Bytes that it sent. A message to many counts once.</param>
+/// <param name="BytesDown">Bytes that the top aggregator sent. A message to many workers counts once.</param>
 /// <param name="Counted">Number of updates in the model.</param>
-/// <param name="Workers">Number of workers that could send one.</param>
+/// <param name="Workers">Number of workers that could send an update.</param>
 /// <param name="NotCounted">Workers without an update in the model, at most 20.</param>
 public sealed record RoundNotice(
     int Round,
@@ -234,13 +236,13 @@ public sealed record RoundNotice(
 
 /// <summary>A worker whose update is not in the model.</summary>
 /// <param name="Worker">Name of the worker.</param>
-/// <param name="Verdict">What became of it.</param>
+/// <param name="Verdict">Why its update was not counted.</param>
 public sealed record NotCounted(string Worker, Verdict Verdict);
 
-/// <summary>What became of each worker in a round, at most 100 workers a message.</summary>
+/// <summary>The verdict on each worker in a round. One message lists at most 100 workers.</summary>
 /// <param name="Event">Always <c>verdicts</c>.</param>
 /// <param name="Round">Number of the round.</param>
-/// <param name="Verdicts">The workers.</param>
+/// <param name="Verdicts">The workers with their verdicts.</param>
 public sealed record VerdictsEvent(string Event, int Round, IReadOnlyList<WorkerVerdict> Verdicts);
 
 /// <summary>JSON of notices, generated ahead of time.</summary>

@@ -48,7 +48,7 @@ public sealed class JobRunner(JobSetup setup)
 
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var own = setup.Compute is null ? new ComputeGate(setup.ComputeLimit) { UsesPool = setup.IsSimulated } : null;
-        var compute = setup.Compute ?? own!; // One of the two is there.
+        var compute = setup.Compute ?? own!; // Without a shared gate, the runner has created its own.
         using var simulation = setup.IsSimulated ? new SharedModels() : null;
         Exception? first = null;
         var tops = workers.Count(setup.Plan.IsTop);
@@ -83,8 +83,8 @@ public sealed class JobRunner(JobSetup setup)
     }
 
     /// <summary>
-    /// Passes a new plan to the workers of this process, after others have come, left or moved. They use it from their next round on. Can
-    /// be called at any time.
+    /// Passes a new plan to the workers of this process, after other workers have joined, left or moved. They use it from their next round
+    /// on. Can be called at any time.
     /// </summary>
     public async Task PlaceAsync(JobPlan latest, CancellationToken cancellationToken)
     {
@@ -147,7 +147,7 @@ public sealed class JobRunner(JobSetup setup)
             _open[worker.Id] = [.. channels.Values];
             foreach (var channel in channels.Values)
             {
-                // A placement that came while the channels were being opened.
+                // A new placement may have arrived while the channels were being opened.
                 await PlaceAsync(channel, _plan, cancellationToken);
             }
 
@@ -263,7 +263,7 @@ public sealed class JobRunner(JobSetup setup)
             Placement = new Dictionary<WorkerId, AgentId>(),
         };
 
-        // Only a broker makes presence expensive, and a direct connection needs it in advance.
+        // Peers are watched on demand only over a broker, where presence is expensive. A direct connection needs presence in advance.
         if (BackendOf(spec).Name == "mqtt" && !setup.Roles.IsOwn(Programs.Site) && ManySites.WatchOnDemand(_plan, worker, spec))
         {
             return end with { Wanted = new(FailureLog.Of(setup.Loggers.CreateLogger<JobRunner>(), $"Watching the peers of {worker.Id}")) };

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>What a process needs to run workers of a job.</summary>
+/// <summary>The dependencies and settings that a process needs to run workers of a job.</summary>
 public sealed record JobSetup
 {
     /// <summary>The job and all its workers.</summary>
@@ -38,7 +38,7 @@ public sealed record JobSetup
     /// <summary>The channel backends, by the name that a job gives them.</summary>
     public required IReadOnlyDictionary<string, IChannelBackend> Backends { get; init; }
 
-    /// <summary>Receives what happens in the job.</summary>
+    /// <summary>Receives the job's log lines, rounds and events.</summary>
     public required IJobObserver Observer { get; init; }
 
     /// <summary>Processor threads that training and scoring use at the same time; null for one per core.</summary>
@@ -67,10 +67,10 @@ public sealed record JobSetup
     /// <summary>The model that the job's top aggregator starts from; null for one from the job's seed.</summary>
     internal IStartModel? Start { get; init; }
 
-    /// <summary>Receives what a running worker lacks; null for nothing.</summary>
+    /// <summary>Called with a description of what a running worker lacks, or with null if it lacks nothing.</summary>
     internal Action<string?> Lacks { get; init; } = static _ => { };
 
-    /// <summary>Receives what a live site knows of each class.</summary>
+    /// <summary>Called with a live site's knowledge of each class.</summary>
     internal Action<IReadOnlyList<SiteClass>> Knows { get; init; } = static _ => { };
 
     /// <summary>Clock and timers.</summary>

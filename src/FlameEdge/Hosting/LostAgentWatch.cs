@@ -8,8 +8,7 @@ namespace FlameEdge.Hosting;
 /// <summary>Reports the agents that a controller has lost, and their return.</summary>
 /// <param name="controller">Knows the fleet.</param>
 /// <param name="notifier">Sends the messages.</param>
-/// <param name="isConnected">False while the controller has no broker. What it knows of agents is then out of date.</param>
-/// <param name="time">The clock.</param>
+/// <param name="isConnected">False while the controller has no broker. Its view of the agents is then out of date.</param>
 internal sealed class LostAgentWatch(Controller controller, Notifier notifier, Func<bool> isConnected, TimeProvider time)
 {
     /// <summary>The time between two checks of the fleet.</summary>
@@ -54,7 +53,7 @@ internal sealed class LostAgentWatch(Controller controller, Notifier notifier, F
                 .OfType<AlarmChange>(),
         ];
 
-    // A shorter loss changes nothing: after a restart of the controller, the time of a reported loss begins anew.
+    // A shorter loss neither raises nor ends an alarm. After a restart, the controller measures even an already reported loss from zero.
     private static AlarmChange? ChangeOf(SeenAgent agent, Moment now) =>
         agent switch
         {

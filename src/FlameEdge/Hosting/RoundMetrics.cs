@@ -6,7 +6,6 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting;
 
 /// <summary>Records the rounds of a job as metrics, once they are on disk.</summary>
-/// <param name="job">The job.</param>
 internal sealed class RoundMetrics(JobId job) : IJobObserver
 {
     /// <inheritdoc/>
@@ -29,13 +28,13 @@ internal sealed class RoundMetrics(JobId job) : IJobObserver
     /// <inheritdoc/>
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
-        // The round's end has its verdicts.
+        // The verdicts are recorded when the round ends.
     }
 
     /// <inheritdoc/>
     public void JobEnded(WorkerId worker, JobEnd end)
     {
-        // Its last round was recorded.
+        // The job's last round is already recorded.
     }
 
     private static string NameOf(Verdict verdict) =>

@@ -10,7 +10,7 @@ namespace FlameEdge.Hosting;
 /// <summary>The programs that come with FlameEdge.</summary>
 public static class StandardRoles
 {
-    /// <summary>A new catalog with all of them, to which you can add programs of your own.</summary>
+    /// <summary>Creates a catalog with all built-in programs. You can add your own programs to it.</summary>
     public static RoleCatalog Catalog() =>
         new RoleCatalog()
             .Add("trainer", context => new SynchronousTrainer(context))

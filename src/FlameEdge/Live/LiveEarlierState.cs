@@ -5,13 +5,13 @@ namespace FlameEdge.Live;
 /// <summary>An earlier state of a device. It lasted until the next state began.</summary>
 public sealed record LiveEarlierState
 {
-    /// <summary>When it began.</summary>
+    /// <summary>When the state began.</summary>
     public required DateTimeOffset Time { get; init; }
 
     /// <summary>Class that the model named. Missing while the model was not sure.</summary>
     public string? Class { get; init; }
 
-    /// <summary>What the alarm was about: <c>silent</c>, <c>class</c>, <c>unusual</c> or <c>test</c>. Missing without an alarm.</summary>
+    /// <summary>Kind of the alarm: <c>silent</c>, <c>class</c>, <c>unusual</c> or <c>test</c>. Missing without an alarm.</summary>
     public string? Kind { get; init; }
 
     /// <summary>The alarm in words.</summary>
@@ -21,7 +21,7 @@ public sealed record LiveEarlierState
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Silent { get; init; }
 
-    /// <summary><c>true</c> if people had paused it.</summary>
+    /// <summary><c>true</c> if the device was paused.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Paused { get; init; }
 }

@@ -24,13 +24,15 @@ public sealed record LiveState
     /// <summary>Measured values by name, such as <c>power</c>, if a model predicts them.</summary>
     public IReadOnlyDictionary<string, LiveNumber>? Numbers { get; init; }
 
-    /// <summary>When the agent expects to know what is usual for the device. Missing once it does, past if that is overdue.</summary>
+    /// <summary>
+    /// When the agent expects to have learned what is usual for the device. In the past if that is overdue; missing once it is learned.
+    /// </summary>
     public DateTimeOffset? LearningUntil { get; init; }
 
     /// <summary>Arrival time of the sensor's last value before this message.</summary>
     public DateTimeOffset? Heard { get; init; }
 
-    /// <summary><c>true</c> if its agent uses a cluster, which keeps no requests for it. Missing otherwise.</summary>
+    /// <summary><c>true</c> if the agent uses a broker cluster, which keeps no requests for the agent. Missing otherwise.</summary>
     public bool? Cluster { get; init; }
 
     /// <summary>At most eight values of the last window, the most unusual first. Missing if metered, or without <c>history</c>.</summary>
@@ -66,20 +68,20 @@ public sealed record LiveState
 
 /// <summary>Confirms an answer.</summary>
 /// <param name="Class">The answer: a class, <c>usual</c> or <c>unusual</c>.</param>
-/// <param name="Rows">Number of windows that count for it. For a class these are the rows to learn from, at most 200.</param>
-/// <param name="Time">When the agent kept it.</param>
+/// <param name="Rows">Number of windows that the answer applies to. For a class these are the rows to learn from, at most 200.</param>
+/// <param name="Time">When the agent stored the answer.</param>
 public sealed record LiveAnswer(string Class, int Rows, DateTimeOffset Time)
 {
-    /// <summary>Beginning of the time that the answer covers.</summary>
+    /// <summary>Beginning of the period that the answer covers.</summary>
     public DateTimeOffset? From { get; init; }
 
-    /// <summary>End of that time.</summary>
+    /// <summary>End of the period that the answer covers.</summary>
     public DateTimeOffset? To { get; init; }
 
-    /// <summary>The class of the time before it, if the answer had <c>before</c>.</summary>
+    /// <summary>The class of the preceding period, if the answer had <c>before</c>.</summary>
     public string? Before { get; init; }
 
-    /// <summary>Number of rows that were kept of that class.</summary>
+    /// <summary>Number of rows that were stored for the class in <c>before</c>.</summary>
     public int? BeforeRows { get; init; }
 }
 
@@ -95,7 +97,7 @@ public sealed record LiveNumber
     /// <summary>What the model predicts for the last window. Missing until the agent has the older values that the model needs.</summary>
     public double? Expected { get; init; }
 
-    /// <summary>What a model with <c>ahead</c> predicts for that much later.</summary>
+    /// <summary>The value that a model with <c>ahead</c> predicts for the time <c>ahead</c> after the last window.</summary>
     public double? Forecast { get; init; }
 }
 
@@ -113,10 +115,10 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
     /// <summary>Identifier of an alarm for a class or for unusual behaviour. An answer can refer to it.</summary>
     public string? Id { get; init; }
 
-    /// <summary>Classes that can be answered to such an alarm.</summary>
+    /// <summary>Classes that are valid answers to this alarm.</summary>
     public IReadOnlyList<string>? Classes { get; init; }
 
-    /// <summary>When a further check has last posted the alarm anew, with its own text. Missing before that.</summary>
+    /// <summary>When another check last published the alarm again with its own text. Missing if none has.</summary>
     public DateTimeOffset? Renewed { get; init; }
 
     /// <summary>In a test alarm, the checks that have learned enough to raise an alarm.</summary>
@@ -129,7 +131,9 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
 /// <param name="Usual">The range that is usual for its check at present: lowest and highest.</param>
 public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> Usual)
 {
-    /// <summary>Its check: <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c> or <c>stuck</c>.</summary>
+    /// <summary>
+    /// The check that found the value: <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c> or <c>stuck</c>.
+    /// </summary>
     public string? Check { get; init; }
 
     /// <summary>What the other values, the last hour or the time of day predict. Missing for other checks.</summary>
@@ -147,7 +151,7 @@ public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> 
 
 /// <summary>A question to people about a device.</summary>
 /// <param name="Id">Identifier of the question. An answer can refer to it.</param>
-/// <param name="Time">When the device showed it.</param>
+/// <param name="Time">When the device showed the behaviour in question.</param>
 /// <param name="Guess">The most likely class; <c>unusual</c> for a change.</param>
 /// <param name="Confidence">How sure the model is, from 0 to 1; 0 for a change.</param>
 /// <param name="Classes">Possible answers.</param>
@@ -174,7 +178,7 @@ public sealed record LiveModel
     /// <summary>A file in the data folder, or a job's model with its version, such as <c>machines@3fa1c0de</c>.</summary>
     public required string Model { get; init; }
 
-    /// <summary>The job's model before it.</summary>
+    /// <summary>The job's previous model.</summary>
     public string? Previous { get; init; }
 
     /// <summary>A newer model that is on trial.</summary>
@@ -230,7 +234,7 @@ public sealed record LiveTrial(string Model, DateTimeOffset Until);
 /// <param name="Alone">The same share without help from neighbours.</param>
 /// <param name="Of">Number of these windows.</param>
 /// <param name="From">Neighbours whose models it has.</param>
-/// <param name="BytesToday">Size of what it has received from neighbours today.</param>
+/// <param name="BytesToday">Bytes that it has received from neighbours today.</param>
 public sealed record LiveLearning(double Right, double Alone, long Of, IReadOnlyList<string> From, long BytesToday);
 
 /// <summary>JSON of the payloads, generated ahead of time.</summary>

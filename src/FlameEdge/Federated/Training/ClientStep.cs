@@ -17,9 +17,6 @@ internal sealed class ClientStep : TrainerPart
     private readonly ParameterLayout _model;
     private readonly float[]? _added;
 
-    /// <param name="optimizer">The job's optimizer.</param>
-    /// <param name="training">This worker's training settings.</param>
-    /// <param name="trainer">The engine's model.</param>
     public ClientStep(OptimizerSpec optimizer, TrainingSpec training, ITrainer trainer)
     {
         (_trainer, _model) = (trainer, trainer.Layout);

@@ -17,10 +17,10 @@ internal abstract class TrainerPart : IAsyncDisposable
     public virtual IReadOnlyList<StateVector> Carried => [];
 
     /// <summary>Called at any time with each message from an aggregator. It must return quickly.</summary>
-    /// <exception cref="Diagnostics.PayloadException">It cannot be read.</exception>
+    /// <exception cref="Diagnostics.PayloadException">The message cannot be read.</exception>
     public virtual void OnMessage(MessageArrived message) { }
 
-    /// <summary>Checks the values of a model that has come, before any part uses them.</summary>
+    /// <summary>Checks the values of a received model, before any part uses them.</summary>
     /// <exception cref="Diagnostics.PayloadException">The model is damaged.</exception>
     public virtual void Check(LocalRound round) { }
 
@@ -28,12 +28,10 @@ internal abstract class TrainerPart : IAsyncDisposable
     public virtual Task ReceiveAsync(LocalRound round, CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>Wraps the training. A part may act before and after <paramref name="next"/>, or replace it.</summary>
-    /// <param name="round">The round.</param>
-    /// <param name="next">The parts behind this one, and then the engine.</param>
-    /// <param name="cancellationToken">Stops it.</param>
+    /// <param name="next">Runs the later parts, and then the engine.</param>
     public virtual TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken) => next();
 
-    /// <summary>Prepares the change and its head for sending. It runs after the steps that users add behind <c>train</c>.</summary>
+    /// <summary>Prepares the change and its head for sending. It runs after the steps that users add after <c>train</c>.</summary>
     /// <returns>False if this worker may send nothing more. It then takes no further part in the job.</returns>
     public virtual Task<bool> ReleaseAsync(LocalRound round, CancellationToken cancellationToken) => Task.FromResult(true);
 

@@ -34,7 +34,7 @@ internal sealed class TreeUpdates(JobSpec job, TreeShape shape) : IOwnUpdates
             new(names.Count == gains.Length ? names[index] : $"feature {index}", total > 0 ? gain / total : 0);
     }
 
-    // The workers agree on no description if the job's text settles their features.
+    // If the job file fixes the features, the workers agree on no description. The names then come from the job file.
     private List<string> NamedColumns() =>
         job.Datasets.Values.Select(dataset => dataset.Source).OfType<SourceSpec>().FirstOrDefault() is { Window: null } source
         && source.Features.All(feature => feature.Kind == "value")

@@ -6,7 +6,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>What all parts of a running agent share.</summary>
+/// <summary>The state and services that all parts of a running agent share.</summary>
 internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Action changed)
 {
     private static readonly TimeSpan s_clearBound = TimeSpan.FromSeconds(3);

@@ -18,6 +18,6 @@ public sealed record AgentFacts
     /// <summary>The outcome of the remote configuration; null if the agent has none.</summary>
     public ConfigReport? Config { get; init; }
 
-    /// <summary>What a person must change about its datasets; null for nothing.</summary>
+    /// <summary>A problem with the agent's datasets that a person must correct; null if there is none.</summary>
     internal string? Alert { get; init; }
 }

@@ -32,7 +32,6 @@ internal sealed partial class AgentJob : IAsyncDisposable
     private bool _hasTop = true;
     private WorkOrder _known = new() { Desired = DesiredWork.Run, Trouble = "fetching the job's text" };
 
-    /// <param name="core">The agent.</param>
     /// <param name="key">The job and its submission.</param>
     /// <param name="job">The job's entry in the task.</param>
     /// <param name="controller">The controller that sent the task.</param>
@@ -120,7 +119,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
         _stopping.Dispose();
     }
 
-    /// <summary>Stops everything and removes the folder: the job's generation is gone from the task.</summary>
+    /// <summary>Stops the job and deletes its folder. Called when the task no longer lists the job's generation.</summary>
     public async Task EndAsync()
     {
         await DisposeAsync();
@@ -252,7 +251,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
 
         foreach (var worker in gone)
         {
-            // Its former placement must be over before the next begins.
+            // The worker's former placement must end before the next one begins.
             await worker.DisposeAsync();
         }
 
@@ -277,7 +276,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
                 }
                 else
                 {
-                    // Not null: the caller has opened it.
+                    // The caller has opened the state, so it is not null.
                     _workers[name] = new AgentWorker(_core, this, _state!, new WorkerId(name), attempt, order);
                 }
             }

@@ -21,7 +21,7 @@ internal sealed class AgentMemory(IStateStore state)
                 ? known with
                 {
                     Epoch = known.Epoch is >= 0 and <= NoticeValues.Largest ? known.Epoch : 0,
-                } // Version 6f28c15 took any number from a task.
+                } // Version 6f28c15 stored any epoch from a task, so the range is checked.
                 : new();
 
     /// <summary>Stores new values durably.</summary>

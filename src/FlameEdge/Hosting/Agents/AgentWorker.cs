@@ -88,7 +88,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     /// <summary>Makes the worker check its gates and limits again.</summary>
     public void Recheck() => _pulse.Send();
 
-    /// <summary>Stops it; its state is kept.</summary>
+    /// <summary>Stops the worker and keeps its state.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
@@ -124,7 +124,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
-            // Stopped; it goes on when it is started again.
+            // The worker was stopped. It continues when it is started again.
         }
         catch (Exception exception)
         {
@@ -170,7 +170,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private async Task<bool> RunOnceAsync()
     {
         var started = _order;
-        var plan = started.Plan!; // Not null: the judge has checked it.
+        var plan = started.Plan!; // The judge has checked that there is a plan.
         IReadOnlyList<IChannelBackend> backends = [];
         try
         {
@@ -227,7 +227,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
-    // 1, 2, 4 … 300 s. After a run that lasted, the pauses start anew.
+    // The pauses double: 1, 2, 4 … 300 s. After a long run, they start at 1 s again.
     private async Task WaitForBrokerAsync(string refusal)
     {
         var time = _core.Setup.Time;
@@ -351,7 +351,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
 
     private JobSetup SetupOf(JobPlan plan, WorkOrder started, IReadOnlyList<IChannelBackend> backends, WorkerLog log, RunWatch watch)
     {
-        var data = started.Data!; // It comes with the plan.
+        var data = started.Data!; // The data are set together with the plan, so they are not null.
         var readable = Readable(plan, data);
         var shared = _faults = new DataFaults(data, readable.Job.Model?.Path, _logger);
         return new JobSetup

@@ -7,7 +7,9 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Publishes notices that the agent can do without.</summary>
 internal static class BulletinPosting
 {
-    /// <summary>Publishes within a limit. It does not fail if the broker is away or refuses: the connection logs both.</summary>
+    /// <summary>
+    /// Publishes within a time limit. It does not fail if the broker is offline or refuses the message; the connection logs both.
+    /// </summary>
     public static async Task TryPostAsync(
         this FleetAgentSetup setup,
         BulletinTopic topic,

@@ -16,7 +16,6 @@ namespace FlameEdge.Hosting.Agents;
 /// <param name="state">The aggregator's state.</param>
 /// <param name="worker">The aggregator.</param>
 /// <param name="notify">Notifies the controller. It throws <see cref="ChannelException"/> while the controller is offline.</param>
-/// <param name="time">The clock.</param>
 internal sealed class CheckpointHandover(
     IStateStore state,
     WorkerId worker,
@@ -25,12 +24,12 @@ internal sealed class CheckpointHandover(
 ) : IJobObserver
 {
     // The shortest time between two offers, because a model may be large and its link slow. The next offer also waits for the current one.
-    // An aggregator that moves repeats the rounds of this time.
+    // An aggregator that moves repeats the rounds since the last offer.
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(5);
 
-    // An answer may be lost on its way: then the controller still has an earlier one.
+    // Several sent snapshots are remembered. If a reply is lost, the controller still has an earlier snapshot.
     private const int Remembered = 4;
     private readonly SnapshotSource _source = new(state, worker);
     private readonly Signal _pulse = new();
@@ -49,7 +48,7 @@ internal sealed class CheckpointHandover(
 
     public void RoundProgress(WorkerId speaker, int round, int present, int counted, int expected)
     {
-        // Not committed yet.
+        // A round in progress has no checkpoint yet.
     }
 
     public void JobEnded(WorkerId speaker, JobEnd end) => Commit();
@@ -66,8 +65,8 @@ internal sealed class CheckpointHandover(
     }
 
     /// <summary>
-    /// A snapshot as its difference from one that the controller has fetched; null if that one is unknown, or if they have little in
-    /// common.
+    /// Encodes a snapshot as its difference from one that the controller has fetched. Returns null if the fetched snapshot is unknown, or
+    /// if the two have little in common.
     /// </summary>
     public byte[]? Difference(string hash, string known)
     {
@@ -83,7 +82,7 @@ internal sealed class CheckpointHandover(
         return difference;
     }
 
-    /// <summary>Hands over until cancelled.</summary>
+    /// <summary>Offers new checkpoints to the controller until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var taken = -1L;

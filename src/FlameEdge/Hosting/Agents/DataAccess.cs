@@ -35,8 +35,8 @@ internal sealed class DataAccess(
         && !IsCollected(own, dataset);
 
     /// <summary>The dataset with its paths resolved for this agent. It has no source if it is collected on board.</summary>
-    /// <exception cref="TopologyException">It names a file it may not read; the message names it.</exception>
-    /// <exception cref="DatasetException">The job only names it, and this agent does not have it.</exception>
+    /// <exception cref="TopologyException">The dataset names a file that the job may not read. The message names the file.</exception>
+    /// <exception cref="DatasetException">The job only names the dataset, and this agent does not have it.</exception>
     public DatasetSpec Resolve(DatasetSpec dataset)
     {
         if (dataset.Source is null)
@@ -72,7 +72,7 @@ internal sealed class DataAccess(
         var full = Path.GetFullPath(path);
         if (Path.TrimEndingDirectorySeparator(full) == Path.TrimEndingDirectorySeparator(_root))
         {
-            return full; // Files that a stream names may start there.
+            return full; // The data folder itself is allowed, because a stream's file names may be relative to it.
         }
 
         if (full.StartsWith(_root, StringComparison.Ordinal))

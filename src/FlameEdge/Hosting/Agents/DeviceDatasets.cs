@@ -11,7 +11,9 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
     : IDescribedDatasets,
         IFollowedDatasets
 {
-    /// <summary>Receives what the agent lacks while a live job waits for its windows; null for nothing.</summary>
+    /// <summary>
+    /// Called with a description of what the agent lacks while a live job waits for windows, or with null if it lacks nothing.
+    /// </summary>
     public Action<string?> Lacks { get; init; } = static _ => { };
 
     /// <inheritdoc/>

@@ -118,7 +118,7 @@ public sealed partial class FleetAgent : IDisposable
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // It was asked to stop.
+            // The agent was asked to stop.
         }
         finally
         {
@@ -138,7 +138,7 @@ public sealed partial class FleetAgent : IDisposable
             ? new ModelFetch(_core, _tasks, models).RunAsync(cancellationToken)
             : Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
 
-    // Tasks are counted for each name: under a new one they begin at 1.
+    // Task revisions are counted for each agent name. Under a new name they begin at 1.
     private RememberedAgent Named(RememberedAgent known) =>
         known.Agent is { } former && former != _core.Agent.Value
             ? known with
@@ -161,7 +161,7 @@ public sealed partial class FleetAgent : IDisposable
             var seen = FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth);
             if (notice.Json.IsEmpty || seen?.Session == _session)
             {
-                continue; // An operator has cleared it, or it is the agent's own.
+                continue; // An operator has cleared the birth message, or this run has published it.
             }
 
             _isBirthOverwritten = true;

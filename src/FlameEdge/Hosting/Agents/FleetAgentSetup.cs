@@ -26,8 +26,8 @@ public sealed record FleetAgentSetup
     public required IContact Contact { get; init; }
 
     /// <summary>
-    /// Opens the backends for one worker, or for one job's <c>spec</c> channel, which uses the first backend. They are disposed with their
-    /// user.
+    /// Opens the backends for one worker, or for one job's <c>spec</c> channel, which uses the first backend. They are disposed when that
+    /// worker or channel ends.
     /// </summary>
     public required Func<IReadOnlyList<IChannelBackend>> OpenBackends { get; init; }
 
@@ -37,7 +37,7 @@ public sealed record FleetAgentSetup
     /// <summary>The folders in which its jobs store their state.</summary>
     public required IJobFolders Folders { get; init; }
 
-    /// <summary>The role programs on board.</summary>
+    /// <summary>The role programs that this agent can run.</summary>
     public required RoleCatalog Roles { get; init; }
 
     /// <summary>The engines that train and score models, the preferred one first.</summary>
@@ -59,7 +59,9 @@ public sealed record FleetAgentSetup
     /// </summary>
     public Func<IReadOnlyList<IWorkGate>> Gates { get; init; } = static () => [];
 
-    /// <summary>Counts the day's bytes over the broker, and is saved every minute and at the end. Null to count nothing.</summary>
+    /// <summary>
+    /// Counts today's bytes to and from the broker; null to count nothing. The count is saved every minute and when the agent stops.
+    /// </summary>
     public ByteBudget? Bytes { get; init; }
 
     /// <summary>
@@ -76,10 +78,10 @@ public sealed record FleetAgentSetup
     /// <summary>Measures the gateway's memory, processor and temperature; null to measure nothing.</summary>
     public IDeviceVitals? Vitals { get; init; }
 
-    /// <summary>Figures of telemetry that are due, asked before each notice of metrics; null for none.</summary>
+    /// <summary>Returns the telemetry figures that are due, or null if none are. It is called before each metrics message.</summary>
     public Func<IReadOnlyDictionary<string, TelemetryFigures>?> Telemetry { get; init; } = static () => null;
 
-    /// <summary>What the agent's monitors watch, asked before each notice of metrics; null for none.</summary>
+    /// <summary>Returns the figures of the agent's monitors, or null if there are none. It is called before each metrics message.</summary>
     public Func<LiveFigures?> Live { get; init; } = static () => null;
 
     /// <summary>The models of jobs that the agent uses on live data; null if it uses none.</summary>

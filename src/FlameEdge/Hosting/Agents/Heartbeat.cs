@@ -5,7 +5,7 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>
-/// Publishes the agent's metrics regularly. The broker's answer shows that it is reachable, so silence means that it is offline.
+/// Publishes the agent's metrics regularly. The broker's reply shows that the broker is reachable. Without a reply, it counts as offline.
 /// </summary>
 internal sealed class Heartbeat(AgentCore core, TaskReconciler tasks)
 {

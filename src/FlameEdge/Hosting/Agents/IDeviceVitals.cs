@@ -9,6 +9,6 @@ public interface IDeviceVitals
 
 /// <summary>The current load of a gateway.</summary>
 /// <param name="MemoryBytes">The resident memory of the process.</param>
-/// <param name="Processor">Share of all cores the process used since it was last asked, in [0, 1].</param>
+/// <param name="Processor">Share of all cores that the process has used since the last measurement, from 0 to 1.</param>
 /// <param name="TemperatureCelsius">The processor's temperature.</param>
 public readonly record struct DeviceVitals(long? MemoryBytes, double? Processor, double? TemperatureCelsius);

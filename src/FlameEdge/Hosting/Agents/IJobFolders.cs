@@ -13,7 +13,7 @@ public interface IJobFolders
     /// <exception cref="Diagnostics.StateException">The folder cannot be used.</exception>
     IStateStore Open(JobKey job);
 
-    /// <summary>A path for a file the job brings along, inside the submission's folder; the folder exists.</summary>
+    /// <summary>Returns a path in the submission's folder for a file that the job brings. The folder exists afterwards.</summary>
     string FileOf(JobKey job, string name);
 
     /// <summary>Deletes a submission's folder and its content. Its state must be closed. A missing folder is not an error.</summary>
@@ -22,7 +22,7 @@ public interface IJobFolders
 
 /// <summary>A submission of a job.</summary>
 /// <param name="Job">The job.</param>
-/// <param name="Generation">Which submission of it: 12 hex digits.</param>
+/// <param name="Generation">The identifier of the submission: 12 hex digits.</param>
 public readonly record struct JobKey(JobId Job, string Generation)
 {
     /// <inheritdoc/>

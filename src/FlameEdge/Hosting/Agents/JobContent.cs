@@ -11,8 +11,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>
-/// An agent's end of a job's <c>spec</c> channel: it fetches the job's document and files, and hands over what its aggregators have
-/// committed.
+/// An agent's end of a job's <c>spec</c> channel. It fetches the job's document and files, and sends the checkpoints of the agent's
+/// aggregators.
 /// </summary>
 internal sealed class JobContent : IAsyncDisposable
 {
@@ -33,13 +33,12 @@ internal sealed class JobContent : IAsyncDisposable
     public AgentId Controller { get; }
 
     /// <summary>Joins the job's channel.</summary>
-    /// <param name="core">The agent.</param>
-    /// <param name="job">The job.</param>
     /// <param name="controller">The controller that serves the content.</param>
-    /// <param name="find">Content this side serves.</param>
-    /// <param name="differences">The difference of content from what the controller has; null for none.</param>
+    /// <param name="find">Returns the content that this agent serves, by its hash.</param>
+    /// <param name="differences">
+    /// Returns content as its difference from content that the controller has; null if that is not possible.
+    /// </param>
     /// <param name="joined">Called each time the controller joins.</param>
-    /// <param name="cancellationToken">Gives up.</param>
     public static async Task<JobContent> OpenAsync(
         AgentCore core,
         JobId job,

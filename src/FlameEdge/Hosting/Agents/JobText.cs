@@ -14,9 +14,8 @@ internal static class JobText
     private const int MaxWorkers = 1_000_000;
 
     /// <summary>The job with its workers as they are placed.</summary>
-    /// <param name="document">The document.</param>
-    /// <param name="dataFolder">Where relative paths start.</param>
-    /// <param name="kinds">Kinds of the agent's own program.</param>
+    /// <param name="dataFolder">The folder in which relative paths start.</param>
+    /// <param name="kinds">The kinds that the agent's own program has registered.</param>
     /// <param name="slice">The slice that the document's workers come from, if any.</param>
     /// <exception cref="TopologyException">The job is invalid, or its workers do not fit it. The message has the first problem.</exception>
     public static JobPlan Read(JobDocument document, string dataFolder, KindCatalog kinds, JobSlice? slice = null)

@@ -34,13 +34,15 @@ internal sealed class MemoryReturn(Action collect)
         }
     }
 
-    /// <summary>For a worker that waits for memory and asks every second. It collects rarely, since all workers stop meanwhile.</summary>
+    /// <summary>
+    /// Returns memory for a worker that waits for it and calls every second. Collections are rare, because each one pauses all workers.
+    /// </summary>
     public Task GiveBackAgainAsync() =>
         Environment.TickCount64 - Interlocked.Read(ref _last) < PauseMilliseconds ? Task.CompletedTask : GiveBackAsync();
 
     private async Task CollectAfterAsync(Task former)
     {
-        // Its failure belongs to its own callers.
+        // A failure of the former collection is reported only to its own callers.
         await Task.WhenAny(former);
         lock (_gate)
         {
@@ -55,11 +57,11 @@ internal sealed class MemoryReturn(Action collect)
     {
         PagePool.Clear();
 
-        // What has a finalizer, and all it refers to, goes only with the second collection.
+        // An object with a finalizer, and all that it refers to, is freed only by the second collection.
         GC.Collect();
         GC.WaitForPendingFinalizers();
 
-        // Models are large arrays, which are never moved unless asked for.
+        // Models are large arrays, which the collector compacts only on request.
         GCSettings.LargeObjectHeapCompactionMode = GCLargeObjectHeapCompactionMode.CompactOnce;
         GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
         FreedMemory.GiveBack();

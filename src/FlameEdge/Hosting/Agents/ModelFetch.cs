@@ -22,7 +22,7 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
             var areAllHere = missing is not null;
             foreach (var (model, hash) in missing ?? [])
             {
-                // not null: the task was checked
+                // The task's model names were checked, so the result is not null.
                 areAllHere &= await TryFetchAsync(new(LearnedModelName.Read(model)!.Job), hash, cancellationToken);
             }
 
@@ -44,7 +44,7 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
         }
     }
 
-    // One that cannot be fetched does not hold up the others.
+    // A model that cannot be fetched does not delay the others.
     private async Task<bool> TryFetchAsync(JobId job, string hash, CancellationToken cancellationToken)
     {
         try

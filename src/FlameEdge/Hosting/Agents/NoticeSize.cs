@@ -89,7 +89,7 @@ internal static class NoticeSize
         var counted = all with { WorkCount = Count(work) };
         var refused = counted.Config?.Refused ?? [];
         return Cut(bare, reports => Write(counted with { Work = reports }))?.Json
-            // not null: it is what is too long
+            // Only the configuration report can still be too long, so it is not null.
             ?? Cut(refused, keys => Write(counted with { Work = [], Config = counted.Config! with { Refused = keys } }))?.Json
             ?? Write(counted with { Work = [], Config = null });
     }

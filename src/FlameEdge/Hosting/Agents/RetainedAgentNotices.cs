@@ -13,7 +13,7 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
     private readonly Dictionary<BulletinKind, byte[]> _posted = [];
     private volatile bool _mustRepeatBirth;
 
-    /// <summary>Something has changed.</summary>
+    /// <summary>Signals that the birth or the state may have changed.</summary>
     public void Changed() => _pulse.Send();
 
     /// <summary>Publishes the unchanged birth again, because another client has overwritten it.</summary>
@@ -23,7 +23,7 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
         _pulse.Send();
     }
 
-    /// <summary>Posts until cancelled.</summary>
+    /// <summary>Publishes changes until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -35,7 +35,7 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
         }
     }
 
-    /// <summary>Posts what has changed since it was last posted.</summary>
+    /// <summary>Publishes the birth and the state, each only if it has changed.</summary>
     public async Task PostAsync(CancellationToken cancellationToken)
     {
         if (_mustRepeatBirth)
@@ -55,7 +55,7 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
             return;
         }
 
-        // The transport keeps it from here on and repeats it after a reconnect, whether this call comes back or not.
+        // From here on, the transport keeps the message and repeats it after a reconnect, even if this call does not complete.
         _posted[kind] = json;
         await setup.TryPostAsync(BulletinTopic.OfFleet(new(setup.Facts.Birth.Agent), kind), json, s_postBound, cancellationToken);
     }

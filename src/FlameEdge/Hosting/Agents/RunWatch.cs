@@ -70,12 +70,11 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
 
     public void JobEnded(WorkerId speaker, JobEnd end)
     {
-        // The end of the runner's task signals this.
+        // The runner's task completes when the job ends, so nothing is needed here.
     }
 
     /// <summary>Delivers the last checkpoint within a time limit.</summary>
     /// <param name="isDone">False if the run was stopped. The limit is then shorter, because the caller waits for the stop.</param>
-    /// <param name="cancellationToken">Gives up.</param>
     public async Task FinishAsync(bool isDone, CancellationToken cancellationToken)
     {
         await _handing.DisposeAsync();

@@ -15,7 +15,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     private readonly ILogger _logger = core.Setup.Loggers.CreateLogger<TaskReconciler>();
     private bool _hasSwept;
 
-    /// <summary>The revision of the task it last acted on; 0 for none in this session.</summary>
+    /// <summary>The revision of the last applied task; 0 if none was applied in this session.</summary>
     public long Revision { get; private set; }
 
     /// <summary>The controller of the current task; null if no task has arrived in this session.</summary>

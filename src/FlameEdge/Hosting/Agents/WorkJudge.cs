@@ -10,8 +10,6 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>
 /// Decides whether a worker may run now. It is asked before the worker starts, every second while it runs, and when its lease ends.
 /// </summary>
-/// <param name="core">The agent.</param>
-/// <param name="worker">The worker.</param>
 /// <param name="lease">Returns how long the worker may run without the broker, by the current task; null for no limit.</param>
 internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?> lease)
 {
@@ -27,7 +25,9 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
                 : TimeSpan.Zero
             : null;
 
-    /// <summary>Silence of the broker after which a leased worker stops: a second before the lease is over, half of a short one.</summary>
+    /// <summary>
+    /// How long a leased worker may run without a message from the broker: one second less than the lease, or half of a short lease.
+    /// </summary>
     public static TimeSpan StopAfter(TimeSpan lease) => lease > 2 * s_margin ? lease - s_margin : lease / 2;
 
     /// <summary>Returns the phase in which the worker waits, and why; null if it may run.</summary>

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>What a worker should do, as its job knows it at present.</summary>
+/// <summary>A job's current instructions for one of its workers.</summary>
 internal sealed record WorkOrder
 {
     /// <summary>Run or pause.</summary>

@@ -17,19 +17,21 @@ internal sealed record AnswerText
     /// <summary><c>true</c> adds the class to the dataset, if it is new.</summary>
     public bool Add { get; init; }
 
-    /// <summary>The class of an equally long time before the answered one, such as <c>ok</c>.</summary>
+    /// <summary>The class of the equally long period before the answered one, such as <c>ok</c>.</summary>
     public string? Before { get; init; }
 
     /// <summary>Identifier of the question or of the alarm.</summary>
     public string? Id { get; init; }
 
-    /// <summary>Beginning of the time that the answer is about, such as <c>2026-11-23T14:00:00Z</c>.</summary>
+    /// <summary>Beginning of the period that the answer is about, such as <c>2026-11-23T14:00:00Z</c>.</summary>
     public string? From { get; init; }
 
-    /// <summary>End of that time. By default now.</summary>
+    /// <summary>End of the period. By default now.</summary>
     public string? To { get; init; }
 
-    /// <summary>When the answer was given, if that was earlier than now. It is then about what the device showed until that time.</summary>
+    /// <summary>
+    /// When the answer was given, if that was earlier than now. The answer then refers to the device's behaviour until that time.
+    /// </summary>
     public string? At { get; init; }
 
     /// <summary>Parses an answer; null if the text is not one.</summary>

@@ -10,7 +10,7 @@ internal static class Certainty
     private const int FewestRows = 10;
 
     /// <summary>The confidence that best separates right from wrong answers, with right ones above it and wrong ones below.</summary>
-    /// <param name="answers">Whether each was right, and how sure the model was.</param>
+    /// <param name="answers">For each of the model's answers: whether it was right, and its confidence.</param>
     /// <returns>Among equally good limits, the one nearest to 0.5.</returns>
     public static double Of(IReadOnlyList<(bool IsRight, double Confidence)> answers)
     {
@@ -36,7 +36,7 @@ internal static class Certainty
 
         void Compare(double from, double to)
         {
-            // Between two answers any limit separates them alike; the middle is the safest, and 0.5 the simplest.
+            // All limits between two neighbouring confidences separate equally well. The middle is the safest, and 0.5 the simplest.
             var here = from <= Unjudged && Unjudged < to ? Unjudged : (from + to) / 2;
             if (balance > best || (balance == best && Math.Abs(here - Unjudged) < Math.Abs(limit - Unjudged)))
             {

@@ -12,7 +12,6 @@ namespace FlameEdge.Live.Classifying;
 /// <param name="models">Provides the model files.</param>
 /// <param name="open">Opens a file for the dataset's windows.</param>
 /// <param name="judge">Returns why the second model may not replace the first; null if it may.</param>
-/// <param name="time">The clock.</param>
 internal sealed class JobModelWatch(
     string dataset,
     LearnedModelName name,
@@ -77,8 +76,9 @@ internal sealed class JobModelWatch(
         {
             { Current: null } when newest is null => _isMissingReported || name.Version is null ? null : throw Missing(),
             { Current: null } => await SwitchAsync(newest, cancellationToken),
-            _ when _namesOneClass && newest is not null => await SwitchAsync(newest, cancellationToken), // Any model is better.
-            // An operator has brought it back.
+            // Any model is better than one that knows a single class.
+            _ when _namesOneClass && newest is not null => await SwitchAsync(newest, cancellationToken),
+            // An operator has restored the previous model.
             { Previous: { } previous } when previous == newest => await SwitchAsync(newest, cancellationToken),
             { Trial: { } trial, Current: { } used } => await JudgeAsync(trial, used, cancellationToken),
             _ => newest is null ? null : await TryAsync(newest, cancellationToken),
@@ -120,7 +120,7 @@ internal sealed class JobModelWatch(
         if (model is not null)
         {
             _namesOneClass = model.Classes.Count == 1;
-            await RememberAsync(_memory!.With(hash), cancellationToken); // not null: recalled before
+            await RememberAsync(_memory!.With(hash), cancellationToken); // PollAsync has loaded the record.
         }
 
         return model;
@@ -128,7 +128,7 @@ internal sealed class JobModelWatch(
 
     private async Task<IWindowClassifier?> TryAsync(string newest, CancellationToken cancellationToken)
     {
-        // not null: recalled before
+        // PollAsync has loaded the record, so it is not null.
         if (!_memory!.Left.Contains(newest) && !_unfit.Contains(newest) && await models.ReadAsync(newest, cancellationToken) is not null)
         {
             await RememberAsync(_memory with { Trial = new(newest, time.GetUtcNow() + Trial) }, cancellationToken);
@@ -160,13 +160,13 @@ internal sealed class JobModelWatch(
         if (fault is null)
         {
             _opened = trial.Hash;
-            await RememberAsync(_memory!.With(trial.Hash), cancellationToken); // not null: recalled before
+            await RememberAsync(_memory!.With(trial.Hash), cancellationToken); // PollAsync has loaded the record.
             return tried;
         }
 
         tried?.Dispose();
         _opened = current;
-        await RememberAsync(_memory!.WithoutTrial(), cancellationToken); // not null: recalled before
+        await RememberAsync(_memory!.WithoutTrial(), cancellationToken); // PollAsync has loaded the record.
         throw new ModelMismatchException($"{NameOf(trial.Hash)} was tried and is not used: {fault}");
     }
 

@@ -32,7 +32,7 @@ public sealed class JobModels(IStateStore state)
         return wanted.Count == 0 ? [] : [.. wanted.ExceptBy(await _blobs.ListAsync(cancellationToken), static model => model.Value)];
     }
 
-    /// <summary>Keeps a model's file.</summary>
+    /// <summary>Stores a model's file.</summary>
     /// <exception cref="StateException">The disk cannot be written.</exception>
     public async Task KeepAsync(ReadOnlyMemory<byte> file, CancellationToken cancellationToken) =>
         await _blobs.PutAsync(new ReadOnlySequence<byte>(file), cancellationToken);
@@ -40,7 +40,7 @@ public sealed class JobModels(IStateStore state)
     /// <summary>The newest version of a model that is offered; null for none.</summary>
     internal string? NewestOf(string model) => _offered.GetValueOrDefault(model);
 
-    /// <summary>The SHA-256 of the stored file that begins with this version; null for none.</summary>
+    /// <summary>The SHA-256 of the stored file whose hash begins with this version; null if there is none.</summary>
     internal async Task<string?> FindAsync(string version, CancellationToken cancellationToken) =>
         (await _blobs.ListAsync(cancellationToken)).FirstOrDefault(hash => hash.StartsWith(version, StringComparison.Ordinal));
 

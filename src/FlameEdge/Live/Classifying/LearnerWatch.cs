@@ -6,7 +6,6 @@ namespace FlameEdge.Live.Classifying;
 /// <param name="job">The job's name.</param>
 /// <param name="learner">Returns the dataset's current learner, if any.</param>
 /// <param name="stored">Provides the models of completed runs.</param>
-/// <param name="time">The clock.</param>
 internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IModelWatch stored, TimeProvider time) : IModelWatch
 {
     private static readonly TimeSpan s_figuresInterval = TimeSpan.FromMinutes(1);

@@ -15,7 +15,7 @@ internal sealed class ModelFileWatch(string folder, string name, Func<byte[], IW
     public void Again() => _seen = null;
 
     /// <summary>Returns the model if the file is new; null if nothing has changed.</summary>
-    /// <exception cref="ModelMismatchException">It cannot be used; it is not tried again before the file changes.</exception>
+    /// <exception cref="ModelMismatchException">The file cannot be used. It is not tried again until it changes.</exception>
     public async Task<IWindowClassifier?> PollAsync(CancellationToken cancellationToken)
     {
         var file = new FileInfo(Path.GetFullPath(name, folder));

@@ -3,8 +3,6 @@ using FlameEdge.Telemetry.Collecting;
 namespace FlameEdge.Live.Classifying;
 
 /// <summary>Decides whether a new model may replace the current one.</summary>
-/// <param name="current">The one in use.</param>
-/// <param name="tried">The new one.</param>
 internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tried)
 {
     /// <summary>Returns why the new model may not replace the current one; null if it may.</summary>
@@ -47,7 +45,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
         // half of its windows right by chance.
         foreach (
             var one in shown.Where(answer => !known.Contains(answer.Old!)).GroupBy(static answer => answer.Old!, StringComparer.Ordinal)
-        ) // not null: left out above
+        ) // Windows without an answer of the current model were left out above.
         {
             if (one.Count(static answer => answer.New == answer.Old) is var same && same * 3 < one.Count() * 2)
             {

@@ -3,7 +3,7 @@ namespace FlameEdge.Live.Detecting;
 /// <summary>The ways in which a device can be unusual.</summary>
 internal enum Check
 {
-    /// <summary>A value that is usually lively does not change.</summary>
+    /// <summary>A value that usually varies does not change.</summary>
     Stuck,
 
     /// <summary>A value does not fit the other values.</summary>

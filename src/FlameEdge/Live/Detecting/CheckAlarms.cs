@@ -3,7 +3,7 @@ namespace FlameEdge.Live.Detecting;
 /// <summary>Tracks which checks of a device are on. All times use the same clock as <c>raiseAfter</c>.</summary>
 internal sealed class CheckAlarms
 {
-    // Without clearAfter a check goes off after so many windows, within these times.
+    // Without clearAfter, a check goes off after this many windows, but within the two times below.
     private const int ClearWindows = 12;
     private static readonly TimeSpan s_soonestClear = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan s_latestClear = TimeSpan.FromHours(1);
@@ -15,7 +15,6 @@ internal sealed class CheckAlarms
 
     /// <param name="settings">How long a cause must last to raise an alarm, and be absent to clear it.</param>
     /// <param name="memory">The state that an earlier run stored.</param>
-    /// <param name="now">The current time.</param>
     public CheckAlarms(DetectorSettings settings, IReadOnlyList<CheckMemory> memory, TimeSpan now)
     {
         _settings = settings;
@@ -31,10 +30,10 @@ internal sealed class CheckAlarms
     /// <summary>True while checks wait for the first window after a silence.</summary>
     public bool IsSuspended => _suspended.Length > 0;
 
-    /// <summary>Since when the cause of the oldest check that is on has lasted; null if all are off.</summary>
+    /// <summary>The earliest time at which the cause of an active check began; null if all checks are off.</summary>
     public TimeSpan? Since => _states.Min(static state => state.Since);
 
-    /// <summary>Since when a check is about to go on or off; null if none is.</summary>
+    /// <summary>The earliest time at which a pending change of a check began; null if no check is about to go on or off.</summary>
     public TimeSpan? ChangingSince
     {
         get
@@ -81,7 +80,7 @@ internal sealed class CheckAlarms
         state.Update(isConditionMet, now);
     }
 
-    /// <summary>The values have stopped: all checks are off until <see cref="Resume"/>.</summary>
+    /// <summary>Turns all checks off until <see cref="Resume"/>, because the device's values have stopped.</summary>
     public void Suspend(TimeSpan now)
     {
         if (IsInDoubt)

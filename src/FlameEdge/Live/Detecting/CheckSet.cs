@@ -10,7 +10,7 @@ internal readonly record struct CheckSet(int Bits)
     /// <summary>Every check.</summary>
     public static CheckSet All => new((1 << Names.Length) - 1);
 
-    /// <summary>True if it has a check that learns once a day. All but <see cref="Check.Range"/> do.</summary>
+    /// <summary>True if the set has a check that learns once a day. All checks except <see cref="Check.Range"/> do.</summary>
     public bool HasDaily => (Bits & ~(1 << (int)Check.Range)) != 0;
 
     /// <summary>The checks with these names.</summary>
@@ -23,9 +23,9 @@ internal readonly record struct CheckSet(int Bits)
     /// <summary>The name of a check.</summary>
     public static string NameOf(Check check) => Names[(int)check];
 
-    /// <summary>Its checks, in their order.</summary>
+    /// <summary>The checks of the set, in their order.</summary>
     public IEnumerable<Check> Each() => Enum.GetValues<Check>().Where(Has);
 
-    /// <summary>Whether it has this check.</summary>
+    /// <summary>True if the set contains this check.</summary>
     public bool Has(Check check) => (Bits & (1 << (int)check)) != 0;
 }

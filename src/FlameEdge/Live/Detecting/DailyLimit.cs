@@ -24,17 +24,19 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     /// <summary>The highest score that has counted so far; null for none.</summary>
     public double? Highest => _days.Select(Math.Exp).Append(_highest).Max() is > 0 and var highest ? highest : null;
 
-    /// <summary>Whether the first day is over and not settled.</summary>
+    /// <summary>True if the first day is over, but its highest score has not been found from the history yet.</summary>
     public bool IsToSettle(TimeSpan age) => !IsSettled && DayOf(age) > 0;
 
     /// <summary>The time until the next end of a day, when the limit may be settled; null if it is settled.</summary>
     public TimeSpan? UntilSettling(TimeSpan age) => IsSettled ? null : _begun + (settings.Day * (DayOf(age) + 1)) - age;
 
-    /// <summary>The age at which a device with this time between its windows has enough of them for a first limit.</summary>
+    /// <summary>The age at which a device has enough windows for a first limit, given the time between its windows.</summary>
     public TimeSpan ExpectedAt(TimeSpan step) =>
         _begun + TimeSpan.FromTicks(Math.Max(settings.Day.Ticks, step.Ticks * (HistorySpan.FewestRows - 1)));
 
-    /// <summary>Replaces all scores so far by the highest of the first day. Null leaves no limit: too little is known yet.</summary>
+    /// <summary>
+    /// Replaces all scores so far by the highest score of the first day. Null removes the limit, because too little is known yet.
+    /// </summary>
     public void Settle(double? highest, TimeSpan age)
     {
         _days.Clear();
@@ -47,7 +49,6 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     }
 
     /// <summary>Counts a score for the day's highest, if it lasts long enough for an alarm.</summary>
-    /// <param name="score">The score.</param>
     /// <param name="age">The total time for which the device has been watched, on a monotonic clock.</param>
     /// <param name="isAlarm">True while the check is on. The score then stops at the limit.</param>
     /// <param name="keepsLimit">True if a day that ends now does not count, because a higher limit could end the alarm.</param>

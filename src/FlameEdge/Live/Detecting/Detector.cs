@@ -12,16 +12,16 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     // On a slow device one window decides, so a check stays on until its score falls to this fraction of its limit.
     private const double SlowEnd = 0.8;
 
-    // With a lower end, the slow change of the seasons would keep `range` on for weeks.
+    // If `range` went off only at a lower fraction, the slow change of the seasons would keep it on for weeks.
     private const double LowestEnd = 0.5;
 
-    // A sensor that sends once in raiseAfter is slow, also if its messages come a little early.
+    // A sensor that sends once per raiseAfter counts as slow, even if its messages come a little early.
     private const double SlowPart = 0.95;
 
-    // After so many windows far from all modes, a machine is not just changing from one to another.
+    // After this many windows far from all modes, a machine is not just changing from one mode to another.
     private const int WindowsBetweenModes = 12;
 
-    // The other checks stop learning when `range` has been on for so many hours. Otherwise the repair would raise a new alarm.
+    // The other checks stop learning when `range` has been on for this many hours. Otherwise the repair would raise a new alarm.
     private const int LastingHours = 6;
     private readonly double[] _ofLimit = Row.Unknown<double>(CheckSet.Names.Length);
     private int _windowsAbove;
@@ -49,7 +49,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     /// <summary>True while a check is on or may be about to go on. The modes must not learn then.</summary>
     public bool IsInDoubt => alarms.IsInDoubt || (range.HasModes && _windowsAbove > 0) || HasShifted;
 
-    // Its windows are so far apart that one of them is enough for an alarm.
+    // True if the device's windows are so far apart that one window is enough for an alarm.
     private bool IsSlow => pace.Step > TimeSpan.Zero && pace.Step >= settings.RaiseAfter * SlowPart;
 
     private bool HasShifted => IsSlow && Daily?.HasShifted == true;
@@ -58,11 +58,9 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     public bool IsReady(Check check) =>
         settings.Checks.Has(check) && (check == Check.Range ? range.Limit is not null : Daily?.IsReady(check) == true);
 
-    /// <summary>Judges a window, and learns it unless it is of a known fault.</summary>
-    /// <param name="window">Its values.</param>
+    /// <summary>Judges a window, and learns from it unless it belongs to a known fault.</summary>
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
     /// <param name="age">How long the device has been watched.</param>
-    /// <param name="utc">The date.</param>
     /// <param name="isLearned">False for a window of a known fault.</param>
     public void Take(ReadOnlySpan<float> window, ReadOnlySpan<float> peers, TimeSpan age, DateTimeOffset utc, bool isLearned)
     {
@@ -89,7 +87,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         }
     }
 
-    /// <summary>Forgets the last window's scores. With a window, <c>range</c> judges it again.</summary>
+    /// <summary>Discards the last window's scores. If a window is given, <c>range</c> judges it again.</summary>
     public void Review(ReadOnlySpan<float> window)
     {
         Array.Fill(_ofLimit, double.NaN);
@@ -123,7 +121,8 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         : check == Check.Range && range.Limit is { } limit ? Math.Clamp(range.Ordinary / limit, LowestEnd, SlowEnd)
         : SlowEnd;
 
-    // Single windows of a slow device pass the limit of `range` far too often. It keeps an alarm, and raises one only for a lasting cause.
+    // Single windows of a slow device exceed the limit of `range` far too often. So `range` keeps an alarm on, but raises one only for a
+    // lasting cause.
     private bool DoesRangeCount()
     {
         var isBetweenModes = range.HasModes && _windowsAbove >= WindowsBetweenModes;

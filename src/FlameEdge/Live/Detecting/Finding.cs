@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Detecting;
 /// <param name="Value">The value's name.</param>
 /// <param name="Is">The current value.</param>
 /// <param name="Low">The lowest number that is usual for this check now.</param>
-/// <param name="High">The highest one.</param>
+/// <param name="High">The highest number that is usual for this check now.</param>
 internal sealed record Finding(Check Check, string Value, double Is, double Low, double High)
 {
     /// <summary>A lower number raises an alarm; null for a check without such a limit.</summary>
@@ -17,9 +17,11 @@ internal sealed record Finding(Check Check, string Value, double Is, double Low,
     /// <summary>What the other values, the last hour or the time of day predict.</summary>
     public double? Expected { get; init; }
 
-    /// <summary>The values from which it was predicted, the most important first. A peers' median has <c>IsPeers</c>.</summary>
+    /// <summary>
+    /// The values from which the prediction was made, the most important first. <c>IsPeers</c> marks a median of the peers.
+    /// </summary>
     public IReadOnlyList<(string Value, bool IsPeers)> From { get; init; } = [];
 
-    /// <summary>How long it has not changed, and the longest such time of the last weeks.</summary>
+    /// <summary>How long the value has not changed, and the longest such time of the last weeks.</summary>
     public (TimeSpan Lasted, TimeSpan Longest) Stillness { get; init; }
 }

@@ -37,7 +37,6 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
     /// <summary>
     /// Records the current condition and returns <see cref="IsOn"/>. The previous condition counts as lasting until this call.
     /// </summary>
-    /// <param name="isConditionMet">The condition.</param>
     /// <param name="now">The time on a monotonic clock.</param>
     public bool Update(bool isConditionMet, TimeSpan now)
     {

@@ -2,13 +2,13 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>Whether the rows of a history cover enough time to learn from. Rows come in the order of their times.</summary>
+/// <summary>Decides whether the rows of a history cover enough time to learn from. The rows must be ordered by time.</summary>
 internal static class HistorySpan
 {
     /// <summary>With fewer rows the range is so uncertain that false alarms come more often than once a week.</summary>
     public const int FewestRows = 12;
 
-    // A device that sends only for minutes a day never fills a day. Rows of so many days show its habits too.
+    // A device that sends only for minutes a day never fills a day. Rows from this many days show its usual behaviour too.
     private const int EnoughDays = 5;
 
     /// <summary>

@@ -12,7 +12,7 @@ internal readonly record struct Judgement(double Score, double? OfLimit, int Mod
 /// <param name="Value">The value's index in the window.</param>
 /// <param name="Is">The value in the window; NaN if it is missing.</param>
 /// <param name="Low">The lower end of the usual range.</param>
-/// <param name="High">The upper end.</param>
-/// <param name="AlarmAbove">More than this for long enough raises an alarm; null on the first day.</param>
-/// <param name="AlarmBelow">Less than this for long enough raises an alarm; null on the first day.</param>
+/// <param name="High">The upper end of the usual range.</param>
+/// <param name="AlarmAbove">A higher value raises an alarm if it lasts; null on the first day.</param>
+/// <param name="AlarmBelow">A lower value raises an alarm if it lasts; null on the first day.</param>
 internal readonly record struct UsualRange(int Value, double Is, double Low, double High, double? AlarmAbove, double? AlarmBelow);

@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>Finds a check's limit: the score that a day's highest one exceeds as rarely as the settings ask.</summary>
+/// <summary>Finds a check's limit, so that a day's highest score exceeds it only at the configured rate of false alarms.</summary>
 /// <remarks>Consecutive windows are strongly correlated, so they are not independent samples. Days are much less correlated.</remarks>
 /// <param name="Part">The check's share of the allowed false alarms.</param>
 /// <param name="AssumedSpread">The scale of the days' logarithms that is assumed until there are enough days.</param>
@@ -10,7 +10,7 @@ namespace FlameEdge.Live.Detecting;
 /// <seealso href="https://en.wikipedia.org/wiki/Gumbel_distribution">The distribution of highest values</seealso>
 internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedDays, double Caution, double Tail)
 {
-    /// <summary>Older days do not count.</summary>
+    /// <summary>The number of recent days that count for a limit.</summary>
     public const int MaxDays = 28;
 
     /// <summary>For <see cref="Check.Range"/>.</summary>
@@ -25,7 +25,7 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
     private const int DaysOfWeek = 7;
     private const double LowPart = 0.1;
 
-    // In scales of the distribution. A day lies beyond it about once a month.
+    // The start of the tail, in units of the distribution's scale. A day lies beyond it about once a month.
     private const double TailStart = 3;
 
     /// <summary>The limit, at least 1.</summary>
@@ -34,7 +34,7 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
     /// <param name="falseAlarmsPerWeek">The allowed rate of false alarms.</param>
     public double Of(IReadOnlyList<double> days, int allDays, double falseAlarmsPerWeek)
     {
-        // The fit uses the middle and the lowest tenth. Days with faults are among the highest, and would lift the limit.
+        // The fit uses the median and the 10th percentile. Days with faults are among the highest, and would raise the limit.
         double[] sorted = [.. days.Order()];
         var middle = Quantiles.At<double>(sorted, 0.5);
         var seen = (middle - Quantiles.At<double>(sorted, LowPart)) / (Gumbel(0.5) - Gumbel(LowPart));

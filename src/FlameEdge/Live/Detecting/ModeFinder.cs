@@ -12,8 +12,8 @@ namespace FlameEdge.Live.Detecting;
 /// </remarks>
 internal static class ModeFinder
 {
-    // Groups are apart where a value's means differ by more than this many times the sum of both deviations. Numbers that are spread
-    // evenly, as after a drift, reach 1.7.
+    // Two groups are apart if a value's means differ by more than this many times the sum of both deviations. Evenly spread numbers, as
+    // after a drift, reach 1.7.
     private const double Apart = 6;
 
     // The resolution of sensors, as a fraction of a value. Two adjacent readings are not two modes.
@@ -22,10 +22,9 @@ internal static class ModeFinder
     // A mode has at least this share of the windows. Anything rarer is noise or a fault.
     private const double LeastPart = 0.05;
 
-    /// <summary>Finds one to <paramref name="most"/> modes in at least one window.</summary>
+    /// <summary>Finds one to <paramref name="most"/> modes. It needs at least one window.</summary>
     /// <param name="rows">The windows.</param>
-    /// <param name="valueCount">Values of each.</param>
-    /// <param name="most">How many modes there may be.</param>
+    /// <param name="valueCount">The number of values in each window.</param>
     /// <param name="usualPart">The part of a mode's windows that lies within each value's range.</param>
     public static IReadOnlyList<OperatingMode> Find(IReadOnlyList<float[]> rows, int valueCount, int most, double usualPart)
     {
@@ -65,7 +64,7 @@ internal static class ModeFinder
                     )
             );
 
-    /// <summary>The windows' numbers by value, in order and without the missing ones.</summary>
+    /// <summary>Returns a sorted column of numbers for each value of the windows, without missing numbers.</summary>
     public static float[][] Columns(IReadOnlyList<float[]> rows, int valueCount) =>
         Array.ConvertAll(SortedColumn.Of(rows, valueCount), static column => column.Numbers);
 
@@ -114,8 +113,8 @@ internal static class ModeFinder
         return best;
     }
 
-    // Rules out most places without a division or a root. All terms are multiplied by the squares of both counts.
-    // The square of the sum of two deviations is at least the larger variance and three times the smaller one.
+    // Rules out most cuts without a division or a root. All terms are multiplied by the squares of both counts. The square of the sum of
+    // two deviations is at least the larger variance plus three times the smaller one.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool MayBeat(
         double distance,

@@ -11,16 +11,16 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     private const double LeastPart = 3e-3;
     private const double Least = 3e-6;
 
-    // Far beyond every limit.
+    // A cap on scores, far beyond every limit.
     private const double MaxScore = 1e6;
 
     /// <summary>The lower end of the usual range of each value.</summary>
     public float[] Lows => lows;
 
-    /// <summary>The upper end.</summary>
+    /// <summary>The upper end of the usual range of each value.</summary>
     public float[] Highs => highs;
 
-    /// <summary>How many windows it was made from.</summary>
+    /// <summary>The number of windows that the mode was made from.</summary>
     public int Windows => windows;
 
     /// <summary>True if a person marked the mode as usual, so that it is kept.</summary>
@@ -30,8 +30,8 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     public long LastSeen { get; set; }
 
     /// <summary>Creates the mode of a set of windows.</summary>
-    /// <param name="columns">Their numbers by value, in order and without the missing ones.</param>
-    /// <param name="windows">How many windows they are.</param>
+    /// <param name="columns">A sorted column of numbers for each value, without missing numbers.</param>
+    /// <param name="windows">The number of windows.</param>
     /// <param name="usualPart">
     /// The share of the windows within each range. Standard deviations would not work: rare high numbers dominate them, and some values
     /// have many more of those.

@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Detecting;
 /// <summary>Quantiles of a few numbers.</summary>
 internal static class Quantiles
 {
-    /// <summary>The number below which this part of the sorted numbers lies. Between two of them it is interpolated.</summary>
+    /// <summary>The number below which this share of the sorted numbers lies. It is interpolated between neighbouring numbers.</summary>
     public static double At<T>(ReadOnlySpan<T> sorted, double part)
         where T : INumberBase<T>
     {

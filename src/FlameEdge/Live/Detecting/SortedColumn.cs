@@ -2,9 +2,9 @@ using System.Runtime.CompilerServices;
 
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>The numbers that some windows have for one value, in order and without the missing ones.</summary>
+/// <summary>The sorted numbers of one value over several windows, without missing numbers.</summary>
 /// <param name="Numbers">The numbers.</param>
-/// <param name="Rows">The window of each.</param>
+/// <param name="Rows">The index of each number's window.</param>
 internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
 {
     private const int DigitBits = 8,
@@ -40,9 +40,9 @@ internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
         return columns;
     }
 
-    /// <summary>The column of some of its windows, which needs no sorting.</summary>
-    /// <param name="isKept">[windows], 1 for those and 0 for the others.</param>
-    /// <param name="most">Their number.</param>
+    /// <summary>Returns the column for a subset of the windows, without sorting again.</summary>
+    /// <param name="isKept">[windows]: 1 for a window of the subset, otherwise 0.</param>
+    /// <param name="most">The number of windows in the subset.</param>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public SortedColumn Part(byte[] isKept, int most)
     {
@@ -63,11 +63,12 @@ internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
         return count == most ? new(numbers, rows) : new(numbers[..count], rows[..count]);
     }
 
-    // Rises with the number: a negative one has all bits flipped, and a positive one only its sign.
+    // A key with the same order as the numbers. A negative number has all bits flipped, and a positive one only its sign.
     private static uint KeyOf(float number) =>
         BitConverter.SingleToUInt32Bits(number) ^ ((uint)(BitConverter.SingleToInt32Bits(number) >> (KeyBits - 1)) | Sign);
 
-    // A radix sort by the upper half. For a week of rows it is several times as fast as Array.Sort, and sorting is most of a fit.
+    // A radix sort by the upper 32 bits. For a week of rows it is several times as fast as Array.Sort, and sorting takes most of a fit's
+    // time.
     private static void Sort(Span<ulong> entries, Span<ulong> spare)
     {
         Span<int> starts = stackalloc int[Digits];

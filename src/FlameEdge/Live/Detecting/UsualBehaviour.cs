@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Detecting;
 /// <remarks>Not thread-safe. Missing values (NaN) are ignored.</remarks>
 internal sealed class UsualBehaviour
 {
-    /// <summary>A range of fewer windows is far too narrow.</summary>
+    /// <summary>A range that is learned from fewer windows is far too narrow.</summary>
     public const int FewestForRange = 30;
 
     private const int MaxModes = 4;
@@ -14,7 +14,7 @@ internal sealed class UsualBehaviour
     // Limits the windows of a fit, so that learning is quick for a history of any length.
     private const int EnoughForFit = 2000;
 
-    // Windows within so many times the limit hardly widen a range.
+    // Windows with a score up to this many times the limit hardly widen a range.
     private const double GrossLimits = 3;
 
     private readonly DetectorSettings _settings;
@@ -49,7 +49,7 @@ internal sealed class UsualBehaviour
     /// <inheritdoc cref="DailyLimit.Ordinary"/>
     public double Ordinary => _limit.Ordinary;
 
-    /// <summary>True if it knows more than one mode.</summary>
+    /// <summary>True if the device has more than one mode.</summary>
     public bool HasModes => _modes.Length > 1;
 
     /// <summary>The number of windows that the modes were made from.</summary>
@@ -221,7 +221,7 @@ internal sealed class UsualBehaviour
             ],
         };
 
-    // While the first day lasted, its windows were judged by ranges that lacked the hours still to come. Those scores are too high.
+    // On the first day, windows were judged by ranges that did not include the later hours yet. Those scores are too high.
     private double HighestOfDay(IReadOnlyList<HistoryRow> rows)
     {
         var ofDay = rows.Count(row => rows[^1].Time - row.Time <= _settings.Day);

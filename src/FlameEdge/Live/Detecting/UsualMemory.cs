@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>What <see cref="UsualBehaviour"/> has learned, to be kept on disk.</summary>
+/// <summary>The stored state of <see cref="UsualBehaviour"/>.</summary>
 internal sealed record UsualMemory
 {
     /// <summary>The operating modes, the one seen last at the end.</summary>
@@ -17,13 +17,13 @@ internal sealed record UsualMemory
     /// <summary>The names of extra values that are judged with a window. They are the last values of the modes; null for none.</summary>
     public string[]? Differences { get; init; }
 
-    /// <summary>The names of a window's values, which are the first values of the modes; null in the state of a released agent.</summary>
+    /// <summary>The names of a window's values, which are the first values of the modes; null if an older agent stored the state.</summary>
     public string[]? Values { get; init; }
 
     /// <summary>The number of the current day.</summary>
     public long Day { get; init; }
 
-    /// <summary>Its highest score so far; 0 for none.</summary>
+    /// <summary>The current day's highest score so far; 0 for none.</summary>
     public double Highest { get; init; }
 
     /// <summary>Scores that have not lasted long enough yet to count; null for none.</summary>
@@ -59,10 +59,10 @@ internal sealed record ModeMemory
     /// <summary>The lower end of the usual range of each value.</summary>
     public float[] Lows { get; init; } = [];
 
-    /// <summary>The upper end.</summary>
+    /// <summary>The upper end of the usual range of each value.</summary>
     public float[] Highs { get; init; } = [];
 
-    /// <summary>How many windows it was made from.</summary>
+    /// <summary>The number of windows that the mode was made from.</summary>
     public int Windows { get; init; }
 
     /// <summary>True if a person marked the mode as usual, so that it is kept.</summary>

@@ -14,7 +14,7 @@ internal sealed class WindowPace
     private long _count;
     private TimeSpan? _arrivedAt;
 
-    /// <param name="step">What an earlier run has found; zero if that is not known.</param>
+    /// <param name="step">The time between windows that an earlier run has found; zero if it is not known.</param>
     public WindowPace(TimeSpan step = default)
     {
         if (step > TimeSpan.Zero)

@@ -22,6 +22,6 @@ internal sealed record AlarmPeriod(string Id, DateTimeOffset From, DateTimeOffse
     public static string? IdOf(LiveAlarm alarm) =>
         alarm.Kind is "class" or "unusual" ? string.Create(CultureInfo.InvariantCulture, $"a{alarm.Time.ToUnixTimeSeconds()}") : null;
 
-    /// <summary>Whether an answer is about a part of its time.</summary>
+    /// <summary>True if the answer's period overlaps this one.</summary>
     public bool Overlaps(GivenAnswer answer) => answer.From <= To && answer.To >= From;
 }

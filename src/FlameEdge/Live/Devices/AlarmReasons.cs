@@ -17,7 +17,7 @@ internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ran
     /// <param name="begun">The checks that have just gone on. They come first.</param>
     public IReadOnlyList<LiveReason> Of(CheckSet on, CheckSet begun)
     {
-        // The usual range is more informative than the bands.
+        // `range` is sorted forward, because the usual range is more informative than the bands.
         var checks = on.Each().OrderByDescending(begun.Has).ThenBy(static check => check == Check.Range ? Check.Relation : check);
         var found = checks.SelectMany(check => FindingsOf(check).Take(MaxReasons).Index()).OrderBy(static one => one.Index).ToList();
         var chosen = found.Count > 0 ? found.Select(static one => one.Item) : FindingsOf(Check.Range);

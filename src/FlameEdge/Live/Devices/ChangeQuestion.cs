@@ -10,7 +10,7 @@ internal static class ChangeQuestion
     private const int DigitsOfReason = 4;
     private const string Mean = " mean";
 
-    /// <summary>The question. It has a guess, because clients of the released versions drop a question without one.</summary>
+    /// <summary>Builds the question. It has a guess, because clients of the released versions drop a question without one.</summary>
     public static LiveQuestion Of(string id, string value, ValueChange change, MonitorRules terms)
     {
         var name = value.EndsWith(Mean, StringComparison.Ordinal) ? value[..^Mean.Length] : value;

@@ -51,7 +51,7 @@ internal sealed class ChangeWatch(MonitorRules terms, AskedChange? stored)
         return found is null ? null : Ask(found, utc);
     }
 
-    /// <summary>An answer about the beginning of the change also holds for the rest of it.</summary>
+    /// <summary>Applies an answer. An answer about the beginning of the change also holds for the rest of the change.</summary>
     public void Judge(GivenAnswer answer)
     {
         if (Last is { } last && answer.From <= last.From && answer.To >= last.From)

@@ -16,7 +16,7 @@ internal sealed class ClassWatch
     private int _inRow;
 
     /// <summary>After a start the device counts as showing its last class, until a window shows another or the device is silent.</summary>
-    /// <param name="terms">Which classes raise an alarm.</param>
+    /// <param name="terms">Defines which classes raise an alarm.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>, like all other times here.</param>
     public ClassWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
@@ -51,7 +51,7 @@ internal sealed class ClassWatch
     /// <summary>The neighbour whose model has named the class; null for the device's own, and without a class.</summary>
     public string? From { get; private set; }
 
-    /// <summary>Since when an alarm for a class is about to begin or to end; null while none is.</summary>
+    /// <summary>The earliest time at which a pending start or end of a class alarm began; null if none is pending.</summary>
     public TimeSpan? ChangingSince => _states.Count == 0 ? null : _states.Values.Min(static state => state.ChangingSince);
 
     /// <summary>The class that has lasted and raises an alarm, the newest of several; null for none.</summary>
@@ -123,7 +123,7 @@ internal sealed class ClassWatch
             Held = [.. _states.Select(state => HeldOf(state.Key, state.Value.Save(at))).OfType<HeldClass>()],
         };
 
-    // A released agent stored only the class of the alarm, and the one that people had corrected.
+    // Older agents stored only the class of the alarm, and the class that people had corrected.
     private static ClassMemory OfReleased(DeviceMemory memory)
     {
         string?[] lasting = [memory.Alarm?.Kind == "class" ? memory.AlarmClass : null, memory.CorrectedClass];

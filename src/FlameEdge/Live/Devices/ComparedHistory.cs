@@ -22,7 +22,7 @@ internal sealed class ComparedHistory(Lock gate, ModelInUse model, WatchedDevice
     }
 
     /// <summary>Compares windows of one device.</summary>
-    /// <param name="rows">The oldest first, with those of <see cref="Reach"/> before.</param>
+    /// <param name="rows">The windows, oldest first, preceded by those within <see cref="Reach"/>.</param>
     public IReadOnlyList<HistoryRow> Of(IReadOnlyList<HistoryRow> rows)
     {
         lock (gate)

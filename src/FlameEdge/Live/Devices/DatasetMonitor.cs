@@ -26,8 +26,6 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly ModelInUse _model = new();
     private readonly Questioner _questions;
 
-    /// <param name="terms">The monitor's rules.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="announcement">
     /// Builds a device's discovery message from its level, its name and the model's outputs; null for no discovery.
     /// </param>
@@ -110,7 +108,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     /// <summary>Compares the devices' history with the values that a model expects.</summary>
     public ComparedHistory Compared { get; }
 
-    /// <summary>Teaches the devices their usual behaviour.</summary>
+    /// <summary>Passes history and answers to the devices, which learn their usual behaviour from them.</summary>
     public UsualLessons Lessons { get; }
 
     /// <summary>Lines for the log.</summary>

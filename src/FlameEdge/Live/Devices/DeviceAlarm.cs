@@ -18,7 +18,7 @@ internal sealed class DeviceAlarm(MonitorRules terms, string shown, SilenceWatch
     /// <summary>The alarm; null for none.</summary>
     public LiveAlarm? Present { get; private set; }
 
-    /// <summary>The class that raised it; null for another reason.</summary>
+    /// <summary>The class that raised the alarm; null if the alarm has another cause.</summary>
     public string? Class { get; private set; }
 
     /// <summary>The period of the last alarm that people can judge. It remains after the alarm has ended.</summary>
@@ -65,7 +65,7 @@ internal sealed class DeviceAlarm(MonitorRules terms, string shown, SilenceWatch
     }
 
     /// <summary>Applies an answer. An answer that names another class corrects an alarm for a class.</summary>
-    /// <returns>True if it is about the present alarm.</returns>
+    /// <returns>True if the answer is about the present alarm.</returns>
     public bool Judge(GivenAnswer answer)
     {
         if ((_interrupted ?? Present) is not { } alarm || alarm.Time > answer.To)
@@ -98,7 +98,6 @@ internal sealed class DeviceAlarm(MonitorRules terms, string shown, SilenceWatch
     /// <summary>Raises, changes or ends the alarm.</summary>
     /// <param name="now">The monitor's clock.</param>
     /// <param name="seen">The clock of <see cref="DeviceClock.Seen"/>.</param>
-    /// <param name="utc">The date.</param>
     public void Update(TimeSpan now, TimeSpan seen, DateTimeOffset utc)
     {
         var named = classes.Alarmed;
@@ -147,7 +146,8 @@ internal sealed class DeviceAlarm(MonitorRules terms, string shown, SilenceWatch
         var (text, severity) = kind switch
         {
             "silent" => (silence.Words(now), AlarmWords.Major),
-            "class" => AlarmWords.Class(named!, classes.Lasted(seen), classes.ResemblanceOf(named!)), // not null: it is the kind's cause
+            // The kind is "class" only if a class is named.
+            "class" => AlarmWords.Class(named!, classes.Lasted(seen), classes.ResemblanceOf(named!)),
             "unusual" => AlarmWords.Unusual(usual.Lasted(seen), because, classes.Named?.Hint),
             _ => ("test alarm", AlarmWords.Warning),
         };

@@ -18,7 +18,6 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     /// <summary>Executes a command. Returns null, or the reason why it is rejected.</summary>
     /// <param name="level">The device's topic level, or <c>all</c>.</param>
-    /// <param name="text">The command.</param>
     public string? Do(string level, string text, TimeSpan now)
     {
         var meant = devices.MeantBy(level);

@@ -30,7 +30,7 @@ internal sealed record DeviceMemory
     /// <summary>The total time for which the device has been watched.</summary>
     public double WatchedSeconds { get; init; }
 
-    /// <summary>How long the device had been silent, if that exceeded the limit. Released agents read this.</summary>
+    /// <summary>How long the device had been silent, if that exceeded the limit. Older agents read this.</summary>
     public double SilentSeconds { get; init; }
 
     /// <summary>The values that were missing.</summary>
@@ -64,10 +64,12 @@ internal sealed record DeviceMemory
     /// <summary>The retained alarm; null for none.</summary>
     public LiveAlarm? Alarm { get; init; }
 
-    /// <summary>When the first window of its cause came; null for an alarm that people cannot judge, and in older states.</summary>
+    /// <summary>
+    /// When the first window of the alarm's cause arrived; null for an alarm that people cannot judge, and in older states.
+    /// </summary>
     public DateTimeOffset? AlarmFrom { get; init; }
 
-    /// <summary>The class that raised it; null for another reason.</summary>
+    /// <summary>The class that raised the alarm; null if the alarm has another cause.</summary>
     public string? AlarmClass { get; init; }
 
     /// <summary>The class that people have corrected and the device still shows; null for none.</summary>
@@ -82,7 +84,7 @@ internal sealed record DeviceMemory
     /// <summary>The last change that people were asked about; null for none.</summary>
     public AskedChange? Change { get; init; }
 
-    /// <summary>When its last value came; null in older states.</summary>
+    /// <summary>When the device's last value arrived; null in older states.</summary>
     public DateTimeOffset? Heard { get; init; }
 
     /// <summary>When the device's present state began.</summary>

@@ -18,7 +18,7 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
         }
     }
 
-    /// <summary>How many devices are in which condition, and how many have which kind of alarm.</summary>
+    /// <summary>Counts the devices by condition, and their alarms by kind.</summary>
     public (IReadOnlyDictionary<string, int> Devices, IReadOnlyDictionary<string, int> Alarms) Count()
     {
         lock (gate)

@@ -210,7 +210,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
 
         if (level == LiveTopic.All)
         {
-            // An alarm that goes on after a restart must not end for a moment.
+            // An alarm that continues after a restart must not be cleared in between.
             _due.RemoveAll(static post => post is { Level: LiveTopic.All, Kind: LiveKind.Alarm, Payload: null });
         }
 
@@ -228,7 +228,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
     private LiveQuestion WithAnswers(LiveQuestion question) =>
         terms.Classes.Count > 0 ? question with { Classes = terms.AllClasses } : question;
 
-    // A question waits during a pause. It also waits during an alarm, because people would take its answers for the alarm's.
+    // A question is hidden during a pause. It is also hidden during an alarm, because people would confuse its answers with the alarm's.
     private static OpenQuestion? ShownQuestion(WatchedDevice device) =>
         device.IsPaused || device.HasBehaviourAlarm ? null : device.Question;
 

@@ -8,7 +8,7 @@ internal static class FindingWords
 {
     private const int FewestDigits = 3;
 
-    /// <summary>Such as <c>gearOil is 58, expected 52 from power and gearBearing</c>. Null for <c>range</c>.</summary>
+    /// <summary>Returns a text such as <c>gearOil is 58, expected 52 from power and gearBearing</c>; null for <c>range</c>.</summary>
     public static string? Of(Finding finding)
     {
         var name = ValueChoice.FieldOf(finding.Value);

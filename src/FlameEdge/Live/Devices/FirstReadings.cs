@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Devices;
 
-/// <summary>The newest readings of a device whose first window takes long, such as the hour of a plug.</summary>
+/// <summary>The newest readings of a device whose first window takes long, for example an hour for a smart plug.</summary>
 /// <param name="fields">The dataset's fields.</param>
 internal sealed class FirstReadings(IReadOnlyList<string> fields)
 {

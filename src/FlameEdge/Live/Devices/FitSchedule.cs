@@ -18,12 +18,14 @@ internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
     private bool _hasNews;
     private bool _isUrgent;
 
-    /// <summary>Whether to learn now.</summary>
+    /// <summary>True if the device should learn now.</summary>
     /// <param name="at">The monitor's clock.</param>
-    /// <param name="isInDoubt">True while windows are unusual. The first ones are in the history, and would end their own alarm.</param>
+    /// <param name="isInDoubt">
+    /// True while windows are unusual. The first of them are in the history, and learning them would end their own alarm.
+    /// </param>
     public bool IsDue(TimeSpan at, bool isInDoubt) => _isUrgent || (_hasNews && at >= _dueAt && !isInDoubt);
 
-    /// <summary>A window without an alarm has come.</summary>
+    /// <summary>Records that a window without an alarm has arrived.</summary>
     public void NoteWindow() => _hasNews = true;
 
     /// <summary>Makes a fit due at once, because an answer or a new model has changed the meaning of the history.</summary>

@@ -18,7 +18,7 @@ internal sealed class ImpairmentAlarm(string dataset)
     /// <summary>True while there is an alarm.</summary>
     public bool IsOn => _why is not null;
 
-    /// <summary>Takes the present cause; null for none. Another text does not begin another alarm.</summary>
+    /// <summary>Sets the present cause; null for none. A changed text does not start a new alarm.</summary>
     public void Update(string? why, DateTimeOffset utc)
     {
         if (!IsOn)
@@ -38,7 +38,7 @@ internal sealed class ImpairmentAlarm(string dataset)
             _ => alarm with { Text = $"{alarm.Text}; {_why}", Severity = AlarmWords.Major },
         };
 
-    /// <summary>The state to post under <c>all</c>.</summary>
+    /// <summary>The state to publish under <c>all</c>.</summary>
     public LiveState AddTo(LiveState state) =>
         _why is null ? state
         : state.Alarm ? state with { Text = $"{state.Text}; {_why}" }

@@ -18,7 +18,7 @@ internal sealed record LiveOutput(
     /// <summary>The question state to store before a question is published; null if unchanged.</summary>
     public QuestionMemory? Questions { get; init; }
 
-    /// <summary>Times that have led to an alarm for a class: the history must not count them as usual.</summary>
+    /// <summary>Periods that have led to an alarm for a class. The history must not count them as usual.</summary>
     public IReadOnlyList<(string Level, DateTimeOffset From, DateTimeOffset To)> Causes { get; init; } = [];
 }
 
@@ -53,7 +53,9 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
             );
     }
 
-    /// <summary>If the message is too long, the dataset's settings are left out as a whole, and then classes from the end.</summary>
+    /// <summary>
+    /// Serializes a model's description. If it is too long, all of the dataset's settings are left out, and then the last classes.
+    /// </summary>
     public static byte[] Of(LiveModel model)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(model, LiveJson.Default.LiveModel);

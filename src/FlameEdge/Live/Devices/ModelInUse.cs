@@ -12,13 +12,13 @@ internal sealed class ModelInUse
 {
     private IWindowClassifier? _classifier;
 
-    /// <summary>The classes that it knows; none without a model.</summary>
+    /// <summary>The classes that the model knows; empty without a model.</summary>
     public IReadOnlyList<string> Classes => _classifier?.Classes ?? [];
 
     /// <summary>The predictor of measured values; null without a model.</summary>
     public NumbersInUse? Numbers { get; private set; }
 
-    /// <summary>Above this confidence its class counts.</summary>
+    /// <summary>The model's class counts only above this confidence.</summary>
     public double SureAbove { get; private set; } = Certainty.Unjudged;
 
     /// <summary>True if the model has not been scored on all held-out rows.</summary>
@@ -42,7 +42,7 @@ internal sealed class ModelInUse
     {
         var answers = new List<(bool IsRight, double Confidence)>();
 
-        // A live site learns these rows too, so they cannot judge it.
+        // A live site's model learns from these rows too, so they cannot score it.
         foreach (var row in _classifier is LearnerClassifier ? [] : heldAside)
         {
             if (ClassOf(row.Values) is { } named)

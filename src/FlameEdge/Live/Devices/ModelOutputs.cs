@@ -21,7 +21,7 @@ internal sealed record ModelOutputs(IReadOnlyList<string> Classes)
     public static ModelOutputs Of(IWindowClassifier model) =>
         model is INumberModel numbers ? new([]) { Numbers = numbers.Labels, Ahead = numbers.Ahead } : new(model.Classes);
 
-    /// <summary>True if both look the same to people.</summary>
+    /// <summary>True if both have the same classes, measured values and units, so that people see no difference.</summary>
     public bool IsSame(ModelOutputs other) =>
         IsAssumed == other.IsAssumed
         && Classes.SequenceEqual(other.Classes)

@@ -5,9 +5,7 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Changes and judges the model of a monitor while windows arrive. Thread-safe.</summary>
 /// <param name="gate">Guards the model and the devices.</param>
-/// <param name="model">The model.</param>
-/// <param name="devices">The devices.</param>
-/// <param name="posts">Announces them again when the model has other outputs.</param>
+/// <param name="posts">Announces the devices again when the model's outputs change.</param>
 /// <param name="clock">The monitor's clock.</param>
 internal sealed class ModelSlot(Lock gate, ModelInUse model, WatchedDevices devices, DevicePosts posts, Func<TimeSpan> clock)
 {
@@ -23,7 +21,7 @@ internal sealed class ModelSlot(Lock gate, ModelInUse model, WatchedDevices devi
         }
     }
 
-    /// <summary>Classifies windows by this model from now on; null for none. The one before is closed.</summary>
+    /// <summary>Classifies windows with this model from now on; null for none. The previous model is disposed.</summary>
     public void Use(IWindowClassifier? classifier)
     {
         lock (gate)

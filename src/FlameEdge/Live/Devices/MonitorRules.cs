@@ -27,13 +27,13 @@ internal sealed record MonitorRules
     /// <summary>The dataset's fields, in the order of the bits of <see cref="FieldSigns"/>.</summary>
     public IReadOnlyList<string> Fields { get; init; } = [];
 
-    /// <summary>How many values of a window each field has. Those of one field follow each other.</summary>
+    /// <summary>The number of a window's values per field. The values of one field are adjacent.</summary>
     public int ValuesOfField => (Values.Count - Labels.Count) / Math.Max(1, Fields.Count);
 
     /// <summary>True if topics name devices; otherwise the dataset is one device.</summary>
     public required bool HasDevices { get; init; }
 
-    /// <summary>Further devices are not watched.</summary>
+    /// <summary>The largest number of devices that the monitor watches.</summary>
     public int MaxDevices { get; init; } = DeviceLimit.Default;
 
     /// <summary>The time after which a device counts as silent; null to derive it from the device's usual pauses.</summary>
@@ -97,7 +97,7 @@ internal sealed record MonitorRules
     /// <summary>True if devices are announced to Home Assistant.</summary>
     public bool IsAnnounced { get; init; }
 
-    /// <summary>Reads checked settings.</summary>
+    /// <summary>Creates the rules from validated settings.</summary>
     public static MonitorRules Of(MonitorSettings settings, TelemetrySettings dataset)
     {
         var form = RowForm.Of(dataset);
@@ -142,8 +142,7 @@ internal sealed record MonitorRules
         };
     }
 
-    /// <summary>All values of a window.</summary>
-    /// <param name="features">Its features.</param>
+    /// <summary>Joins a window's features and measured labels into one array.</summary>
     /// <param name="measured">The measured values of the dataset's labels; empty if unknown.</param>
     public float[] Join(float[] features, double[] measured) =>
         Labels.Count == 0
@@ -151,7 +150,6 @@ internal sealed record MonitorRules
             : [.. features, .. Labels.Select(label => label < measured.Length ? (float)measured[label] : float.NaN)];
 
     /// <summary>A copy of a window with all values of the given fields set to missing.</summary>
-    /// <param name="window">Its values.</param>
     /// <param name="fields">The fields, as bits.</param>
     public float[] Without(float[] window, ulong fields)
     {
@@ -167,7 +165,7 @@ internal sealed record MonitorRules
         return left;
     }
 
-    /// <summary>Whether both watch the same in the same way.</summary>
+    /// <summary>True if both rules watch the same data with the same settings.</summary>
     public bool IsSame(MonitorRules other) =>
         WithoutLists() == other.WithoutLists()
         && Form.Key() == other.Form.Key()

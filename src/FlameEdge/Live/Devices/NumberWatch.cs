@@ -52,7 +52,7 @@ internal sealed class NumberWatch
             ? null
             : _used!
                 .Model!.Labels.Index()
-                .ToDictionary( // Not null: the last window was compared with it.
+                .ToDictionary( // The last window was compared with the model, so the model is not null.
                     static label => label.Item.Column,
                     label => new LiveNumber
                     {

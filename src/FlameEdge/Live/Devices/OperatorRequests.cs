@@ -6,8 +6,7 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Applies people's answers and commands to the devices of a monitor. Thread-safe.</summary>
 /// <param name="gate">Guards the model and the devices.</param>
-/// <param name="posts">Their messages.</param>
-/// <param name="questions">Asks people.</param>
+/// <param name="posts">Queues the devices' messages.</param>
 /// <param name="clock">Returns the time on the devices' clock and the date.</param>
 /// <param name="hurry">Asks for the monitor's next turn.</param>
 internal sealed class OperatorRequests(
@@ -55,11 +54,10 @@ internal sealed class OperatorRequests(
     }
 
     /// <summary>Applies a stored answer to its device.</summary>
-    /// <param name="answer">The answer.</param>
-    /// <param name="windows">What the device showed at that time.</param>
-    /// <param name="isFitDue">Whether what is usual must be learned again.</param>
-    /// <param name="rows">How many rows were kept for the answer.</param>
-    /// <param name="beforeRows">How many were kept for the time before it; null if the answer names no class for that time.</param>
+    /// <param name="windows">The device's windows in the answer's period.</param>
+    /// <param name="isFitDue">True if the usual behaviour must be learned again.</param>
+    /// <param name="rows">The number of rows stored for the answer.</param>
+    /// <param name="beforeRows">The number of rows stored for the preceding period; null if the answer names no class for it.</param>
     public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, int rows = 0, int? beforeRows = null)
     {
         lock (gate)

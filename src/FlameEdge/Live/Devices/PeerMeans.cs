@@ -2,13 +2,13 @@ using FlameEdge.Live.Detecting.Daily;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>For each device the median of the other devices' last means. Not thread-safe.</summary>
+/// <summary>Computes for each device the median of the other devices' last means. Not thread-safe.</summary>
 /// <param name="values">The values of a window.</param>
 internal sealed class PeerMeans(IReadOnlyList<string> values)
 {
     private const int FewestPeers = 2;
 
-    // A device counts as a peer for so many of its steps after a window.
+    // After a window, a device counts as a peer for this many times its usual interval.
     private const double FreshSteps = 1.5;
 
     // The means are sorted again when this part of the devices has sent. So a window costs about the same in a fleet of any size.
@@ -20,9 +20,11 @@ internal sealed class PeerMeans(IReadOnlyList<string> values)
     private int _news;
     private TimeSpan _sortedUntil;
 
-    /// <summary>Takes a device's window. Returns the others' medians until the next call, with NaN if fewer than two are fresh.</summary>
-    /// <param name="level">The device.</param>
-    /// <param name="window">Its values.</param>
+    /// <summary>
+    /// Records a device's window, and returns the other devices' medians, valid until the next call. A median is NaN if fewer than two
+    /// peers have a recent value.
+    /// </summary>
+    /// <param name="level">The device's topic level.</param>
     /// <param name="now">The monitor's clock.</param>
     /// <param name="step">The usual time between its windows.</param>
     public ReadOnlySpan<float> Exchange(string level, ReadOnlySpan<float> window, TimeSpan now, TimeSpan step)

@@ -1,8 +1,6 @@
 namespace FlameEdge.Live.Devices;
 
 /// <summary>Decides when to store an alarm that is about to begin or end, so that a kill loses at most a minute of its timer.</summary>
-/// <param name="usual">Unusual behaviour.</param>
-/// <param name="classes">Classes.</param>
 /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>, like all other times here.</param>
 internal sealed class PendingAlarms(UsualWatch usual, ClassWatch classes, TimeSpan now)
 {
@@ -16,7 +14,7 @@ internal sealed class PendingAlarms(UsualWatch usual, ClassWatch classes, TimeSp
     /// <summary>True if a pending change has not been stored for a minute, or a stored change is no longer pending.</summary>
     public bool IsSaveDue(TimeSpan at) => IsDue(usual.ChangingSince, _storedUsual, at) || IsDue(classes.ChangingSince, _storedClass, at);
 
-    /// <summary>The device is being stored.</summary>
+    /// <summary>Records that the device's state is being stored.</summary>
     public void NoteSave(TimeSpan at)
     {
         _storedUsual = usual.ChangingSince;

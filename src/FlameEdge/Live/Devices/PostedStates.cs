@@ -6,11 +6,11 @@ internal sealed class PostedStates(bool isMetered)
     private static readonly TimeSpan s_soonest = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_latest = TimeSpan.FromMinutes(1);
 
-    // The expected end of learning wavers with the pace of a slow device.
+    // The expected end of learning varies with the pace of a slow device. A smaller shift than this is not a change.
     private static readonly TimeSpan s_sameEnd = TimeSpan.FromHours(1);
     private readonly Dictionary<string, (LiveState State, bool HasValues, TimeSpan At)> _posted = new(StringComparer.Ordinal);
 
-    /// <summary>Whether to post a state; then it counts as posted.</summary>
+    /// <summary>True if the state must be published now. It then counts as published.</summary>
     public bool IsDue(string level, LiveState state, bool hasValues, TimeSpan now)
     {
         if (_posted.TryGetValue(level, out var last))

@@ -7,8 +7,7 @@ namespace FlameEdge.Live.Devices;
 /// Asks people about the windows that a model is least sure of. It asks soon after the window, a few times a day, and never about similar
 /// windows. Not thread-safe.
 /// </summary>
-/// <param name="terms">How many questions a day may have.</param>
-/// <param name="devices">The devices.</param>
+/// <param name="terms">Provides the daily limit of questions.</param>
 internal sealed class Questioner(MonitorRules terms, WatchedDevices devices)
 {
     private const int MaxWindows = 30;
@@ -47,7 +46,7 @@ internal sealed class Questioner(MonitorRules terms, WatchedDevices devices)
             return;
         }
 
-        // A live site also has spare outputs, so a class that it has not learned can come first with less than chance.
+        // A live site also has spare outputs. So a class that it has not learned can rank first with a probability below chance.
         var (name, sure) = guess.Hint is { } hint ? (hint.Class, hint.Confidence) : (guess.Class, guess.Confidence);
         if (sure < 1.0 / classes.Count)
         {
@@ -110,5 +109,5 @@ internal sealed class Questioner(MonitorRules terms, WatchedDevices devices)
         && !_memory!.Windows.Any(asked =>
             asked.Length == window.Length
             && usual.All(range => !(Math.Abs(asked[range.Value] - window[range.Value]) > range.High - range.Low))
-        ); // Not null: IsTime has checked it.
+        ); // IsTime has checked that the memory is not null.
 }

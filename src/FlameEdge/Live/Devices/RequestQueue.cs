@@ -41,7 +41,7 @@ internal sealed class RequestQueue<T>(int most)
         }
     }
 
-    /// <summary>Takes the oldest.</summary>
+    /// <summary>Removes the oldest request. Returns false if none is waiting.</summary>
     public bool TryTake([MaybeNullWhen(false)] out T request)
     {
         lock (_gate)

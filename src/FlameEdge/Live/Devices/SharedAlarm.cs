@@ -12,7 +12,7 @@ internal sealed class SharedAlarm(string dataset)
 
     private static readonly TimeSpan s_together = TimeSpan.FromMinutes(1);
 
-    /// <summary>The alarm of all; null for none.</summary>
+    /// <summary>The alarm for all devices together; null for none.</summary>
     public LiveAlarm? Present { get; private set; }
 
     /// <summary>True if the shared alarm replaces the device's own alarm.</summary>

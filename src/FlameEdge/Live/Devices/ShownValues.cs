@@ -8,11 +8,11 @@ internal static class ShownValues
     public const int MaxCount = 8;
     public const int Digits = 4;
 
-    /// <summary>First a value that has changed, then those outside their usual range, then the first feature of each field.</summary>
+    /// <summary>Chooses a changed value first, then values outside their usual range, then the first feature of each field.</summary>
     /// <param name="terms">Names the values.</param>
     /// <param name="window">The last window.</param>
-    /// <param name="usual">What is usual for its values, as far as that is known.</param>
-    /// <param name="changed">The place of a value that people were asked about; null for none.</param>
+    /// <param name="usual">The usual ranges of the values, as far as they are known.</param>
+    /// <param name="changed">The index of a value that people were asked about; null for none.</param>
     public static IReadOnlyDictionary<string, double> Of(MonitorRules terms, float[] window, IReadOnlyList<UsualRange> usual, int? changed)
     {
         var distances = usual.ToDictionary(static range => range.Value, AlarmReasons.DistanceOf);

@@ -2,16 +2,16 @@ using FlameEdge.Live.Detecting;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Which values of a device have not come, and for how long. Released agents stored none of this.</summary>
+/// <summary>Records which values of a device are missing, and for how long. Older agents stored none of this.</summary>
 internal sealed record SightMemory
 {
-    /// <summary>How long the agent has listened since the last value, also before that is an alarm.</summary>
+    /// <summary>How long the agent has listened since the last value, even if that is not an alarm yet.</summary>
     public double QuietSeconds { get; init; }
 
     /// <summary>True if this silence has passed its limit, or the device is offline.</summary>
     public bool IsSilent { get; init; }
 
-    /// <summary>True if messages without values have come in this time.</summary>
+    /// <summary>True if messages without values have arrived since the last value.</summary>
     public bool IsSending { get; init; }
 
     /// <summary>True if the device has reported that it is offline.</summary>

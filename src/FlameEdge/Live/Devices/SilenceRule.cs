@@ -34,8 +34,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     /// <summary>The state to restore after a restart.</summary>
     public SilenceMemory Save() => new(_day, [.. _longest]) { Outages = _outages.Count == 0 ? null : [.. _outages] };
 
-    /// <summary>Notes the time between two values.</summary>
-    /// <param name="pause">The time.</param>
+    /// <summary>Records the time between two values.</summary>
     /// <param name="today">The day of watching, from 0.</param>
     public void Note(SendingPause pause, int today)
     {
@@ -78,7 +77,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
 }
 
 /// <summary>The time between two values of a device, as far as the agent listened.</summary>
-/// <param name="Length">How long it was.</param>
+/// <param name="Length">The length of the pause.</param>
 /// <param name="HasAlarm">True if it raised an alarm.</param>
 /// <param name="IsInterrupted">True if the agent could not listen for a part of it.</param>
 internal readonly record struct SendingPause(TimeSpan Length, bool HasAlarm, bool IsInterrupted);

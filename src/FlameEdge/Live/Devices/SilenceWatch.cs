@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Devices;
 /// </summary>
 internal sealed class SilenceWatch
 {
-    // While a value is overdue, a kill loses at most this part of the limit, within these bounds.
+    // While a value is overdue, a kill loses at most a tenth of the silence limit, but within the two bounds below.
     private const int SavesOfLimit = 10;
     private static readonly TimeSpan s_shortestStep = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_longestStep = TimeSpan.FromMinutes(1);
@@ -26,7 +26,7 @@ internal sealed class SilenceWatch
     private bool _isStoredOutdated;
 
     /// <param name="terms">The limit and the fields.</param>
-    /// <param name="memory">What an earlier run knew; null for a new device.</param>
+    /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
     /// <param name="now">The monitor's clock.</param>
     public SilenceWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
     {
@@ -47,7 +47,7 @@ internal sealed class SilenceWatch
         _stored = StoredOf(now);
     }
 
-    /// <summary>True from the limit, or a report that the device is offline, until its next value.</summary>
+    /// <summary>True from the time when the silence passes its limit, or the device is reported offline, until the next value.</summary>
     public bool IsSilent { get; private set; }
 
     /// <summary>The fields that have come without a value for too long, as bits.</summary>
@@ -110,7 +110,7 @@ internal sealed class SilenceWatch
         IsSilent = false;
     }
 
-    /// <summary>The device, or the broker for it, reports that it is offline.</summary>
+    /// <summary>Records that the device is offline, as reported by the device or by the broker on its behalf.</summary>
     public void NoteOffline() => _isOffline = true;
 
     /// <inheritdoc cref="Absence.Excuse"/>
@@ -122,7 +122,7 @@ internal sealed class SilenceWatch
         _isInterrupted = true;
     }
 
-    /// <summary>Counts from zero, after people have paused the device.</summary>
+    /// <summary>Restarts the silence timers from zero after a pause of the device.</summary>
     public void Resume(TimeSpan now)
     {
         _quiet.Restart(now);
@@ -134,7 +134,7 @@ internal sealed class SilenceWatch
     /// <summary>Advances the timers.</summary>
     /// <param name="now">The monitor's clock.</param>
     /// <param name="day">The day of watching, from 0.</param>
-    /// <param name="isPaused">A device that people have paused misses nothing, and its habits are not learned.</param>
+    /// <param name="isPaused">True if people have paused the device. It is then never silent, and its intervals are not learned.</param>
     public void Tick(TimeSpan now, int day, bool isPaused)
     {
         if (isPaused)
@@ -190,7 +190,7 @@ internal sealed class SilenceWatch
         return (sight, _rule.Save());
     }
 
-    // In the state of a released agent, the fields that have had values are those with a usual range.
+    // In the state of an older agent, the fields that have had values are those with a usual range.
     private static SightMemory OfReleased(DeviceMemory memory, MonitorRules terms)
     {
         var hasAlarm = memory.Alarm?.Kind == "silent";

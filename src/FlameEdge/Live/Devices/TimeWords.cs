@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Devices;
 /// <summary>Formats durations for people.</summary>
 internal static class TimeWords
 {
-    /// <summary>Such as <c>30 s</c>, <c>5 min</c>, <c>8 h</c>, <c>3 days</c>.</summary>
+    /// <summary>Returns a text such as <c>30 s</c>, <c>5 min</c>, <c>8 h</c> or <c>3 days</c>.</summary>
     public static string Of(TimeSpan time) =>
         time switch
         {

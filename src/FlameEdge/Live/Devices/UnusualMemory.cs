@@ -10,7 +10,7 @@ namespace FlameEdge.Live.Devices;
 [JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
 internal sealed record UnusualMemory(HeldMemory? Held = null, float[]? Window = null, DateTimeOffset? Time = null)
 {
-    /// <summary>The state of each check. A released agent has stored none: its <see cref="Held"/> is that of <c>range</c>.</summary>
+    /// <summary>The state of each check. Older agents stored none; their <see cref="Held"/> is the state of <c>range</c>.</summary>
     public CheckMemory[]? Checks { get; init; }
 
     /// <summary>True if these checks were on when the values stopped.</summary>

@@ -4,11 +4,10 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Passes stored history and answers to the devices, which learn their usual behaviour from them. Thread-safe.</summary>
 /// <param name="gate">Guards the devices.</param>
-/// <param name="devices">The devices.</param>
 /// <param name="clock">The monitor's clock.</param>
 internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeSpan> clock)
 {
-    /// <summary>A device that should learn what is usual for it; null for none.</summary>
+    /// <summary>The topic level of a device that is due to learn its usual behaviour; null for none.</summary>
     public string? Due()
     {
         lock (gate)

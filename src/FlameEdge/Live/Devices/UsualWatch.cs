@@ -26,8 +26,7 @@ internal sealed class UsualWatch
     // The names of the differences from a model's predictions. Until a model is open, these are the names of an earlier run.
     private string[] _differences;
 
-    /// <param name="terms">What the device is watched for.</param>
-    /// <param name="memory">What an earlier run knew; null for a new device.</param>
+    /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>.</param>
     public UsualWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
     {
@@ -80,7 +79,9 @@ internal sealed class UsualWatch
     /// <summary>True until the check <c>range</c> has its limit.</summary>
     public bool IsLearning => _usual.Limit is null;
 
-    /// <summary>The age at which that is expected. Zero for a device so slow that its history never holds enough windows.</summary>
+    /// <summary>
+    /// The age at which <c>range</c> is expected to have its limit. Zero for a device so slow that its history never holds enough windows.
+    /// </summary>
     public TimeSpan LearnedAt => Step * (HistorySpan.FewestRows - 1) > LiveHistory.Remembered ? TimeSpan.Zero : _usual.ExpectedAt(Step);
 
     /// <summary>The names of the checks that can raise an alarm.</summary>
@@ -89,7 +90,7 @@ internal sealed class UsualWatch
     private string[] Names => [.. _terms.Values, .. _differences];
 
     /// <summary>Also checks these values, which are appended to those of a window.</summary>
-    /// <param name="names">What they are called.</param>
+    /// <param name="names">The names of the values.</param>
     /// <param name="age">How long the device has been watched. If a value is new, <c>range</c> learns its limit again from then on.</param>
     public void Compare(IReadOnlyList<string> names, TimeSpan age)
     {
@@ -103,10 +104,8 @@ internal sealed class UsualWatch
     }
 
     /// <summary>Judges a window.</summary>
-    /// <param name="features">Its values.</param>
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
     /// <param name="age">How long the device has been watched.</param>
-    /// <param name="utc">The date.</param>
     /// <param name="isKnownFault">True for a class that raises an alarm: no check learns such a window.</param>
     public void Take(float[] features, ReadOnlySpan<float> peers, TimeSpan age, DateTimeOffset utc, bool isKnownFault)
     {
@@ -118,7 +117,9 @@ internal sealed class UsualWatch
     }
 
     /// <summary>Discards the last window, because it is out of date.</summary>
-    /// <param name="isPause">True ends the alarm. After a silence it goes on if the next window shows its cause.</param>
+    /// <param name="isPause">
+    /// True ends the alarm. False is for a silence, after which the alarm continues if the next window shows its cause.
+    /// </param>
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>.</param>
     public void Drop(bool isPause, TimeSpan now)
     {
@@ -158,7 +159,7 @@ internal sealed class UsualWatch
         _isConfirmed &= _alarms.IsOn || _alarms.IsSuspended;
     }
 
-    /// <summary>How long it has been unusual.</summary>
+    /// <summary>How long the device has been unusual.</summary>
     public TimeSpan Lasted(TimeSpan now) => now - (_alarms.Since ?? now);
 
     /// <inheritdoc cref="UsualBehaviour.Learn"/>
@@ -169,13 +170,12 @@ internal sealed class UsualWatch
     public TimeSpan? UntilSettling(TimeSpan age) => _usual.UntilSettling(age);
 
     /// <summary>Accepts windows as usual, because of an answer or of <c>acceptAfter</c>.</summary>
-    /// <param name="answer">Has their time.</param>
-    /// <param name="windows">The windows.</param>
-    /// <param name="wasAlarm">Whether there was an alarm in that time.</param>
+    /// <param name="answer">Provides the period of the windows.</param>
+    /// <param name="wasAlarm">True if there was an alarm in that period.</param>
     /// <param name="isPresent">True if that is the present alarm. It ends at once.</param>
     public void Accept(GivenAnswer answer, IReadOnlyList<float[]> windows, bool wasAlarm, bool isPresent)
     {
-        // What is usual already needs no mode of its own.
+        // Windows that are already usual need no new mode.
         if (windows.Any(shown => _usual.Judge(Whole(shown)) is not { Score: <= 1 }))
         {
             _usual.Accept([.. windows.Select(Whole)]);
@@ -198,10 +198,9 @@ internal sealed class UsualWatch
         }
     }
 
-    /// <summary>People call some windows unusual.</summary>
-    /// <param name="answer">Has their time.</param>
-    /// <param name="windows">The windows.</param>
-    /// <param name="isPresent">True for those of the present alarm. No check learns until it ends.</param>
+    /// <summary>Handles windows that people have marked as unusual.</summary>
+    /// <param name="answer">Provides the period of the windows.</param>
+    /// <param name="isPresent">True if the windows belong to the present alarm. No check learns until that alarm ends.</param>
     public void Reject(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isPresent)
     {
         _usual.Reject([.. windows.Select(Whole)]);
@@ -219,7 +218,7 @@ internal sealed class UsualWatch
     public IReadOnlyList<UsualRange> Ranges() =>
         _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(_window);
 
-    /// <summary>The values that the checks which are on find unusual. Without any, those furthest from their usual range.</summary>
+    /// <summary>The values that the active checks find unusual. If there are none, the values furthest from their usual range.</summary>
     public IReadOnlyList<LiveReason> Reasons() => new AlarmReasons(Names, Ranges(), _detector.Daily).Of(_alarms.On, Begun);
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>

@@ -37,7 +37,7 @@ internal sealed class WatchedDevice
 
     /// <param name="name">The device's name; empty for the only device of a dataset.</param>
     /// <param name="level">The device's topic level.</param>
-    /// <param name="memory">What an earlier run knew of it; null for a new device.</param>
+    /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
     public WatchedDevice(string name, string level, MonitorRules terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
     {
         Name = name;
@@ -85,19 +85,19 @@ internal sealed class WatchedDevice
     /// <inheritdoc cref="DeviceAlarm.Text"/>
     public string AlarmText => _alarm.Text;
 
-    /// <summary>True if it has an alarm for values that are still missing.</summary>
+    /// <summary>True if the device has an alarm for values that are still missing.</summary>
     public bool IsBlind => Alarm?.Kind == "silent" && _silence.Cause is not null;
 
-    /// <summary>True if it sends no values.</summary>
+    /// <summary>True if the device sends no values.</summary>
     public bool IsSilent => _silence.IsSilent;
 
-    /// <summary>True while people have paused it.</summary>
+    /// <summary>True while people have paused the device.</summary>
     public bool IsPaused => _pausedUntil is not null;
 
-    /// <summary>The other devices of its dataset; null if it is not compared with them.</summary>
+    /// <summary>The other devices of the dataset; null if this device is not compared with them.</summary>
     public PeerMeans? Peers { get; init; }
 
-    /// <summary>Its condition in one word.</summary>
+    /// <summary>The device's condition in one word.</summary>
     public string Condition =>
         IsPaused ? "paused"
         : IsSilent ? "silent"
@@ -107,13 +107,13 @@ internal sealed class WatchedDevice
     /// <summary>The open question; null for none.</summary>
     public OpenQuestion? Question => _targets.Question;
 
-    /// <summary>Its windows since the agent's start that had no alarm.</summary>
+    /// <summary>The number of windows without an alarm since the agent's start.</summary>
     public long QuietWindows { get; private set; }
 
     /// <summary>The last answer that was kept; null for none.</summary>
     public LiveAnswer? Answer { get; set; }
 
-    /// <summary>How long the agent has listened since its last value, earlier runs included.</summary>
+    /// <summary>How long the agent has listened since the device's last value, earlier runs included.</summary>
     public TimeSpan SilentFor(TimeSpan now) => _silence.Lasted(now);
 
     /// <inheritdoc cref="SilenceWatch.Left"/>
@@ -131,7 +131,7 @@ internal sealed class WatchedDevice
         return _usual.ChangesAt - _clock.Seen(now) is { } change && change < due ? change : due;
     }
 
-    /// <summary>The name in messages. A topic's level may be longer than a retained message.</summary>
+    /// <summary>The name in messages. It is shortened, because a topic level may be longer than a retained message allows.</summary>
     public string Shown => Name.Length == 0 ? _terms.Dataset : Name[..Math.Min(Name.Length, LongestShown)];
 
     /// <summary>The usual range of each value, in the device's last mode.</summary>
@@ -140,17 +140,17 @@ internal sealed class WatchedDevice
     /// <summary>The values of the last window that are furthest from what is usual.</summary>
     public IReadOnlyList<LiveReason> Reasons => _usual.Reasons();
 
-    /// <summary>True if its state shows the values of its last window, or its readings before the first window.</summary>
+    /// <summary>True if the device's state shows the values of its last window, or its readings before the first window.</summary>
     public bool ShowsValues =>
         _terms is { IsMetered: false, SendsHistory: true } && !IsSilent && (_targets.Newest is not null || _first.AreShown);
 
-    /// <summary>These values; null if it shows none.</summary>
+    /// <summary>The values that the device's state shows; null if it shows none.</summary>
     public IReadOnlyDictionary<string, double>? Values =>
         !ShowsValues ? null
         : _targets.Newest is { } last ? ShownValues.Of(_terms, last.Values, Usual, _changes.Changed)
         : _first.Shown;
 
-    /// <summary>Takes a single reading. Returns false once it has a window.</summary>
+    /// <summary>Records a single reading. Returns false once the device has a window.</summary>
     public bool Preview(int field, double value, TimeSpan now)
     {
         _first.Take(field, value, now);
@@ -200,10 +200,9 @@ internal sealed class WatchedDevice
     }
 
     /// <summary>Evaluates a complete window.</summary>
-    /// <param name="features">Its values.</param>
     /// <param name="named">The model's prediction; null without a model.</param>
-    /// <param name="sureAbove">The confidence above which its class counts.</param>
-    /// <returns>The window as it is remembered; null during a pause.</returns>
+    /// <param name="sureAbove">The confidence above which the predicted class counts.</param>
+    /// <returns>The window as a row of the history; null during a pause.</returns>
     public HistoryRow? Take(float[] features, NamedClass? named, double sureAbove, TimeSpan now, DateTimeOffset utc)
     {
         _clock.NoteWindow(now);
@@ -211,7 +210,7 @@ internal sealed class WatchedDevice
         var compared = _numbers.Take(features, now);
         if (!IsPaused && _changes.Take(features, _usual.IsLearning, now, utc) is { } question && !_classes.ShowsFault)
         {
-            // A change that a model names as a fault has its alarm.
+            // A change that the model classifies as a fault gets an alarm, so it needs no question.
             Ask(new(question, features));
         }
 
@@ -247,14 +246,16 @@ internal sealed class WatchedDevice
     /// <summary>The window to store for the last minute; null if none is due. At a stop, the open minute is due too.</summary>
     public HistoryRow? TakeRow(DateTimeOffset utc, bool isEnding) => _minute.TakeDue(isEnding ? DateTimeOffset.MaxValue : utc);
 
-    /// <summary>Whether what is usual should be learned again.</summary>
+    /// <summary>True if the device should learn its usual behaviour again.</summary>
     public bool IsFitDue(TimeSpan now) => _fits.IsDue(now, _usual.IsInDoubt);
 
     /// <summary>Reads the device's history, and returns its windows with the differences that <see cref="Use"/> compares.</summary>
     public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) =>
         _numbers.Recall(rows, now, utc);
 
-    /// <summary>Learns what is usual from windows without an alarm, the oldest first. True if an answer has asked for it.</summary>
+    /// <summary>
+    /// Learns the usual behaviour from windows without an alarm, given oldest first. Returns true if an answer caused this fit.
+    /// </summary>
     public bool Learn(IReadOnlyList<HistoryRow> rows, TimeSpan now)
     {
         _usual.Learn(rows, _clock.Age(now));
@@ -278,7 +279,7 @@ internal sealed class WatchedDevice
     /// <summary>True if the device has no open question, or only one that is a day old and so too old to answer.</summary>
     public bool CanBeAsked(DateTimeOffset utc) => Question is null || (utc - Question.Text.Time).Duration() >= s_day;
 
-    /// <summary>Asks people about it.</summary>
+    /// <summary>Sets the device's open question.</summary>
     public void Ask(OpenQuestion question) => _targets.Question = question;
 
     /// <inheritdoc cref="AnswerTargets.Asked"/>
@@ -292,7 +293,7 @@ internal sealed class WatchedDevice
 
     /// <summary>Applies an answer from a person, or from <c>acceptAfter</c>.</summary>
     /// <param name="windows">The device's windows in the answer's period.</param>
-    /// <param name="isFitDue">Whether what is usual must be learned again.</param>
+    /// <param name="isFitDue">True if the usual behaviour must be learned again.</param>
     public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue)
     {
         var isPresent = _alarm.Judge(answer);
@@ -315,7 +316,9 @@ internal sealed class WatchedDevice
         }
     }
 
-    /// <summary>Excludes a period in which the agent could not listen from silence. The time before it still counts.</summary>
+    /// <summary>
+    /// Records a period in which the agent could not listen. That period does not count as silence, but the time before it does.
+    /// </summary>
     public void Excuse(TimeSpan from, TimeSpan now)
     {
         _silence.Excuse(from, now);
@@ -369,7 +372,7 @@ internal sealed class WatchedDevice
 
         if (Question is { Text.Text: not null } && CanBeAsked(utc))
         {
-            // Without a model no other question would replace it.
+            // A question about a change expires after a day, because without a model no other question would replace it.
             _targets.Question = null;
         }
 
@@ -445,7 +448,7 @@ internal sealed class WatchedDevice
 
     private DateTimeOffset? LastValueTime(TimeSpan now, DateTimeOffset utc) => utc - (now - _receivedAt) ?? _receivedBefore;
 
-    // The window that showed the cause raiseAfter ago came before that time. On a slow sensor it is the only one.
+    // The period begins at the last window at least raiseAfter before the alarm. On a slow sensor, only that window shows the cause.
     private void UpdateAlarm(TimeSpan now, TimeSpan seen, DateTimeOffset utc)
     {
         var before = _alarm.Period;
@@ -456,6 +459,6 @@ internal sealed class WatchedDevice
         }
     }
 
-    // A change of these is stored at once.
+    // A change of any of these values is stored at once.
     private (bool, ulong, LiveAlarm?, bool, string?) Essence => (IsSilent, _silence.BlindFields, Alarm, IsPaused, _classes.Corrected);
 }

@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>The devices of a dataset, and which of them have changed since they were written. Not thread-safe.</summary>
 /// <param name="posts">Announces new devices, and deletes the retained messages of forgotten ones.</param>
-/// <param name="recent">Their last windows.</param>
+/// <param name="recent">The devices' recent windows.</param>
 internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, RecentWindows recent)
 {
     private readonly Dictionary<string, WatchedDevice> _byName = new(StringComparer.Ordinal);
@@ -19,7 +19,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
 
     public IReadOnlyCollection<WatchedDevice> All => _byName.Values;
 
-    /// <summary>True if a further device gets no place.</summary>
+    /// <summary>True if the monitor has reached its limit of devices.</summary>
     public bool IsFull => _byName.Count >= terms.MaxDevices;
 
     /// <summary>The device of this level; null for none.</summary>
@@ -50,7 +50,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     /// <summary>Restores the devices of an earlier run.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories, TimeSpan now, DateTimeOffset utc)
     {
-        // A released agent took two Unicode forms of one name for two devices. The one that has sent last goes on.
+        // Older agents treated two Unicode forms of one name as two devices. The device that has sent last is kept.
         var ordered = memories.OrderBy(static memory => memory.SilentSeconds).ThenByDescending(static memory => memory.WatchedSeconds);
         foreach (var memory in ordered)
         {
@@ -107,7 +107,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
         recent.Mark(device.Level, from, to, isUnusual);
     }
 
-    /// <summary>A device has changed.</summary>
+    /// <summary>Marks a device as changed, so that its state is stored.</summary>
     public void Note(WatchedDevice device) => _unsaved.Add(device.Name);
 
     /// <summary>Returns the state to store for changed devices, or for all. The state of a forgotten device is null.</summary>

@@ -2,16 +2,16 @@ using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>Finds the times of a device that people have given a class.</summary>
+/// <summary>Finds the periods of a device that people have labelled with a class.</summary>
 internal static class GivenLabels
 {
-    // They fit into three messages.
+    // This many labels fit into three messages.
     private const int MaxCount = 100;
 
-    /// <summary>The newest labels that reach into a time, the oldest first. An answer inside another one splits that one.</summary>
+    /// <summary>
+    /// The newest labels that overlap a period, the oldest first. An answer inside another answer's period splits that period.
+    /// </summary>
     /// <param name="answers">The kept answers of one device.</param>
-    /// <param name="from">Beginning of the time.</param>
-    /// <param name="to">Its end.</param>
     public static IReadOnlyList<LiveLabel> Of(IEnumerable<StoredAnswer> answers, DateTimeOffset from, DateTimeOffset to)
     {
         var rows = answers.SelectMany(static answer => answer.Times.Select(time => (Time: time, Answer: answer)));

@@ -17,20 +17,20 @@ internal static class HistoryParts
 
     private const int MaxBytes = 4096;
 
-    // Braces, numbers and the client's mark, each letter of which may be escaped.
+    // Room for braces, part numbers and the client's request id, in which each character may be escaped.
     private const int FrameBytes = 300;
 
-    /// <summary>The messages in order.</summary>
-    /// <param name="mark">The client's own mark.</param>
-    /// <param name="values">The names of a row's values. The first message has them, and what is usual.</param>
-    /// <param name="usual">What is usual for the values; none while that is not known.</param>
-    /// <param name="rows">The oldest first.</param>
+    /// <summary>Builds the messages of a reply, in order.</summary>
+    /// <param name="mark">The id that the client gave its request.</param>
+    /// <param name="values">The names of a row's values. They are in the first message, with the usual ranges.</param>
+    /// <param name="usual">The usual range of each value; empty while the ranges are not known.</param>
+    /// <param name="rows">The rows, oldest first.</param>
     /// <param name="states">
-    /// What the device showed, the oldest first. Messages of their own have it after the rows; clients that do not know it find no rows
-    /// there.
+    /// The device's earlier states, oldest first. They follow the rows in separate messages, which older clients read as messages without
+    /// rows.
     /// </param>
-    /// <param name="classes">The classes that answers can name. The last message has them, as many as fit.</param>
-    /// <param name="labels">The times that people have given a class. Messages of their own have them after the states.</param>
+    /// <param name="classes">The classes that answers can name. The last message lists as many as fit.</param>
+    /// <param name="labels">The periods that people have labelled. They follow the states in separate messages.</param>
     public static IReadOnlyList<byte[]> Of(
         string mark,
         IReadOnlyList<string> values,
@@ -86,7 +86,7 @@ internal static class HistoryParts
         return Encoding.UTF8.GetBytes(message.ToJsonString());
     }
 
-    // A row that is longer than a message has one of its own.
+    // Splits the rows into messages. A row that exceeds the size limit gets a message of its own.
     private static List<List<JsonNode>> Share(IReadOnlyList<JsonNode> rows, int taken)
     {
         var parts = new List<List<JsonNode>> { new() };
@@ -106,11 +106,11 @@ internal static class HistoryParts
         return parts;
     }
 
-    // With the comma that follows. The text has no letters beyond ASCII.
+    // Includes the comma that follows. The text is ASCII, so characters equal bytes.
     private static int LengthOf(JsonNode node) => node.ToJsonString().Length + 1;
 
     private static IEnumerable<JsonObject> PartsOf<T>(string name, IReadOnlyList<T> items, JsonTypeInfo<T> type) =>
-        Share([.. items.Select(item => JsonSerializer.SerializeToNode(item, type)!)], 0) // No null goes in.
+        Share([.. items.Select(item => JsonSerializer.SerializeToNode(item, type)!)], 0) // No item is null, so no node is null.
             .Where(static part => part.Count > 0)
             .Select(part => new JsonObject { ["rows"] = new JsonArray(), [name] = new JsonArray([.. part]) });
 
@@ -120,7 +120,7 @@ internal static class HistoryParts
             .. row.Values.Select(static value => Number(value)),
         ]);
 
-    // A missing value is null. A float holds six digits for sure.
+    // A missing value is null. A float has six reliable digits.
     private static JsonValue? Number(double value) =>
         double.IsFinite(value)
             ? JsonValue.Create(double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture))

@@ -6,23 +6,23 @@ namespace FlameEdge.Live.History;
 
 /// <summary>A client's request for a device's rows.</summary>
 /// <param name="Level">The device as a topic level.</param>
-/// <param name="Length">How far back.</param>
-/// <param name="Mark">The client's own mark, for its answer.</param>
+/// <param name="Length">The length of the requested period.</param>
+/// <param name="Mark">The id by which the client recognises the reply.</param>
 internal sealed record HistoryRequest(string Level, TimeSpan Length, string Mark)
 {
-    /// <summary>Rows of a brief answer. They are enough for a small curve.</summary>
+    /// <summary>The number of rows in a brief reply. They are enough for a small curve.</summary>
     public const int BriefRows = 60;
 
     private const int LongestMark = 36;
 
-    /// <summary>End of the time; null for the present.</summary>
+    /// <summary>The end of the requested period; null for the present.</summary>
     public DateTimeOffset? Until { get; init; }
 
     /// <summary>True for few rows, without states, labels and classes.</summary>
     public bool IsBrief { get; init; }
 
     /// <summary>Reads the words after <c>history</c>: <c>8h a1</c>, <c>8h brief a1</c> or <c>8h until TIME a1</c>.</summary>
-    /// <returns>Null for other words.</returns>
+    /// <returns>Null if the words have another form.</returns>
     public static HistoryRequest? Read(string level, ReadOnlySpan<string> words)
     {
         if (words is not [var length, .. var options, { Length: <= LongestMark } mark] || !Durations.TryParse(length, out var time))

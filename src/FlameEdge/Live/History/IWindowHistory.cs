@@ -2,7 +2,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>The last seven days of a dataset's devices, a window of each minute.</summary>
+/// <summary>The last seven days of a dataset's devices, with one window per minute.</summary>
 internal interface IWindowHistory
 {
     /// <summary>Adds rows, each with its device as a topic level.</summary>

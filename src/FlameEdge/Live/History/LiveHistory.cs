@@ -11,8 +11,8 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.History;
 
 /// <summary>Stores one window per minute of the last seven days for each device of a dataset, within 64 MB. Not thread-safe.</summary>
-/// <remarks>Each further 256 devices have 64 MB more.</remarks>
-/// <param name="values">The names of a window's values: rows of other values are left out.</param>
+/// <remarks>The limit grows by 64 MB for each further 256 devices. Rows are stored in parts of ten minutes.</remarks>
+/// <param name="values">The names of a window's values. Stored rows with other values are ignored.</param>
 internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyList<string> values) : IWindowHistory
 {
     /// <summary>How far back the history reaches.</summary>
@@ -32,10 +32,10 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     private readonly string _form = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(string.Join('\n', values))));
     private readonly Dictionary<string, (long Number, List<HistoryRow> Rows)> _open = new(StringComparer.Ordinal);
 
-    // For each device, how many parts before its kept ones may still be on disk.
+    // For each device, the number of expired parts that may still be on disk.
     private readonly Dictionary<string, long> _outdated = new(StringComparer.Ordinal);
 
-    /// <summary>How far back a device's history reaches. The part of its newest row has replaced the one seven days before.</summary>
+    /// <summary>The start of a device's history. The part with the newest row has replaced the part from seven days earlier.</summary>
     public static DateTimeOffset OldestKept(DateTimeOffset now, DateTimeOffset newest, int devices, int valueCount) =>
         StartOf(Math.Max(NumberOf(now) - PartsKept(devices, valueCount), NumberOf(newest) - Parts + 1));
 
@@ -79,7 +79,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
             found.AddRange(rows.Where(row => row.Time >= from && row.Time <= to));
         }
 
-        // The window of a question comes a little after others of its minute.
+        // A question's window is stored a little later than other windows of its minute, so the rows need sorting.
         found.Sort(static (one, other) => one.Time.CompareTo(other.Time));
         return found;
     }
@@ -227,9 +227,9 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
 }
 
 /// <summary>Ten minutes of a device on disk.</summary>
-/// <param name="Form">Which values the rows have.</param>
-/// <param name="Number">Which ten minutes since 1970.</param>
-/// <param name="Rows">Of each row: milliseconds since the part's start, a mark, and little-endian floats.</param>
+/// <param name="Form">A hash of the names of the rows' values.</param>
+/// <param name="Number">The number of the ten-minute period since 1970.</param>
+/// <param name="Rows">For each row: milliseconds since the part's start, a flag for unusual, and little-endian floats.</param>
 internal sealed record HistoryPart(string Form, long Number, byte[] Rows);
 
 /// <summary>JSON of the history, source-generated.</summary>

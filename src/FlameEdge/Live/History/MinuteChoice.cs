@@ -6,7 +6,7 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.History;
 
 /// <summary>Chooses one window of each minute, each with the same chance.</summary>
-/// <param name="device">The choices of two devices differ.</param>
+/// <param name="device">Seeds the draw, so that two devices choose differently.</param>
 internal sealed class MinuteChoice(string device)
 {
     private readonly ulong _key = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(device));

@@ -8,7 +8,7 @@ internal sealed class RecentWindows(int valueCount)
 {
     private const int MaxBytes = 8 << 20;
 
-    // The entry, the head of its array, and its place in a queue that may be half empty.
+    // The bytes for an entry, its array's header, and its slot in a queue that may be half empty.
     private const int BytesBesideValues = 104;
     private static readonly TimeSpan s_kept = TimeSpan.FromHours(6);
     private readonly Lock _gate = new();
@@ -17,7 +17,6 @@ internal sealed class RecentWindows(int valueCount)
 
     /// <summary>Adds a device's newest window.</summary>
     /// <param name="level">The device as a topic level.</param>
-    /// <param name="row">The window.</param>
     /// <param name="now">The time on a monotonic clock.</param>
     public void Add(string level, HistoryRow row, TimeSpan now)
     {
@@ -32,7 +31,9 @@ internal sealed class RecentWindows(int valueCount)
         }
     }
 
-    /// <summary>These windows together with stored ones of the same time, the oldest first. A window that is in both counts once.</summary>
+    /// <summary>
+    /// Merges a device's windows in memory with stored ones of the same period, the oldest first. A window that is in both counts once.
+    /// </summary>
     public IReadOnlyList<HistoryRow> With(IEnumerable<HistoryRow> stored, string level, DateTimeOffset from, DateTimeOffset to)
     {
         List<HistoryRow> rows;

@@ -22,7 +22,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     private static readonly TimeSpan s_shortest = TimeSpan.FromMinutes(1);
     private readonly Dictionary<string, StatesOfDay> _open = new(StringComparer.Ordinal);
 
-    /// <summary>Adds what devices show, where that is something else than before; durable on completion.</summary>
+    /// <summary>Adds the states that differ from their device's previous state; durable on completion.</summary>
     public async Task AddAsync(IEnumerable<(string Level, LiveEarlierState Shown)> states, CancellationToken cancellationToken)
     {
         var changes = new List<StateChange>();
@@ -131,14 +131,14 @@ internal sealed class StateHistory(IStateStore state, string dataset)
         }
         catch (JsonException)
         {
-            return null; // Damaged: it counts as unknown.
+            return null; // A damaged day counts as unknown.
         }
     }
 }
 
-/// <summary>A day of a device on disk.</summary>
-/// <param name="Number">Which day since 1970.</param>
-/// <param name="States">What it showed, the oldest first.</param>
+/// <summary>The stored states of one device on one day.</summary>
+/// <param name="Number">The number of the day since 1970.</param>
+/// <param name="States">The device's states, the oldest first.</param>
 internal sealed record StatesOfDay(long Number, List<LiveEarlierState> States);
 
 /// <summary>JSON of earlier states, source-generated.</summary>

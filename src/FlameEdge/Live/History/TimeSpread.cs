@@ -7,7 +7,7 @@ namespace FlameEdge.Live.History;
 /// </summary>
 internal static class TimeSpread
 {
-    /// <summary>At most so many of the rows, which come and stay in the order of their times.</summary>
+    /// <summary>Chooses at most the given number of rows. The rows must be ordered by time, and keep that order.</summary>
     public static IReadOnlyList<HistoryRow> Of(IReadOnlyList<HistoryRow> rows, int most)
     {
         if (rows.Count <= most)
@@ -25,7 +25,7 @@ internal static class TimeSpread
         return Evenly([.. minutes.SelectMany(minute => Evenly(minute, share))], most);
     }
 
-    // The last row is always among them, and the first one if there are two.
+    // Always chooses the last row. If two or more rows are chosen, it also chooses the first.
     private static List<HistoryRow> Evenly(List<HistoryRow> rows, int most)
     {
         if (rows.Count <= most)

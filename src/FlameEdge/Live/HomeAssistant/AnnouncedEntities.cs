@@ -3,11 +3,13 @@ using System.Text.Json.Nodes;
 namespace FlameEdge.Live.HomeAssistant;
 
 /// <summary>The entities that were ever announced for the devices of a dataset. Thread-safe.</summary>
-/// <remarks>Home Assistant keeps an entity that a later message omits. It removes one that has nothing but its platform.</remarks>
+/// <remarks>
+/// Home Assistant keeps an entity that a later message omits. It removes an entity that is announced with only its platform.
+/// </remarks>
 /// <param name="platforms">The platform of each entity of earlier runs, by its key.</param>
 internal sealed class AnnouncedEntities(Dictionary<string, string> platforms)
 {
-    // A message has room for fewer than 200. So these are the entities of the present model and of the one before.
+    // A message has room for fewer than 200 entities, so this covers those of the present model and of the previous one.
     private const int MaxCount = 400;
 
     private readonly Lock _gate = new();
@@ -34,7 +36,7 @@ internal sealed class AnnouncedEntities(Dictionary<string, string> platforms)
         }
     }
 
-    /// <summary>Adds to a message what removes the earlier entities that it lacks.</summary>
+    /// <summary>Adds a removal to a message for each earlier entity that the message lacks.</summary>
     public void AddRemovals(JsonObject components)
     {
         foreach (var (key, platform) in Copy().Where(entity => !components.ContainsKey(entity.Key)))

@@ -9,7 +9,6 @@ namespace FlameEdge.Live.HomeAssistant;
 /// <summary>Builds the discovery message that describes all entities of a device to Home Assistant.</summary>
 /// <param name="board">Names the topics.</param>
 /// <param name="agent">The agent that watches the device.</param>
-/// <param name="terms">What it is watched for.</param>
 /// <seealso href="https://www.home-assistant.io/integrations/mqtt/#device-discovery-payload">Device discovery</seealso>
 internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, MonitorRules terms)
 {
@@ -18,19 +17,19 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
 
     private static readonly string s_version = typeof(DeviceAnnouncement).Assembly.GetName().Version?.ToString(3) ?? "0";
 
-    /// <summary>Takes the place of the agent's name in the ids of devices and entities; null for that name.</summary>
+    /// <summary>Replaces the agent's name in the ids of devices and entities; null to use the agent's name.</summary>
     public string? Id { get; init; }
 
     /// <summary>The entities that were announced before.</summary>
     public AnnouncedEntities Entities { get; init; } = new([]);
 
-    /// <summary>Takes a line if something does not fit the message.</summary>
+    /// <summary>Receives a warning if something does not fit the message.</summary>
     public Action<string> Warn { get; init; } = static _ => { };
 
-    /// <summary>The message. If it is too long, measured values are left out from the end, then the lists of classes.</summary>
+    /// <summary>Builds the message. If it is too long, measured values are left out from the end, then the lists of classes.</summary>
     /// <param name="level">The device as a topic level.</param>
-    /// <param name="name">Its own name; <c>all</c> for all devices together, whose values are no device's.</param>
-    /// <param name="outputs">What a model gives. People answer with the classes of the dataset, if it names any.</param>
+    /// <param name="name">The device's own name; <c>all</c> for all devices together, which have no values.</param>
+    /// <param name="outputs">The model's outputs. People answer with the classes of the dataset, if it names any.</param>
     public byte[] Of(string level, string name, ModelOutputs outputs)
     {
         var shown = outputs;
@@ -54,7 +53,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         }
     }
 
-    // A device that is named "all" has another level, and the only device of a dataset has another name.
+    // Both are checked: a device named "all" has another level, and the only device of a dataset has another name.
     private static bool IsShared(string level, string name) => level == LiveTopic.All && name == LiveTopic.All;
 
     private string IdOf(string level)
@@ -154,7 +153,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         }
     }
 
-    // With a list Home Assistant ignores a class that is not in it, and goes on showing the last one.
+    // If the sensor has a list of classes, Home Assistant ignores any other class and keeps showing the last one.
     private static JsonObject ClassOf(string id, IReadOnlyList<string> classes)
     {
         var sensor = new JsonObject

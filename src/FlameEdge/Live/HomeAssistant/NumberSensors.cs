@@ -9,10 +9,11 @@ namespace FlameEdge.Live.HomeAssistant;
 /// <summary>The sensors for measured values that a model predicts.</summary>
 internal static class NumberSensors
 {
-    /// <summary>Adds what is measured and what is expected, and for a model that looks ahead what it predicts for later.</summary>
+    /// <summary>
+    /// Adds sensors for each measured and expected value. A model that predicts ahead also gets sensors for its forecasts.
+    /// </summary>
     /// <param name="components">The device's entities.</param>
-    /// <param name="id">The device.</param>
-    /// <param name="outputs">What the model gives.</param>
+    /// <param name="id">The device's id in Home Assistant.</param>
     public static void Add(JsonObject components, string id, ModelOutputs outputs)
     {
         foreach (var label in outputs.Numbers)
@@ -54,7 +55,7 @@ internal static class NumberSensors
         }
     }
 
-    // Only units of one meaning whose class allows the state class "measurement": Home Assistant rejects other pairs.
+    // Lists only unambiguous units whose device class allows the state class "measurement". Home Assistant rejects other pairs.
     private static string? DeviceClassOf(string? unit) =>
         unit switch
         {

@@ -26,7 +26,7 @@ internal sealed class AlarmBook(NotifyLog log)
         _restored.Add(record.Source.Key);
     }
 
-    /// <summary>Takes changes that have happened together, and returns the messages that follow at once.</summary>
+    /// <summary>Applies changes that have happened together, and returns the messages to send at once.</summary>
     public List<Notification> Take(IReadOnlyList<AlarmChange> changes, DateTimeOffset now)
     {
         var isUncovering = changes.Any(change =>
@@ -95,7 +95,7 @@ internal sealed class AlarmBook(NotifyLog log)
         && record.IsSame(record.Present, change.Alarm)
         && (record.Present?.Text, record.Present?.Renewed) == (change.Alarm?.Text, change.Alarm?.Renewed);
 
-    // The present alarm ends, or another takes its place.
+    // Called when the present alarm ends, or another alarm replaces it.
     private void Leave(AlarmRecord record, bool isCovered)
     {
         if (record is { HasNews: true, Present: { } unreported })

@@ -8,7 +8,7 @@ internal sealed record AlarmChange(AlarmSource Source, LiveAlarm? Alarm)
     /// <inheritdoc cref="Notification.Ending"/>
     public string? Ending { get; init; }
 
-    /// <summary>True if the alarm of all devices replaces its own.</summary>
+    /// <summary>True if the alarm of all devices replaces the device's own alarm.</summary>
     public bool IsCovered { get; init; }
 
     /// <summary>True if the source is not watched any more.</summary>

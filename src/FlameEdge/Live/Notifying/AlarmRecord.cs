@@ -22,7 +22,7 @@ internal sealed class AlarmRecord
     /// <summary>When a new alarm was last reported.</summary>
     public DateTimeOffset? ReportedAt { get; set; }
 
-    /// <summary>True if that was an alarm for a class.</summary>
+    /// <summary>True if the last reported new alarm was for a class.</summary>
     public bool WasClass { get; set; }
 
     /// <inheritdoc cref="Notification.Skipped"/>
@@ -40,7 +40,7 @@ internal sealed class AlarmRecord
 
     private bool IsResumed => InterruptedId is not null && Present?.Id == InterruptedId;
 
-    /// <summary>True if both are the same alarm. Those without an id of their own may get another time at a restart.</summary>
+    /// <summary>True if both are the same alarm. The time is ignored for alarms without an id, because a restart may change it.</summary>
     public bool IsSame(LiveAlarm? one, LiveAlarm? other) =>
         one?.Kind == other?.Kind && (Source.IsShared || one?.Kind is not ("class" or "unusual" or "test") || one.Time == other?.Time);
 
@@ -88,7 +88,7 @@ internal sealed class AlarmRecord
     public bool IsSpent(DateTimeOffset now) =>
         Present is null && Reported is null && Skipped == 0 && Until(ReportedAt + Apart, now) == TimeSpan.Zero;
 
-    // No wait is longer than the limit. A time further ahead means that the clock was set back.
+    // No wait is longer than Apart. A time further ahead means that the clock was set back.
     private static TimeSpan Until(DateTimeOffset? time, DateTimeOffset now) =>
         time - now is { } left && left > TimeSpan.Zero && left <= Apart ? left : TimeSpan.Zero;
 }

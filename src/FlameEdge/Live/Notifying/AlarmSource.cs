@@ -15,11 +15,11 @@ internal sealed record AlarmSource(string Agent, string? Dataset = null, string?
     /// <summary>True for all devices of a dataset together.</summary>
     public bool IsShared { get; init; }
 
-    /// <summary>Its key in the state.</summary>
+    /// <summary>The source's key in the state store.</summary>
     [JsonIgnore]
     public string Key => Dataset is null ? Agent : $"{Dataset}.{Level}";
 
-    /// <summary>Its name in messages.</summary>
+    /// <summary>The source's name in messages.</summary>
     [JsonIgnore]
     public string Name => (Level == LiveTopic.All ? Dataset : Device) ?? Agent;
 }

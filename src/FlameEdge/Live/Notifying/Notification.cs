@@ -4,7 +4,7 @@ namespace FlameEdge.Live.Notifying;
 
 /// <summary>A message for people, as it is stored until a webhook confirms it.</summary>
 /// <param name="Id">The same in each attempt, so that a receiver can recognise a repetition.</param>
-/// <param name="Source">What it is about.</param>
+/// <param name="Source">The device or agent that has the alarm.</param>
 /// <param name="State">What has happened to the alarm: one of the constants.</param>
 /// <param name="Alarm">The alarm.</param>
 /// <param name="Time">When the message was made.</param>

@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Notifying;
 /// <summary>Formats a notification as two lines: the alarm, then the agent and further notes.</summary>
 internal static class NotificationText
 {
-    // Slack takes 3000 characters in a block, and '&' becomes five. ntfy takes 4096 bytes.
+    // Slack accepts 3000 characters in a block, and escaping makes five characters of '&'. ntfy accepts 4096 bytes.
     private const int LongestLine = 500;
     private static readonly TimeSpan s_lateAfter = TimeSpan.FromMinutes(1);
 
@@ -56,7 +56,7 @@ internal static class NotificationText
         return RetainedForm.Cut(string.Concat(letters), LongestLine) ?? string.Empty;
     }
 
-    // Other kinds have their value in the text, or have none.
+    // Only a class alarm needs the value added. Other kinds have their value in the text already, or have none.
     private static string WithFirstValue(LiveAlarm alarm) =>
         alarm is { Kind: "class", Because: [var first, ..] } && !alarm.Text.Contains(first.Value, StringComparison.Ordinal)
             ? $"{alarm.Text}: {AlarmWords.Reason(first)}"

@@ -48,7 +48,7 @@ internal sealed class Notifier : IAsyncDisposable
         return notifier;
     }
 
-    /// <summary>Takes the alarms among the posts of a monitor's turn.</summary>
+    /// <summary>Applies the alarm changes in the messages of a monitor's turn.</summary>
     public void Take(IReadOnlyList<LivePost> posts, string agent, MonitorRules terms)
     {
         if (_queues.Length > 0 && PostedAlarms.In(posts, agent, terms) is { Count: > 0 } changes)
@@ -57,7 +57,7 @@ internal sealed class Notifier : IAsyncDisposable
         }
     }
 
-    /// <summary>Takes changes that have happened together.</summary>
+    /// <summary>Applies alarm changes that have happened together.</summary>
     public void Take(IReadOnlyList<AlarmChange> changes)
     {
         lock (_gate)
@@ -89,7 +89,7 @@ internal sealed class Notifier : IAsyncDisposable
         Take([.. gone.Select(static source => new AlarmChange(source, null) { IsGone = true, Ending = PostedAlarms.Unwatched })]);
     }
 
-    /// <summary>How each webhook is doing. It reads the files with the addresses.</summary>
+    /// <summary>Returns the status of each webhook. This reads the files with the addresses.</summary>
     public IReadOnlyList<WebhookStatus> Statuses() => [.. _queues.Select(StatusOf)];
 
     /// <summary>Stops. Messages that are not confirmed stay stored.</summary>

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>JSON of what is stored, source-generated.</summary>
+/// <summary>Source-generated JSON for the stored alarm records and queues.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

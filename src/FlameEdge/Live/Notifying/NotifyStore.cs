@@ -21,7 +21,7 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
     /// <summary>True while the last write has failed.</summary>
     public bool HasFailed { get; private set; }
 
-    /// <summary>Fills the book and the queues. Call it first.</summary>
+    /// <summary>Loads the alarm records and the queues. Call it first.</summary>
     public async Task LoadAsync(CancellationToken cancellationToken)
     {
         try
@@ -49,7 +49,7 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
         }
     }
 
-    /// <summary>Writes what has changed. It cannot be cancelled: what a server has confirmed must be stored at a stop too.</summary>
+    /// <summary>Writes the changes. It cannot be cancelled, because a server's confirmation must be stored even during a stop.</summary>
     public async Task SaveAsync()
     {
         using var held = await _writing.EnterAsync(CancellationToken.None);

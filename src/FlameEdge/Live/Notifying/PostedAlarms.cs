@@ -10,7 +10,9 @@ internal static class PostedAlarms
     /// <summary>The end of an alarm whose device or monitor is gone.</summary>
     public const string Unwatched = "it is not watched any more";
 
-    /// <summary>The changes in the posts of one turn. A start posts the alarms of all devices, so none is missed after a kill.</summary>
+    /// <summary>
+    /// Finds the alarm changes in the messages of one turn. A start publishes the alarms of all devices, so none is missed after a kill.
+    /// </summary>
     public static List<AlarmChange> In(IReadOnlyList<LivePost> posts, string agent, MonitorRules terms)
     {
         var changes = new List<AlarmChange>();

@@ -36,7 +36,7 @@ internal static class RefusalText
             ? piece.Equals(word, StringComparison.OrdinalIgnoreCase)
             : piece.Contains(word, StringComparison.OrdinalIgnoreCase) || word.Contains(piece, StringComparison.OrdinalIgnoreCase);
 
-    // Words, and single marks between them. Any other character becomes a blank.
+    // Splits a text into words and single punctuation marks. Any other character becomes a space.
     private static IEnumerable<string> PiecesOf(string text)
     {
         for (var at = 0; at < text.Length; )

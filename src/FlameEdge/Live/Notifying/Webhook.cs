@@ -8,10 +8,9 @@ namespace FlameEdge.Live.Notifying;
 
 /// <summary>Sends one message at a time with a POST. It reads the address again for each attempt.</summary>
 /// <param name="settings">The file with the address, and the format.</param>
-/// <param name="time">The clock.</param>
 internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
 {
-    /// <summary>The limit for an attempt.</summary>
+    /// <summary>The timeout of one attempt.</summary>
     public static readonly TimeSpan LongestAttempt = TimeSpan.FromSeconds(10);
 
     private const HttpStatusCode TooEarly = (HttpStatusCode)425;
@@ -64,7 +63,7 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
         }
         catch (Exception error) when (error is IOException or OperationCanceledException)
         {
-            // It is a refusal also if its text does not arrive.
+            // The response counts as a refusal even if its text does not arrive.
             return string.Empty;
         }
     }
@@ -114,7 +113,7 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
         var status = string.Create(CultureInfo.InvariantCulture, $"status {(int)code}");
         if (code is >= HttpStatusCode.InternalServerError or HttpStatusCode.RequestTimeout or HttpStatusCode.TooManyRequests or TooEarly)
         {
-            // A date counts from the server's own clock, because a device's may be wrong.
+            // A date is compared with the server's own clock, because the gateway's clock may be wrong.
             var asked = response.Headers.RetryAfter;
             var pause = asked?.Delta ?? (asked?.Date - (response.Headers.Date ?? time.GetUtcNow()));
             return Passing($"{address.Host} cannot take the message at present ({status})") with { RetryAfter = pause };

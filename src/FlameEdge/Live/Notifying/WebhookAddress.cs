@@ -6,14 +6,14 @@ namespace FlameEdge.Live.Notifying;
 /// <summary>Reads the address of a webhook. Everything but its host is a secret.</summary>
 internal static class WebhookAddress
 {
-    // Addresses of Teams, the longest that are usual, have about 300 characters.
+    // The longest common addresses, those of Teams, have about 300 characters.
     private const int LongestFile = 4096;
 
     /// <summary>Reads an address that begins with <c>http://</c> or <c>https://</c>.</summary>
     public static bool TryParse(string text, [NotNullWhen(true)] out Uri? address) =>
         Uri.TryCreate(text.Trim(), UriKind.Absolute, out address) && address.Scheme is "http" or "https";
 
-    /// <summary>Reads the first line of a file, or gives the reason why that is no address.</summary>
+    /// <summary>Reads the address from the first line of a file, or returns the reason why that fails.</summary>
     public static bool TryRead(string path, [NotNullWhen(true)] out Uri? address, [NotNullWhen(false)] out string? fault)
     {
         address = null;

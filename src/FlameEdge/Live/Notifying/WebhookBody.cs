@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>A message in the form that a service takes. Names of devices, values and classes stay plain text in each.</summary>
+/// <summary>Formats a message for a webhook service. Names of devices, values and classes stay plain text in every format.</summary>
 internal static class WebhookBody
 {
     public const string Json = "json";
@@ -64,7 +64,7 @@ internal static class WebhookBody
         json.WriteNumber("skipped", message.Skipped);
     }
 
-    // Mentions and links begin with '<'. The block is what the channel shows; the outer text is what a phone shows.
+    // Escapes '<', which begins mentions and links. The channel shows the block, and a phone shows the outer text.
     private static void WriteSlack(Utf8JsonWriter json, string words)
     {
         var text = words

@@ -2,7 +2,7 @@ namespace FlameEdge.Live.Notifying;
 
 /// <summary>The result of an attempt to send a message.</summary>
 /// <param name="IsDelivered">True if the server has confirmed the message.</param>
-/// <param name="Text">The result in words. Of the address it has only the host.</param>
+/// <param name="Text">The result in words. It names the host, but no other part of the address.</param>
 internal sealed record WebhookOutcome(bool IsDelivered, string Text)
 {
     /// <summary>True if a later attempt may succeed.</summary>

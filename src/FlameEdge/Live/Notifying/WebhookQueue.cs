@@ -3,9 +3,7 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Live.Notifying;
 
 /// <summary>The messages that a webhook has not confirmed, the oldest first. Not thread-safe.</summary>
-/// <param name="settings">The webhook.</param>
 /// <param name="log">Gets a line for each message that is dropped.</param>
-/// <param name="time">The clock.</param>
 internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, TimeProvider time)
 {
     /// <summary>The capacity of the queue. When it is full, the oldest message is dropped.</summary>
@@ -24,10 +22,10 @@ internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, Time
     /// <summary>Wakes the sender.</summary>
     public Wakeup Added { get; } = new();
 
-    /// <summary>True if it has changed. The caller resets this when it stores the queue.</summary>
+    /// <summary>True if the queue has changed. The caller resets this when it stores the queue.</summary>
     public bool IsUnsaved { get; set; }
 
-    /// <summary>The last attempt, also one of an earlier run.</summary>
+    /// <summary>The last attempt, which may be from an earlier run.</summary>
     public WebhookOutcome? Last { get; private set; }
 
     public int Count => _waiting.Count;

@@ -5,20 +5,18 @@ using Polly.Retry;
 namespace FlameEdge.Live.Notifying;
 
 /// <summary>Sends the messages of one webhook in order, and retries after transient failures.</summary>
-/// <param name="queue">The messages.</param>
 /// <param name="gate">Guards the queue.</param>
-/// <param name="store">Stores it.</param>
+/// <param name="store">Stores the queue.</param>
 /// <param name="log">Gets a line for each message whose confirmation is stored.</param>
-/// <param name="time">The clock.</param>
 internal sealed class WebhookSender(WebhookQueue queue, Lock gate, NotifyStore store, NotifyLog log, TimeProvider time)
 {
     private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(5);
 
-    // Chat services limit the rate. And the alarm of all devices can still replace the messages that wait.
+    // Chat services limit the rate. The pause also lets the alarm of all devices replace messages that still wait.
     private static readonly TimeSpan s_betweenMessages = TimeSpan.FromSeconds(1);
 
-    // An attempt that a stop cuts off is repeated at the next start, though the server may have taken the message.
+    // A stop waits this long for an attempt. An interrupted attempt is repeated at the next start, even if the server has the message.
     private static readonly TimeSpan s_stopGrace = TimeSpan.FromSeconds(2);
 
     private readonly Webhook _webhook = new(queue.Settings, time);

@@ -1,8 +1,8 @@
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>How a webhook is doing.</summary>
+/// <summary>The status of a webhook.</summary>
 /// <param name="IsWell">False if the address cannot be read or the last attempt has failed.</param>
-/// <param name="Text">The same in words. Of the address it has only the host.</param>
+/// <param name="Text">The status in words. It names the host, but no other part of the address.</param>
 /// <param name="Time">The time of the attempt that the text is about.</param>
 /// <param name="Waiting">Messages that are not confirmed yet.</param>
 internal sealed record WebhookStatus(bool IsWell, string Text, DateTimeOffset? Time, int Waiting);

@@ -15,7 +15,7 @@ public interface INumberModel : IWindowClassifier
     /// <summary>The index of each of <see cref="Labels"/> in a window; -1 if windows do not contain the label.</summary>
     IReadOnlyList<int> Places { get; }
 
-    /// <summary>Values of earlier windows that it needs.</summary>
+    /// <summary>The values of earlier windows that the model needs as inputs.</summary>
     IReadOnlyList<OlderValue> Older { get; }
 
     /// <summary>Predicts the measured values of windows.</summary>
@@ -33,6 +33,6 @@ public interface INumberModel : IWindowClassifier
 }
 
 /// <summary>A value of an earlier window.</summary>
-/// <param name="Place">Its place in the window.</param>
+/// <param name="Place">The value's index in the window.</param>
 /// <param name="Age">How much earlier that window was.</param>
 public readonly record struct OlderValue(int Place, TimeSpan Age);

@@ -7,8 +7,6 @@ namespace FlameEdge.Live.Numbers;
 /// <summary>
 /// Decides whether a new model of measured values may replace the one in use. Its mean absolute error must not be larger.
 /// </summary>
-/// <param name="current">The one in use.</param>
-/// <param name="tried">The new one.</param>
 internal sealed class NumberTrial(INumberModel current, INumberModel tried)
 {
     // For each label of the model in use, its index in the new model.
@@ -19,12 +17,14 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
     private readonly (double Current, double Tried, int Count)[] _errors = new (double, double, int)[current.Labels.Count];
     private int _silent;
 
-    /// <summary>How far back windows matter to one of the models.</summary>
+    /// <summary>The age of the oldest window that affects the prediction of either model.</summary>
     public TimeSpan Reach { get; } = new[] { WindowComparison.ReachOf(current), WindowComparison.ReachOf(tried) }.Max();
 
-    /// <summary>Takes what a device has shown.</summary>
-    /// <param name="rows">The oldest first.</param>
-    /// <param name="since">Since when it counts. Unusual behaviour does not: no model should expect it.</param>
+    /// <summary>
+    /// Adds the errors of both models on a device's windows. Unusual windows do not count, because no model should predict them.
+    /// </summary>
+    /// <param name="rows">The windows, oldest first.</param>
+    /// <param name="since">Only windows from this time on count.</param>
     public void Take(IReadOnlyList<HistoryRow> rows, DateTimeOffset since)
     {
         if (_places.Contains(-1))
@@ -60,14 +60,14 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
             return $"it does not predict '{current.Labels[gone].Column}'";
         }
 
-        // Older values that one of both needs may be missing now and then.
+        // A few missing predictions are allowed, because older values that only one model needs may be missing at times.
         var count = _errors.Sum(static error => error.Count);
         if (_silent > count)
         {
             return $"it has no answer for {_silent} of the last {_silent + count} windows";
         }
 
-        // Several labels count alike, each in its own deviations.
+        // All labels have equal weight, because each error is divided by its label's deviation.
         var worse = _errors
             .Select((error, label) => error.Count == 0 ? 0 : (error.Tried - error.Current) / error.Count / current.Labels[label].Deviation)
             .ToList();

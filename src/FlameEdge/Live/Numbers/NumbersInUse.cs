@@ -9,8 +9,8 @@ internal sealed record NumbersInUse(INumberModel? Model)
     /// <summary>The names of the differences between measured and expected values, which follow a window's values.</summary>
     public IReadOnlyList<string> Differences { get; } = [.. (Model?.Labels ?? []).Select(static label => $"{label.Column} minus expected")];
 
-    /// <summary>Windows of one device with their differences behind their values.</summary>
-    /// <param name="rows">The oldest first, with those that come before and matter to them.</param>
+    /// <summary>Appends the differences between measured and expected values to the windows of one device.</summary>
+    /// <param name="rows">The windows, oldest first, preceded by the earlier ones that the model needs.</param>
     public IReadOnlyList<HistoryRow> Compare(IReadOnlyList<HistoryRow> rows) =>
         Model is null ? rows : With(rows, new WindowComparison(Model).Take(rows, TimeSpan.Zero, DateTimeOffset.UnixEpoch));
 

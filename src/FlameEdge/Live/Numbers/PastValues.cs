@@ -1,17 +1,17 @@
 namespace FlameEdge.Live.Numbers;
 
 /// <summary>Keeps earlier values of one device: at most 1024 moments, spread over the period that it covers.</summary>
-/// <param name="reach">How far back; zero to remember nothing.</param>
+/// <param name="reach">How far back values are kept; zero to keep none.</param>
 internal sealed class PastValues(TimeSpan reach)
 {
     private const int MaxCount = 1024;
 
-    // A value that is a little older or younger serves as well. The history has one of each minute, at any second.
+    // A slightly older or newer value serves as well. The history has one value per minute, at any second of it.
     private const int PartOfAge = 24;
     private static readonly TimeSpan s_near = TimeSpan.FromMinutes(5);
     private readonly List<(TimeSpan At, float[] Values)> _known = [];
 
-    /// <summary>Moments that it remembers.</summary>
+    /// <summary>The number of moments that are kept.</summary>
     public int Count => _known.Count;
 
     /// <summary>Adds the newest values.</summary>
@@ -31,9 +31,9 @@ internal sealed class PastValues(TimeSpan reach)
     public void Complete(PastValues earlier) =>
         _known.InsertRange(0, earlier._known.TakeWhile(one => _known.Count == 0 || one.At < _known[0].At).ToList());
 
-    /// <summary>The values that are nearest to a moment; null if none is near.</summary>
-    /// <param name="at">Now.</param>
-    /// <param name="age">How long before.</param>
+    /// <summary>Finds the values nearest to an earlier time; null if none is near enough.</summary>
+    /// <param name="at">The present time.</param>
+    /// <param name="age">How long ago the wanted time was.</param>
     public float[]? Before(TimeSpan at, TimeSpan age)
     {
         if (_known.Count == 0)
@@ -47,7 +47,7 @@ internal sealed class PastValues(TimeSpan reach)
         return (_known[nearest].At - wanted).Duration() <= Tolerance(age) ? _known[nearest].Values : null;
     }
 
-    // Windows may be further apart than that: then half of their distance, as in training.
+    // If windows are far apart, the tolerance grows to half of the time between them, as in training.
     private TimeSpan Tolerance(TimeSpan age)
     {
         var step = (_known[^1].At - _known[0].At) / Math.Max(1, _known.Count - 1);

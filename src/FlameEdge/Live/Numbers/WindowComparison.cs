@@ -3,31 +3,30 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Numbers;
 
-/// <summary>Compares the windows of one device with what a model expects of them. Not thread-safe.</summary>
-/// <param name="model">The model.</param>
+/// <summary>Compares the windows of one device with a model's predictions. Not thread-safe.</summary>
 internal sealed class WindowComparison(INumberModel model)
 {
     private readonly PastValues _values = new(OldestOf(model));
     private readonly PastValues _forecasts = new(model.Ahead ?? TimeSpan.Zero);
 
-    /// <summary>How far back windows matter to what is expected now.</summary>
+    /// <summary>The age of the oldest window that affects the model's present prediction.</summary>
     public static TimeSpan ReachOf(INumberModel model) => OldestOf(model) + (model.Ahead ?? TimeSpan.Zero);
 
-    /// <summary>Adds what another comparison with the same model remembers of the time before.</summary>
+    /// <summary>Adds the earlier values and forecasts of another comparison with the same model.</summary>
     public void Complete(WindowComparison earlier)
     {
         _values.Complete(earlier._values);
         _forecasts.Complete(earlier._forecasts);
     }
 
-    /// <summary>Takes windows of the history.</summary>
-    /// <param name="rows">The oldest first.</param>
-    /// <param name="now">Now, on the clock that later windows have.</param>
-    /// <param name="utc">The same as a date.</param>
+    /// <summary>Compares windows of the history.</summary>
+    /// <param name="rows">The windows, oldest first.</param>
+    /// <param name="now">The present time on the clock that later windows use.</param>
+    /// <param name="utc">The present time as a date.</param>
     public IReadOnlyList<ComparedWindow> Take(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) =>
         Take([.. rows.Select(row => (now - (utc - row.Time), row.Values))]);
 
-    /// <summary>Takes the next windows, each with its time.</summary>
+    /// <summary>Compares the next windows, each given with its time.</summary>
     public IReadOnlyList<ComparedWindow> Take(IReadOnlyList<(TimeSpan At, float[] Window)> windows)
     {
         var inputs = windows.Select(window => InputsOf(window.At, window.Window)).ToList();
@@ -61,7 +60,7 @@ internal sealed class WindowComparison(INumberModel model)
         return Array.Exists(older, float.IsNaN) ? null : [.. window, .. older];
     }
 
-    // A window that the model fails on has no values; the next one may have.
+    // If the model fails, these windows get no predictions. The next window is tried again.
     private float[][] Predict(float[][] inputs)
     {
         try

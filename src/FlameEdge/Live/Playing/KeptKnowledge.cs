@@ -21,12 +21,11 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
         && await FindAsync(replay.State, replay.Terms, recorded, cancellationToken) is not null;
 
     /// <summary>
-    /// Stores what is usual, and the history. Both replace what the agent has of the device; its alarm and its pause stay.
+    /// Stores the usual behaviour and the history, which replace those that the agent has for the device. The device's alarm and pause
+    /// stay.
     /// </summary>
     /// <param name="recorded">The device in the recording; see <see cref="IsLearnedAsync"/>.</param>
-    /// <param name="name">Its name at the agent; empty for the only device of a dataset.</param>
-    /// <param name="now">The present time.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <param name="name">The device's name at the agent; empty for the only device of a dataset.</param>
     /// <returns>True if the agent knew the device before.</returns>
     /// <exception cref="StateException">The state cannot be read or written.</exception>
     public async Task<bool> StoreAsync(string recorded, string name, DateTimeOffset now, CancellationToken cancellationToken)
@@ -44,7 +43,8 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
             FitSeconds = learned.FitSeconds,
         };
 
-        // The history is first: after a failure between both, the agent must not refit the new ranges to no rows.
+        // The history is stored first. Otherwise, after a failure between the two writes, the agent would refit the new ranges without
+        // rows.
         await StoreHistoryAsync(learned.Level, replay.Named(recorded)?.LastRow ?? replay.Now, memory.Level, now, cancellationToken);
         var store = new MonitorStore(agent);
         await store.SaveAsync(_terms.Dataset, [(memory.Level, memory)], cancellationToken);

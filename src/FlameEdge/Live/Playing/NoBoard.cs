@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Playing;
 
-/// <summary>The board of a replay, which has no broker: posts go nowhere.</summary>
+/// <summary>The board of a replay, which has no broker. It discards all messages.</summary>
 internal sealed class NoBoard : ILiveBoard
 {
     /// <inheritdoc/>

@@ -1,19 +1,19 @@
 namespace FlameEdge.Live.Playing;
 
-/// <summary>An alarm in a recording, from its post to its end or to the next post.</summary>
+/// <summary>An alarm in a recording, from the time it is published until it ends or is published again.</summary>
 /// <param name="Device">The device's name.</param>
-/// <param name="Alarm">What an agent would have posted.</param>
-/// <param name="To">Its end.</param>
+/// <param name="Alarm">The alarm that an agent would have published.</param>
+/// <param name="To">When the alarm ended.</param>
 /// <param name="IsOpen">True if it lasted until the device's last row.</param>
 internal sealed record PlayedAlarm(string Device, LiveAlarm Alarm, DateTimeOffset To, bool IsOpen = false)
 {
     /// <summary>The kind of the alarms that are scored.</summary>
     public const string Unusual = "unusual";
 
-    /// <summary>When it was posted.</summary>
+    /// <summary>When the alarm was published.</summary>
     public DateTimeOffset From => Alarm.Renewed ?? Alarm.Time;
 
-    /// <summary>Its reason in words: the text without the device and, for unusual behaviour, without how long that had lasted.</summary>
+    /// <summary>The alarm's reason: its text without the device's name and, for unusual behaviour, without the duration.</summary>
     public string Why
     {
         get
@@ -23,6 +23,6 @@ internal sealed record PlayedAlarm(string Device, LiveAlarm Alarm, DateTimeOffse
         }
     }
 
-    /// <summary>False for missing values.</summary>
+    /// <summary>True for unusual behaviour; false for missing values.</summary>
     public bool IsUnusual => Alarm.Kind == Unusual;
 }

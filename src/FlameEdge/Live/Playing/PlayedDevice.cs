@@ -3,8 +3,7 @@ using FlameEdge.Live.Devices;
 namespace FlameEdge.Live.Playing;
 
 /// <summary>Follows one device of a replay, and collects its alarms.</summary>
-/// <param name="place">Its place among the recording's devices.</param>
-/// <param name="name">Its name.</param>
+/// <param name="place">The device's index among the recording's devices.</param>
 /// <param name="takeWindow">Receives each window, once the next one has come.</param>
 internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> takeWindow)
 {
@@ -12,13 +11,12 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
     private LiveAlarm? _alarm;
     private PlayedWindow? _window;
 
-    /// <summary>Its name.</summary>
     public string Name => name;
 
     /// <summary>The time of its last row so far.</summary>
     public DateTimeOffset LastRow { get; set; }
 
-    /// <summary>Its windows that no turn has seen yet.</summary>
+    /// <summary>The number of the device's windows since the last turn.</summary>
     public int NewWindows { get; set; }
 
     /// <summary>True once one of its windows has had a score: the monitor has learned a limit for alarms.</summary>
@@ -38,7 +36,7 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
             _window = new(place, now, glance.Unusual, glance.Alarm?.Kind == PlayedAlarm.Unusual, null);
         }
 
-        // A changed text of silence is the same alarm.
+        // A silence alarm whose text has changed is still the same alarm.
         if (IsSamePost(glance.Alarm, _alarm))
         {
             return;
@@ -64,7 +62,9 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
         }
     }
 
-    /// <summary>Passes on the last window, and returns all alarms. The end of its rows is no silence.</summary>
+    /// <summary>
+    /// Passes on the last window, and returns all alarms. The time after the device's last row does not count as silence.
+    /// </summary>
     public IEnumerable<PlayedAlarm> End()
     {
         PassWindow();

@@ -7,7 +7,7 @@ namespace FlameEdge.Live.Playing;
 /// <param name="valueCount">Values of a window.</param>
 internal sealed class PlayedHistory(int valueCount) : IWindowHistory
 {
-    // Old rows are removed so many at a time.
+    // Old rows are removed in batches of this size.
     private const int RemovedTogether = 64;
 
     private readonly Dictionary<string, List<HistoryRow>> _devices = new(StringComparer.Ordinal);

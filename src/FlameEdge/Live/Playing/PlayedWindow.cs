@@ -1,7 +1,7 @@
 namespace FlameEdge.Live.Playing;
 
 /// <summary>The monitor's result for one window of a recording.</summary>
-/// <param name="Device">The place of its device among those of the recording.</param>
+/// <param name="Device">The index of the window's device in the recording.</param>
 /// <param name="Time">The time of its last row.</param>
 /// <param name="Score">The value of <c>unusual</c> in the device's state; null while the monitor has no limit.</param>
 /// <param name="IsInAlarm">True if the device had an alarm for unusual behaviour at this window, or got one before the next.</param>

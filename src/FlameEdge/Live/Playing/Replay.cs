@@ -16,10 +16,9 @@ internal sealed class Replay
     private DateTimeOffset _turnedAt;
     private bool _hasNews;
 
-    /// <param name="plan">What is played.</param>
     /// <param name="start">The time of the first row.</param>
     /// <param name="takeWindow">Receives each window. Those of one device come in order.</param>
-    /// <param name="report">Receives what an agent would log about its windows.</param>
+    /// <param name="report">Receives the lines that an agent would log about the windows.</param>
     public Replay(ReplayPlan plan, DateTimeOffset start, Action<PlayedWindow> takeWindow, Action<string> report)
     {
         _clock = new(start);
@@ -66,9 +65,8 @@ internal sealed class Replay
     public PlayedDevice? Named(string name) => Array.Find(_devices, device => device.Name == name);
 
     /// <summary>Plays all rows, once.</summary>
-    /// <param name="rows">In the order of their times.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
-    /// <returns>The alarms, in the order of their posts.</returns>
+    /// <param name="rows">The rows, ordered by time.</param>
+    /// <returns>The alarms, in the order in which they were published.</returns>
     public async Task<IReadOnlyList<PlayedAlarm>> PlayAsync(IEnumerable<RecordedRow> rows, CancellationToken cancellationToken)
     {
         foreach (var row in rows)
@@ -117,7 +115,7 @@ internal sealed class Replay
         _turnedAt = Now;
         _hasNews = false;
 
-        // A turn lets one device learn, and keeps the answers of the turn before.
+        // A turn fits only one device, and stores only the answers of the previous turn. If more is due, the next turn follows at once.
         var wait = _monitor.Lessons.Due() is not null || _monitor.Requests.Answers.HasMore ? TimeSpan.Zero : TimeSpan.MaxValue;
         foreach (var device in _devices)
         {

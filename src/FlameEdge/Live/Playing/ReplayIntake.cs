@@ -16,9 +16,8 @@ internal sealed class ReplayIntake
     private readonly MessageSigns _signs;
     private readonly TelemetryDevice[] _devices;
 
-    /// <param name="plan">What is played.</param>
     /// <param name="monitor">Takes the windows.</param>
-    /// <param name="report">Receives what an agent would log.</param>
+    /// <param name="report">Receives the lines that an agent would log.</param>
     public ReplayIntake(ReplayPlan plan, DatasetMonitor monitor, Action<string> report)
     {
         string[] fields = [.. plan.Dataset.NumberFields];
@@ -31,7 +30,7 @@ internal sealed class ReplayIntake
         _devices = [.. plan.Devices.Select(_readings.Create)];
     }
 
-    /// <summary>Windows that were given up at a gap in the times.</summary>
+    /// <summary>The number of windows that were discarded at a gap in the times.</summary>
     public long Gaps => _readings.Gaps;
 
     /// <summary>Takes a row, and returns how many windows it completes.</summary>

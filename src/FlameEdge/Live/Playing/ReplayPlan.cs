@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Playing;
 
 /// <summary>How a recording is played.</summary>
 /// <param name="Dataset">Makes the windows. A row has a value for each of its <see cref="TelemetrySettings.NumberFields"/>.</param>
-/// <param name="Monitor">Judges them.</param>
+/// <param name="Monitor">The settings of the monitor that judges the windows.</param>
 /// <param name="Devices">The names of the recording's devices.</param>
 internal sealed record ReplayPlan(TelemetrySettings Dataset, MonitorSettings Monitor, IReadOnlyList<string> Devices)
 {

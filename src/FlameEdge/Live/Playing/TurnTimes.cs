@@ -4,15 +4,15 @@ namespace FlameEdge.Live.Playing;
 /// <remarks>An agent takes one each second. A replay takes only those that can change something, at the same whole seconds.</remarks>
 internal sealed class TurnTimes
 {
-    /// <summary>From one turn of an agent to the next.</summary>
+    /// <summary>The time between two turns of an agent.</summary>
     public static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     private readonly SortedSet<long> _asked = [];
 
-    /// <summary>The first time at which a device is due by itself. Each turn sets it again.</summary>
+    /// <summary>The earliest time at which a device needs a turn without a new row. Each turn sets it again.</summary>
     public DateTimeOffset Due { get; set; } = DateTimeOffset.MaxValue;
 
-    /// <summary>A later time, or the last of all times if there is no such date.</summary>
+    /// <summary>Adds a wait to a time. Returns the largest date if the sum would overflow.</summary>
     public static DateTimeOffset After(DateTimeOffset now, TimeSpan wait) =>
         wait < DateTimeOffset.MaxValue - now ? now + wait : DateTimeOffset.MaxValue;
 
@@ -20,8 +20,8 @@ internal sealed class TurnTimes
     public void Add(DateTimeOffset time) => _asked.Add(SecondFrom(time.UtcTicks));
 
     /// <summary>The next turn after one time and before another; null for none.</summary>
-    /// <param name="last">The last turn.</param>
-    /// <param name="row">The next row. The second before it always has a turn, so that no deadline passes unseen.</param>
+    /// <param name="last">The time of the last turn.</param>
+    /// <param name="row">The time of the next row. The second before it always has a turn, so that no deadline is missed.</param>
     public DateTimeOffset? Next(DateTimeOffset last, DateTimeOffset row)
     {
         while (_asked.Count > 0 && _asked.Min <= last.UtcTicks)

@@ -9,8 +9,8 @@ namespace FlameEdge.Live.Questions;
 /// <param name="Before">Its level before.</param>
 /// <param name="After">Its new level.</param>
 /// <param name="From">The first window of the new level.</param>
-/// <param name="To">The last one so far.</param>
-/// <param name="AskedAt">When this and the last changes before it were asked about, the oldest first.</param>
+/// <param name="To">The last window of the new level so far.</param>
+/// <param name="AskedAt">The times of the questions about this change and recent earlier ones, the oldest first.</param>
 internal sealed record AskedChange(
     string Value,
     double Before,
@@ -20,16 +20,16 @@ internal sealed record AskedChange(
     IReadOnlyList<DateTimeOffset> AskedAt
 )
 {
-    /// <summary>True once the value is back.</summary>
+    /// <summary>True once the value has returned to its former level, or the change is a day old.</summary>
     public bool IsOver { get; init; }
 
-    /// <summary>True if people have called it a fault, or unusual.</summary>
+    /// <summary>True if people have marked the change as a fault, or as unusual.</summary>
     public bool IsFault { get; init; }
 
     /// <summary>The id by which answers refer to the change.</summary>
     [JsonIgnore]
     public string Id => string.Create(CultureInfo.InvariantCulture, $"c{From.ToUnixTimeSeconds()}");
 
-    /// <summary>Whether an answer is about a part of its time.</summary>
+    /// <summary>True if the answer's period overlaps the change.</summary>
     public bool Overlaps(GivenAnswer answer) => answer.From <= To && answer.To >= From;
 }

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace FlameEdge.Live.Questions;
 
 /// <summary>An unanswered question with its window.</summary>
-/// <param name="Text">What people read.</param>
+/// <param name="Text">The question as it is published.</param>
 /// <param name="Window">The window's values; NaN if one is missing.</param>
 [JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
 internal sealed record OpenQuestion(LiveQuestion Text, float[] Window);

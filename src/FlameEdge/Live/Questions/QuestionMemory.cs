@@ -8,16 +8,16 @@ namespace FlameEdge.Live.Questions;
 [JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
 internal sealed record QuestionMemory
 {
-    /// <summary>Questions in all.</summary>
+    /// <summary>The total number of questions asked.</summary>
     public int Number { get; init; }
 
     /// <summary>Questions since people last answered.</summary>
     public int Unanswered { get; init; }
 
-    /// <summary>When the last ones were asked, the oldest first.</summary>
+    /// <summary>When the last questions were asked, the oldest first.</summary>
     public DateTimeOffset[] AskedAt { get; init; } = [];
 
-    /// <summary>The windows that they were about.</summary>
+    /// <summary>The windows of the last questions.</summary>
     public float[][] Windows { get; init; } = [];
 }
 
@@ -43,7 +43,7 @@ internal sealed class QuestionStore(IStateStore state, string dataset)
         }
     }
 
-    /// <summary>Keeps it; durable on completion.</summary>
+    /// <summary>Stores the state; durable on completion.</summary>
     public async Task SaveAsync(QuestionMemory memory, CancellationToken cancellationToken) =>
         await state.CommitAsync(
             [new(Collection, dataset, JsonSerializer.SerializeToUtf8Bytes(memory, QuestionJson.Default.QuestionMemory))],
@@ -51,7 +51,7 @@ internal sealed class QuestionStore(IStateStore state, string dataset)
         );
 }
 
-/// <summary>JSON of what is kept of questions, source-generated.</summary>
+/// <summary>Source-generated JSON for the stored question state.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -11,19 +11,19 @@ internal sealed class ValueLevel(TimeSpan lasting)
 
     private const int Deviations = 6;
 
-    // The deviation of normal noise, from the median of the distances to the median.
+    // For normal noise, this factor turns the median absolute deviation into the standard deviation.
     private const double DeviationOfMedianDistance = 1.4826;
 
-    // A constant has no deviation, and its last digit is no change.
+    // The smallest deviation, as a share of the median. A constant has no deviation, and a step in its last digit is not a change.
     private const double LeastPartOfMedian = 0.01;
 
-    // A level within this part of the known span beside it is not new.
+    // A level is not new if it lies outside the known range by at most this share of the range's width.
     private const double Margin = 0.25;
 
     // The new level is the mean of about this many last windows.
     private const int WindowsOfLevel = 4;
 
-    // Spread evenly over the time of the present level: when it is full, every second one goes.
+    // A sample that is spread evenly over the time of the present level. When it is full, every second value is dropped.
     private readonly float[] _sample = new float[2 * UsualBehaviour.FewestForRange];
     private int _count;
     private long _stride = 1;
@@ -35,7 +35,6 @@ internal sealed class ValueLevel(TimeSpan lasting)
     /// <summary>Takes the value of a window. Returns the change if this window confirms one.</summary>
     /// <param name="value">The value; one that is missing changes nothing.</param>
     /// <param name="now">A monotonic clock.</param>
-    /// <param name="utc">The date.</param>
     public ValueChange? Take(float value, TimeSpan now, DateTimeOffset utc)
     {
         if (!float.IsFinite(value))
@@ -112,7 +111,7 @@ internal sealed class ValueLevel(TimeSpan lasting)
         var high = sorted[^1];
         var median = Quantiles.At<float>(sorted, 0.5);
 
-        // A sensor that counts in whole steps seems to have no noise.
+        // A sensor that counts in whole steps seems to have no noise, so its smallest step counts as noise.
         var resolution = high - low;
         for (var at = 1; at < sorted.Length; at++)
         {

@@ -8,15 +8,15 @@ using FlameEdge.Telemetry.Collecting;
 namespace FlameEdge.Live.Running;
 
 /// <summary>Stores people's answers with their rows, and only then passes them to the monitor.</summary>
-/// <param name="history">What the devices showed.</param>
-/// <param name="rows">Where labelled rows are kept.</param>
+/// <param name="history">The devices' stored windows.</param>
+/// <param name="rows">The store for labelled rows.</param>
 /// <param name="usual">Passes answers on to a live site.</param>
 internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory history, AnswerRows rows, UsualFeed usual, MonitorHost host)
 {
     // A week of all devices takes long to read, and alarms must not wait for it.
     private static readonly TimeSpan s_longestTurn = TimeSpan.FromSeconds(1);
 
-    // Older windows are no longer "before" an answered time.
+    // Windows that are older than this no longer count as "before" an answered period.
     private static readonly TimeSpan s_longestBreak = TimeSpan.FromHours(6);
 
     /// <summary>Stores the answers that arrived since the last turn. If that takes too long, the rest waits for the next turn.</summary>
@@ -28,7 +28,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             string? why;
             try
             {
-                // It has left the queue, so a stop of the agent must not cut it off.
+                // The answer has left the queue, so a stop of the agent must not interrupt storing it.
                 why = await KeepAsync(answer, CancellationToken.None);
             }
             catch (StateException exception)
@@ -62,7 +62,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
 
         if (answer is { AddsClass: true, Class: { } name } && monitor.Terms.Added is { } added)
         {
-            // An earlier answer in the queue may have added it in other letters.
+            // An earlier answer in the queue may have added the class with another letter case.
             var classes = monitor.Terms.AllClasses;
             if (new ClassNames(classes).Find(name) is { } label)
             {
@@ -111,7 +111,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
         return await rows.PutAsync(before, TimeSpread.Of(meant, AnswerRows.MaxPerClass), cancellationToken);
     }
 
-    // What a model expects of a window may depend on earlier ones.
+    // The model's prediction for a window may depend on earlier windows, so those are read too.
     private async Task<IReadOnlyList<float[]>> ComparedAsync(
         GivenAnswer answer,
         IReadOnlyList<HistoryRow> judged,

@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Running;
 /// <remarks>A file wears flash memory more than a database row, so it may be up to a day older than the row.</remarks>
 internal static class DeviceCopies
 {
-    // The end of a pause is calculated again for each memory.
+    // The end of a pause is calculated again for each stored state, so it may differ slightly.
     private static readonly TimeSpan s_samePause = TimeSpan.FromMinutes(1);
 
     /// <summary>The state without the parts that are out of date within hours. A silence that has raised an alarm is kept.</summary>

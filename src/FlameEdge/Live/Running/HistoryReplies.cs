@@ -7,9 +7,9 @@ using FlameEdge.Telemetry.Collecting;
 namespace FlameEdge.Live.Running;
 
 /// <summary>Replies to requests for a device's history. It sends a few messages per turn, so that alarms are not delayed.</summary>
-/// <param name="history">The windows that are known.</param>
-/// <param name="shown">What the devices showed.</param>
-/// <param name="labelled">The rows that people have given a class.</param>
+/// <param name="history">The devices' stored windows.</param>
+/// <param name="shown">The devices' earlier states.</param>
+/// <param name="labelled">The rows that people have labelled.</param>
 internal sealed class HistoryReplies(
     DatasetMonitor monitor,
     IWindowHistory history,

@@ -7,15 +7,15 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Live.Running;
 
 /// <summary>Rewrites answers and commands that were sent while the agent was away, so that they apply to the time that was meant.</summary>
-/// <remarks>MQTT does not show when a message was sent. It was after the agent stopped, and before it started.</remarks>
+/// <remarks>MQTT does not show when a message was sent. A late request was sent between the agent's stop and its start.</remarks>
 /// <param name="stopped">When the last run last wrote its state; null if that is not known.</param>
 /// <param name="started">When this run began.</param>
 internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset started)
 {
-    // A monitor writes its state at least so often, so a killed agent may have run for so much longer.
+    // A monitor writes its state at least this often. So a killed agent may have run this much longer than its state shows.
     private static readonly TimeSpan s_doubt = TimeSpan.FromMinutes(10);
 
-    /// <summary>An answer about what the device showed before this start.</summary>
+    /// <summary>Dates an answer to this start, so that it refers to the device's behaviour before the start.</summary>
     public string Answer(string text) =>
         AnswerText.Read(text) is { At: null } answer
             ? JsonSerializer.Serialize(
@@ -27,7 +27,9 @@ internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset start
             )
             : text;
 
-    /// <summary>A command as it is to be done, or why it is refused. Both are null for one that no program waits for any more.</summary>
+    /// <summary>
+    /// Returns the command to execute, or the reason why it is refused. Both are null if no client waits for the command any more.
+    /// </summary>
     public (string? Text, string? Why) Command(string text)
     {
         var away = started - (stopped ?? started);
@@ -39,7 +41,7 @@ internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset start
         };
     }
 
-    // A pause that lasts longer than it was meant to hides alarms.
+    // The pause is shortened by the time away, because a pause that lasts longer than intended hides alarms.
     private static (string? Text, string? Why) Shorten(TimeSpan pause, TimeSpan away) =>
         (pause - away + s_doubt).TotalSeconds switch
         {

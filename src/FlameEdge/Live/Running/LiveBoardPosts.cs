@@ -26,11 +26,9 @@ internal static class LiveBoardPosts
     }
 
     /// <summary>Reports that an answer or a command has no effect: in the log, on the device's topic, and by an event.</summary>
-    /// <param name="host">The agent.</param>
-    /// <param name="topic">Where the request was sent.</param>
+    /// <param name="topic">The topic of the request.</param>
     /// <param name="why">What is wrong, and what to do.</param>
     /// <param name="command">The text of a command; null for an answer.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public static async Task RefuseAsync(
         this MonitorHost host,
         LiveTopic topic,

@@ -33,7 +33,8 @@ public sealed record LiveFigures(
             Blind = monitors
                 .Select(static monitor => (monitor.Terms.Dataset, Text: monitor.Overview.Blind))
                 .Where(static one => one.Text is not null)
-                .ToDictionary(static one => one.Dataset, static one => one.Text!, StringComparer.Ordinal), // not null: those are left out
+                // Null texts are filtered out above.
+                .ToDictionary(static one => one.Dataset, static one => one.Text!, StringComparer.Ordinal),
         };
     }
 

@@ -19,7 +19,7 @@ public sealed class LiveMonitors : IAsyncDisposable
     // After a longer stall of this loop, missing messages do not count as silence.
     private static readonly TimeSpan s_longestStall = TimeSpan.FromSeconds(5);
 
-    // The last turn also posts, and the broker may be away.
+    // The last turn needs a timeout, because it publishes and the broker may be offline.
     private static readonly TimeSpan s_longestLastTurn = TimeSpan.FromSeconds(5);
 
     private readonly TelemetryCollector _collector;
@@ -53,7 +53,7 @@ public sealed class LiveMonitors : IAsyncDisposable
     public LiveFigures? Figures => LiveFigures.Of([.. _monitors.Select(static run => run.Monitor)]);
 
     /// <summary>Applies new settings. The retained messages of removed monitors are deleted, but their state stays on disk.</summary>
-    /// <param name="settings">The monitors, each of one of the datasets.</param>
+    /// <param name="settings">The settings of each monitor. Each names one of the datasets.</param>
     /// <param name="datasets">The collected datasets. The collector must already have these settings.</param>
     /// <param name="isMetered">Whether messages cost money.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
@@ -93,7 +93,7 @@ public sealed class LiveMonitors : IAsyncDisposable
                         .Where(terms => LearnedModelName.Read(terms.Model ?? string.Empty) is not null)
                         .ToDictionary(terms => terms.Dataset, terms => terms.Model!, StringComparer.Ordinal),
                     cancellationToken
-                ); // not null: it was read
+                ); // The filter has read the model's name, so it is not null.
             }
 
             if (!_isBegun)
@@ -298,7 +298,7 @@ public sealed class LiveMonitors : IAsyncDisposable
             _hurry.Send();
         }
 
-        // The end of one loop would end the others.
+        // This loop must not return, because that would end the other loops.
         await Task.Delay(Timeout.InfiniteTimeSpan, _host.Time, cancellationToken);
     }
 

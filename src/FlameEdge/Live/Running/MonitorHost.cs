@@ -28,14 +28,16 @@ public sealed record MonitorHost
     /// <summary>Returns the live learner of a dataset, or null if it has none.</summary>
     internal Func<string, IWindowLearner?> LearnerOf { get; init; } = static _ => null;
 
-    /// <summary>Reads what the broker retains of the agent's live data, with these prefixes for announcements.</summary>
+    /// <summary>
+    /// Reads the agent's retained live messages from the broker. Takes the discovery prefixes to search for announcements.
+    /// </summary>
     internal Func<IReadOnlyCollection<string>, CancellationToken, Task<IReadOnlyList<LiveMessage>>> FindRetained { get; init; } =
         static (_, _) => Task.FromResult<IReadOnlyList<LiveMessage>>([]);
 
     /// <summary>When the agent's last run last wrote its state; null if that is not known.</summary>
     internal DateTimeOffset? LastActive { get; init; }
 
-    /// <summary>False if the device's owner has turned the command <c>history</c> off.</summary>
+    /// <summary>False if the gateway's owner has turned the command <c>history</c> off.</summary>
     internal bool SendsHistory { get; init; } = true;
 
     /// <summary>True if the broker is a cluster, which keeps no requests for an agent that is away.</summary>
@@ -47,13 +49,13 @@ public sealed record MonitorHost
     /// <summary>Opens models.</summary>
     public required OpenClassifier Open { get; init; }
 
-    /// <summary>Whether sensors' messages can arrive at present.</summary>
+    /// <summary>Returns true if sensor messages can arrive at present.</summary>
     public required Func<bool> IsListening { get; init; }
 
     /// <summary>Time since any byte came from the broker on the connection of sensors' messages.</summary>
     internal Func<TimeSpan> BrokerQuiet { get; init; } = static () => TimeSpan.Zero;
 
-    /// <summary>Asks the broker for a sign of life on that connection, without waiting.</summary>
+    /// <summary>Sends a ping to the broker on the connection for sensor messages, without waiting for the reply.</summary>
     internal Action Ping { get; init; } = static () => { };
 
     /// <summary>Reports that a message on a topic was rejected. Takes the topic and the reason.</summary>

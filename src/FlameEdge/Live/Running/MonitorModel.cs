@@ -29,9 +29,8 @@ internal sealed class MonitorModel
     private byte[] _posted = [];
 
     /// <param name="monitor">The monitor that uses the model.</param>
-    /// <param name="history">Windows to take a scale from, and to judge new models on.</param>
+    /// <param name="history">The windows for computing a scale and for judging new models.</param>
     /// <param name="labelled">Windows that people have labelled.</param>
-    /// <param name="host">The agent.</param>
     public MonitorModel(DatasetMonitor monitor, IWindowHistory history, AnswerRows labelled, MonitorHost host)
     {
         _monitor = monitor;

@@ -15,7 +15,7 @@ internal sealed class MonitorRun
     // Each copy is a separate file, and the next alarms must not wait for hundreds of writes.
     private const int MaxCopiesPerTurn = 16;
 
-    // A new device learns every 5 minutes, and a turn comes each second.
+    // Each turn fits one more device per this many devices. A new device learns every 5 minutes, and a turn comes each second.
     private const int DevicesOfLesson = 128;
 
     // The number of states published concurrently. One at a time, a distant broker would take longer than their interval of a minute.
@@ -33,14 +33,12 @@ internal sealed class MonitorRun
     private readonly AnswerRows _labelled;
     private readonly QuestionStore _questions;
 
-    // Devices whose memory is on disk.
+    // The devices whose state is on disk.
     private readonly HashSet<string> _known = new(StringComparer.Ordinal);
     private bool _hasBegunToAsk;
     private bool _hasTurned;
 
-    /// <param name="monitor">The monitor to run.</param>
-    /// <param name="host">The agent.</param>
-    /// <param name="played">The history of a replay; null for that in the agent's state.</param>
+    /// <param name="played">The history of a replay; null to use the history in the agent's state.</param>
     public MonitorRun(DatasetMonitor monitor, MonitorHost host, IWindowHistory? played = null)
     {
         _monitor = monitor;
@@ -68,7 +66,7 @@ internal sealed class MonitorRun
         await _answers.KeepAsync(cancellationToken);
         if (!_hasTurned)
         {
-            // The agent was still starting.
+            // The time before the first turn does not count as silence, because the agent was still starting.
             _monitor.Excuse();
             _hasTurned = true;
         }
@@ -78,11 +76,11 @@ internal sealed class MonitorRun
         await _replies.SendAsync(cancellationToken);
     }
 
-    /// <summary>Stores and posts only what the devices with news show.</summary>
+    /// <summary>Stores and publishes the results of the changed devices only.</summary>
     public Task TurnFreshAsync(CancellationToken cancellationToken) =>
         PublishAsync(_monitor.TakeFresh(), isOfAll: false, cancellationToken);
 
-    /// <summary>A turn of a replay: the same decisions, but it posts nothing and stores only the history.</summary>
+    /// <summary>Takes a turn of a replay. It makes the same decisions, but publishes nothing and stores only the history.</summary>
     public async Task ReplayTurnAsync(CancellationToken cancellationToken)
     {
         await _answers.KeepAsync(cancellationToken);
@@ -101,7 +99,7 @@ internal sealed class MonitorRun
 
     private async Task PublishAsync(LiveOutput output, bool isOfAll, CancellationToken cancellationToken)
     {
-        // Before any post, because a post waits for a broker that is away.
+        // Webhooks come first, because publishing waits while the broker is offline.
         _host.Notifier?.Take(output.Posts, _host.Agent.Value, _monitor.Terms);
         while (_monitor.Lines.TryTake(out var line))
         {
@@ -116,7 +114,7 @@ internal sealed class MonitorRun
 
         try
         {
-            // On disk first: after a kill, the agent must know what is retained at the broker.
+            // Store before publishing. After a kill, the agent must know which messages the broker retains.
             await KeepAsync(output, cancellationToken);
             await (isOfAll ? StudyAsync(cancellationToken) : Task.CompletedTask);
         }
@@ -154,7 +152,7 @@ internal sealed class MonitorRun
         }
     }
 
-    // Every start posts the states of known devices again, so they need not wait for the disk. Where a device has other messages, those
+    // Every start publishes the states of known devices again, so they need not wait for the disk. If a device has other messages, those
     // come first.
     private Func<LivePost, bool> IsFree(IReadOnlyList<LivePost> posts)
     {
@@ -182,7 +180,7 @@ internal sealed class MonitorRun
             var stored = await _history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken);
             var isYoung = stored.Count(static row => !row.IsUnusual) < UsualBehaviour.FewestForRange;
 
-            // In its first half hour a device has too few minutes for a range.
+            // In its first half hour, a device has too few stored rows for a range, so the windows in memory are added.
             var known = isYoung ? _monitor.Recent.With(stored, level, now - LiveHistory.Remembered, now) : stored;
             HistoryRow[] usual = [.. _monitor.Compared.Recall(level, known).Where(static row => !row.IsUnusual)];
             _monitor.Lessons.Learn(level, isYoung ? TimeSpread.Of(usual, UsualBehaviour.FewestForRange) : usual);

@@ -12,15 +12,15 @@ internal sealed class MonitorStore(IStateStore state)
     /// <summary>The collection that holds the copies.</summary>
     public const string Copies = "live_devices";
 
-    /// <summary>The collection that holds the state of the daily checks. It has no copy, and released agents ignore it.</summary>
+    /// <summary>The collection that holds the state of the daily checks. It has no copy, and older agents ignore it.</summary>
     public const string Checks = "live_checks";
 
     private const string Collection = "live";
 
-    // Memories that were stored after their copy was last compared.
+    // Device states that were stored after their copy was last compared.
     private readonly Dictionary<string, DeviceMemory> _uncopied = new(StringComparer.Ordinal);
 
-    /// <summary>Everything that is known.</summary>
+    /// <summary>Loads the stored states of all devices.</summary>
     public async Task<IReadOnlyList<DeviceMemory>> LoadAsync(CancellationToken cancellationToken)
     {
         var entries = (await state.ListAsync(Collection, cancellationToken)).Concat(await state.ListAsync(Copies, cancellationToken));
@@ -37,7 +37,7 @@ internal sealed class MonitorStore(IStateStore state)
         ];
     }
 
-    /// <summary>Keeps what has changed; null forgets a device. <see cref="CopyAsync"/> writes the copies.</summary>
+    /// <summary>Stores the changed device states; null deletes a device. <see cref="CopyAsync"/> writes the copies.</summary>
     public async Task SaveAsync(
         string dataset,
         IReadOnlyList<(string Level, DeviceMemory? Memory)> memories,
@@ -72,8 +72,7 @@ internal sealed class MonitorStore(IStateStore state)
     }
 
     /// <summary>Writes copies that are outdated.</summary>
-    /// <param name="most">Further ones wait for the next call.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
+    /// <param name="most">The largest number of copies to write. Further ones wait for the next call.</param>
     public async Task CopyAsync(int most, CancellationToken cancellationToken)
     {
         var changes = new List<StateChange>();
@@ -101,7 +100,7 @@ internal sealed class MonitorStore(IStateStore state)
 
     private static DeviceMemory? Read(byte[] json) => Read(json, DeviceJson.Default.DeviceMemory);
 
-    // What is damaged is learned again.
+    // A damaged entry is ignored, and its content is learned again.
     private static T? Read<T>(byte[] json, JsonTypeInfo<T> type)
         where T : class
     {

@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Running;
 /// <param name="Entities">The platform of each entity that was ever announced, by its key.</param>
 internal sealed record PostedDataset(IReadOnlyList<string> Devices, string? Discovery, Dictionary<string, string> Entities);
 
-/// <summary>JSON of what was posted, by dataset, source-generated.</summary>
+/// <summary>Source-generated JSON for the published devices and entities, by dataset.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

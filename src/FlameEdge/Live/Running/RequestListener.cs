@@ -6,12 +6,11 @@ using FlameEdge.Live.Devices;
 namespace FlameEdge.Live.Running;
 
 /// <summary>Passes people's answers and commands to an agent's monitors, and reports what they refuse.</summary>
-/// <param name="host">The agent.</param>
-/// <param name="monitors">Its monitors at present.</param>
+/// <param name="monitors">Returns the agent's present monitors.</param>
 /// <param name="firstTurn">Completes when the monitors have opened their models.</param>
 internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<DatasetMonitor>> monitors, Task firstTurn)
 {
-    /// <summary>How the command <c>ping</c> begins. The rest is a mark, which the agent sends back.</summary>
+    /// <summary>The start of the command <c>ping</c>. The agent sends the rest of the command back.</summary>
     public const string Ping = "ping ";
 
     private const int LongestRequest = 1024;
@@ -21,7 +20,7 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
     private readonly TaskCompletionSource _listening = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile Action? _confirm;
 
-    /// <summary>Completes when the subscription is on its way, so that what is posted comes after it.</summary>
+    /// <summary>Completes when subscribing has begun, so that later messages are published after the subscription.</summary>
     public Task Listening => _listening.Task;
 
     /// <summary>Confirms all requests that were passed on or refused so far. Call it when the monitors have stored their effects.</summary>
@@ -77,7 +76,7 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
         var isAnswer = message.Topic.Kind == LiveKind.Answer;
         if (isAnswer)
         {
-            // It may name a class that only the model knows.
+            // An answer waits for the first turn, because it may name a class that only the model knows.
             await firstTurn.WaitAsync(cancellationToken);
         }
 
@@ -93,7 +92,7 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
         }
     }
 
-    // Returns why it is refused, or null.
+    // Returns why the request is refused, or null if it is accepted.
     private string? Pass(LiveMessage message, string text)
     {
         var topic = message.Topic;

@@ -10,7 +10,7 @@ namespace FlameEdge.Live.Running;
 /// <summary>Keeps the list of an agent's devices, and deletes its retained messages that no monitor knows. Not thread-safe.</summary>
 /// <remarks>The list is also a file beside the database, because not every broker lets an agent read its own messages.</remarks>
 /// <param name="host">The agent, with the board that <paramref name="board"/> wraps.</param>
-/// <param name="board">What the monitors post on.</param>
+/// <param name="board">The board on which the monitors publish.</param>
 internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
 {
     private const string Collection = "live_posted";
@@ -34,7 +34,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
     public AnnouncedEntities EntitiesOf(string dataset) =>
         _entities.TryGetValue(dataset, out var known) ? known : _entities[dataset] = new([]);
 
-    /// <summary>Reads what the last run has posted.</summary>
+    /// <summary>Loads the list of the devices that the last run has published.</summary>
     /// <exception cref="StateException">The state cannot be read.</exception>
     public async Task LoadAsync(CancellationToken cancellationToken)
     {
@@ -53,7 +53,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
         }
     }
 
-    /// <summary>Takes what the broker retains under the agent's name.</summary>
+    /// <summary>Records the messages that the broker retains under the agent's name.</summary>
     public void Take(IReadOnlyList<LiveMessage> retained)
     {
         board.Suspect(retained.Select(static message => message.Topic));
@@ -64,9 +64,10 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
         }
     }
 
-    /// <summary>Call it when every monitor has posted all its devices.</summary>
+    /// <summary>
+    /// Publishes and stores the list if it is due, and deletes stale messages. Call it when every monitor has published all its devices.
+    /// </summary>
     /// <param name="isUrgent">True if no turn follows soon.</param>
-    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task TidyAsync(bool isUrgent, CancellationToken cancellationToken)
     {
         var isDue = board.HasNews && (isUrgent || _listedAt is not { } last || host.Time.GetElapsedTime(last) >= s_soonest);
@@ -171,7 +172,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
         var left = board.Leftovers();
         foreach (var topic in left)
         {
-            // After a stop in between, the stored list must still name the others.
+            // The list is stored only afterwards. If the agent stops in between, the stored list must still name the remaining messages.
             await host.TryPostAsync(topic, null, cancellationToken);
             board.NoteCleared(topic);
         }

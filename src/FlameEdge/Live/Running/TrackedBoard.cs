@@ -17,7 +17,7 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
     /// <summary>The retained messages of the present monitors.</summary>
     public IReadOnlySet<LiveTopic> Posted => _posted;
 
-    /// <summary>Is set when a device comes, goes or is announced.</summary>
+    /// <summary>True after a device was added, removed or announced.</summary>
     public bool HasNews { get; set; }
 
     /// <summary>True while messages may be at the broker that are not among <see cref="Posted"/>.</summary>
@@ -31,10 +31,12 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
             .Select(static topic => topic.DiscoveryPrefix)
             .Distinct();
 
-    /// <summary>Notes messages that may be at the broker. Those that no monitor posts or clears are left over.</summary>
+    /// <summary>Records messages that may be at the broker. They count as stale unless a monitor publishes or clears them.</summary>
     public void Suspect(IEnumerable<LiveTopic> topics) => _left.UnionWith(topics.Where(topic => !_posted.Contains(topic)));
 
-    /// <summary>The monitor of a dataset has ended. Its messages are left over, unless the next monitor posts them.</summary>
+    /// <summary>
+    /// Records that the monitor of a dataset has ended. Its messages count as stale, unless the next monitor publishes them.
+    /// </summary>
     public void Disown(string dataset)
     {
         _left.UnionWith(_posted.Where(topic => topic.Dataset == dataset));
@@ -45,7 +47,7 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
     /// <summary>The topics of stale messages. Announcements come first, because their templates fail on an empty state.</summary>
     public IReadOnlyList<LiveTopic> Leftovers() => [.. _left.OrderBy(static topic => topic.Kind != LiveKind.Discovery)];
 
-    /// <summary>A message that was left over is no longer at the broker.</summary>
+    /// <summary>Records that a stale message was deleted from the broker.</summary>
     public void NoteCleared(LiveTopic topic) => _left.Remove(topic);
 
     /// <summary>The topic with the prefix of its dataset, if it is an announcement.</summary>

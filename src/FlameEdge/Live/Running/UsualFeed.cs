@@ -5,12 +5,11 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.Running;
 
 /// <summary>Passes each device's usual windows, and people's answers about its alarms, to a live site. Not thread-safe.</summary>
-/// <param name="monitor">Has the devices and their last windows.</param>
-/// <param name="history">Has their last seven days.</param>
-/// <param name="host">Where it runs.</param>
+/// <param name="monitor">Provides the devices and their recent windows.</param>
+/// <param name="history">Provides the devices' last seven days.</param>
 internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, MonitorHost host)
 {
-    // For all devices of a dataset together. It matters only for hundreds of devices with wide windows.
+    // The limit for all devices of a dataset together. It matters only for hundreds of devices with wide windows.
     private const int MaxBytes = 16 << 20;
     private static readonly TimeSpan s_hour = TimeSpan.FromHours(1);
     private readonly Dictionary<string, Feeding> _fed = new(StringComparer.Ordinal);
@@ -54,7 +53,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         }
     }
 
-    /// <summary>Takes an answer that is stored, with the windows of its time.</summary>
+    /// <summary>Passes a stored answer, with the windows of its period, to the live site.</summary>
     public void Take(GivenAnswer answer, IReadOnlyList<HistoryRow> rows)
     {
         if (_learner is not { } learner)

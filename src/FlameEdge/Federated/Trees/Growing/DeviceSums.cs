@@ -78,7 +78,7 @@ internal sealed class DeviceSums
         var places = new SumPlaces(_shape);
         for (var sum = 0; sum < _shape.Outputs + 2; sum++)
         {
-            // The update has the rows and the curvatures behind the slopes, too.
+            // In the update, too, the row counts and the curvatures follow the slopes.
             var cells = update.Slice(places.CellSlopes(sum), _shape.Cells);
             var sums = _cellSums.Span[sum..];
             for (var cell = 0; cell < cells.Length; cell++)

@@ -2,13 +2,12 @@ namespace FlameEdge.Federated.Trees.Growing;
 
 /// <summary>The sums over the rows of all trainers, and the splits and leaves that follow from them.</summary>
 /// <remarks>Codecs round the sums, and a damaged update may hold any finite values. All results are finite nevertheless.</remarks>
-/// <param name="shape">The model's shape.</param>
 /// <param name="mean">The mean of the updates, weighted by rows.</param>
 /// <param name="rows">The rows of all updates.</param>
 /// <seealso href="https://arxiv.org/abs/1603.02754">Chen and Guestrin 2016, equations 5 and 7</seealso>
 internal readonly ref struct PooledSums(TreeShape shape, ReadOnlySpan<float> mean, double rows)
 {
-    // Added to each curvature, it draws the leaves of few rows towards zero.
+    // This is added to each curvature, and draws leaves with few rows towards zero.
     private const double Ridge = 1;
 
     // Each side of a split needs five rows. The half allows for rounding.
@@ -28,7 +27,9 @@ internal readonly ref struct PooledSums(TreeShape shape, ReadOnlySpan<float> mea
         return Math.Clamp(slope / Damped(curvature), -LongestStep, LongestStep);
     }
 
-    /// <summary>A node's split with the largest gain, the first of equal ones. Without a positive gain it has no split.</summary>
+    /// <summary>
+    /// Finds a node's split with the largest gain; the first one if gains are equal. A node without a positive gain gets no split.
+    /// </summary>
     public (int Feature, int Bin, double Gain) BestSplit(TreeModel model, int level, int node)
     {
         var best = (Feature: 0, Bin: TreeBins.NoSplit, Gain: 0.0);

@@ -9,7 +9,7 @@ namespace FlameEdge.Federated.Trees.Growing;
 /// <remarks>Each feature and each output has a column of its own, so that vector instructions work on many rows at once.</remarks>
 internal sealed class RowBlock
 {
-    /// <summary>With this many rows, what a round needs of a block stays in the processor's cache.</summary>
+    /// <summary>With this many rows, the block's data for a round stay in the processor's cache.</summary>
     public const int MaxRows = 1024;
 
     // The bytes of the widest vector. Columns are padded to a multiple of it.
@@ -56,7 +56,9 @@ internal sealed class RowBlock
         _addedTrees = 0;
     }
 
-    /// <summary>Adds the finished trees that the outputs lack, in their order. The bits do not depend on how many come at once.</summary>
+    /// <summary>
+    /// Adds the newly finished trees to the outputs, in order. The bits do not depend on how many trees are added at once.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void AddNewTrees(TreeModel model)
     {

@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Trees.Growing;
 
 /// <summary>The slope and the curvature of the loss for each row and output of one block. Not thread-safe.</summary>
-/// <remarks>Each row's arithmetic is its own and has no fused operation, so the bits are the same for every width of vector.</remarks>
+/// <remarks>Each row is computed separately and without fused operations, so the bits are the same for every vector width.</remarks>
 internal sealed class RowSlopes(int outputs, TrainingSpec training)
 {
     // A class this far below the likeliest has no weight in any sum. The limit keeps the slow subnormal numbers away.
@@ -27,7 +27,7 @@ internal sealed class RowSlopes(int outputs, TrainingSpec training)
     /// <summary>Each row's curvature for one output.</summary>
     public Span<double> Curvatures(int output) => _curvatures.AsSpan(output * RowBlock.MaxRows, RowBlock.MaxRows);
 
-    /// <summary>Computes them from the block's outputs, and returns the sum of its rows' losses.</summary>
+    /// <summary>Computes the slopes and curvatures from the block's outputs. Returns the sum of the rows' losses.</summary>
     public double Compute(RowBlock block, Dataset data) =>
         data.HasNumbers
             ? OfNumbers(block, data.Targets.Span.Slice(block.First * outputs, block.Count * outputs))

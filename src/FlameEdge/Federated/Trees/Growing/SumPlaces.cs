@@ -10,7 +10,7 @@ internal readonly struct SumPlaces(TreeShape shape)
     /// <summary>The curvatures of each cell, as a mean over the outputs.</summary>
     public int Curvatures => Rows + shape.Cells;
 
-    /// <summary>Values of an update.</summary>
+    /// <summary>The number of values in an update.</summary>
     public int Length => LeafCurvatures(shape.Outputs);
 
     /// <summary>The slopes of each leaf for one output.</summary>

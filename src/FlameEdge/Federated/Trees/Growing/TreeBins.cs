@@ -13,16 +13,19 @@ internal static class TreeBins
     /// <summary>A cell has 2⁴ bins.</summary>
     public const int CellBits = 4;
 
-    /// <summary>Bins of a cell. A shift is below this number.</summary>
+    /// <summary>The number of bins in a cell. A shift is below this number.</summary>
     public const int CellWidth = 1 << CellBits;
 
-    /// <summary>Cells of a feature. A row's cell is (bin + shift) / <see cref="CellWidth"/>, so the shift adds one.</summary>
+    /// <summary>
+    /// The number of cells per feature. A row's cell is (bin + shift) / <see cref="CellWidth"/>, so the shift needs one more cell.
+    /// </summary>
     public const int Cells = (Count / CellWidth) + 1;
 
     // Values that differ only in these last bits are at most 1/32 apart, so at most one limit lies between them.
     private const int IgnoredBits = 18;
 
-    // The lowest bin of each such range of values, or the last bin with a limit. It saves a search for each value.
+    // The lowest bin for each range of values that differ only in the ignored bits, at most the last bin with a limit. The table saves a
+    // search for each value.
     private static readonly byte[] s_lowestBins = FindLowestBins();
 
     /// <summary>The inclusive upper limits of the bins, in deviations: 0.5 sinh(2.8 (i − 63.5) / 64) for i = 1…127.</summary>

@@ -5,12 +5,11 @@ using FlameEdge.Federated.Aggregation;
 namespace FlameEdge.Federated.Trees.Growing;
 
 /// <summary>The aggregator's side of boosted trees: it grows the model from a round's sums. Not thread-safe.</summary>
-/// <param name="shape">The model's shape.</param>
 /// <param name="learningRate">The share of its best step that a leaf takes.</param>
 /// <param name="seed">The job's seed, from which the plans are drawn.</param>
 internal sealed class TreeGrower(TreeShape shape, double learningRate, ulong seed) : IServerOptimizer
 {
-    // Only a damaged update reaches it. The gains of all features then still add up to a finite float32.
+    // Only a damaged update reaches this limit. The gains of all features then still add up to a finite float32.
     private const double LargestGain = 1e30;
 
     private readonly float[] _gains = new float[shape.Features];
@@ -87,7 +86,8 @@ internal sealed class TreeGrower(TreeShape shape, double learningRate, ulong see
             {
                 var value = (float)Math.Clamp(learningRate * sums.Step(leaf, output), -TreeModel.LargestLeaf, TreeModel.LargestLeaf);
 
-                // A trainer that adds the model's change to zero gets +0 for −0, and would hold other bits than the aggregator.
+                // Writes +0 in place of −0. A trainer that adds the model's change to zero gets +0, and its bits must match the
+                // aggregator's.
                 leaves[(leaf * shape.Outputs) + output] = value == 0 ? 0 : value;
             }
         }

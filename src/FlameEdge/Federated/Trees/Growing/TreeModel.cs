@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Trees.Growing;
 /// <remarks>Each round starts one tree, adds a level to the growing trees, and writes the leaves of the oldest.</remarks>
 internal readonly ref struct TreeModel(TreeShape shape, ReadOnlySpan<float> values)
 {
-    /// <summary>The largest magnitude of a leaf. Far above any useful one, it keeps the sum of all trees finite.</summary>
+    /// <summary>The largest magnitude of a leaf. It is far above any useful value, and keeps the sum of all trees finite.</summary>
     public const float LargestLeaf = 1e6f;
 
     private readonly ReadOnlySpan<float> _values = values;
@@ -22,7 +22,7 @@ internal readonly ref struct TreeModel(TreeShape shape, ReadOnlySpan<float> valu
     /// <summary>[depth, planned, 2]: the features that the next round tries for each level, each with its shift.</summary>
     public Range PlanRange => LeavesAt(shape.Trees)..(LeavesAt(shape.Trees) + (2 * shape.Depth * TreeShape.Planned));
 
-    /// <summary>The tree that gets this level in the next round, or its leaves at the level <c>Depth</c>; null if no tree does.</summary>
+    /// <summary>The tree that grows this level in the next round; null if there is none. The level <c>Depth</c> means the leaves.</summary>
     public int? GrowingAt(int level) => Grown - level is var tree && tree >= 0 && tree < shape.Trees ? tree : null;
 
     /// <summary>The offset of a node's feature. Its bin follows.</summary>

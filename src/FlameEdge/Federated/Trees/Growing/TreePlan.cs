@@ -9,9 +9,8 @@ internal static class TreePlan
     private const int ManyFeatures = 64;
 
     /// <summary>Writes the plan for the next round of <paramref name="model"/>.</summary>
-    /// <param name="shape">The model's shape.</param>
     /// <param name="seed">The job's seed.</param>
-    /// <param name="gains">What each feature has gained so far.</param>
+    /// <param name="gains">The total gain of each feature so far.</param>
     /// <param name="model">A model whose <c>grown</c> is up to date.</param>
     public static void Draw(TreeShape shape, ulong seed, ReadOnlySpan<float> gains, Span<float> model)
     {
@@ -53,7 +52,7 @@ internal static class TreePlan
             pairs[(2 * place) + 1] = random.Below(TreeBins.CellWidth);
         }
 
-        // Few features fill the remaining places again, with evenly spread shifts: the round then tries more limits of each.
+        // With few features, the remaining places repeat them with evenly spread shifts. The round then tries more limits of each feature.
         var spread = TreeBins.CellWidth / (((TreeShape.Planned - 1) / different) + 1);
         for (var place = different; place < TreeShape.Planned; place++)
         {
@@ -62,7 +61,7 @@ internal static class TreePlan
         }
     }
 
-    // Draws a feature and takes its chance away.
+    // Draws a feature and sets its chance to zero, so that it is not drawn again.
     private static int Take(double[] chances, PortableRandom random)
     {
         var total = 0.0;

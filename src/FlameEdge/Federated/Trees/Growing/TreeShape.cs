@@ -17,7 +17,7 @@ internal sealed record TreeShape(int Trees, int Depth, int Features, int Outputs
     /// <summary>Cells of one node: those of all planned features.</summary>
     public const int CellsOfNode = Planned * TreeBins.Cells;
 
-    // The bins of a block of rows then fit in one array, and a float32 holds each feature's number exactly.
+    // With this limit, the bins of a block of rows fit in one array, and a float32 holds each feature's number exactly.
     private const int MaxFeatures = 1 << 20;
 
     // 64 MB and 16 MB. Every trainer holds the model and sends an update in each round.

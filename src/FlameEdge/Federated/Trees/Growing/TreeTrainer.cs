@@ -68,7 +68,6 @@ internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITra
     /// <summary>Writes the update for the loaded model: the sums of the rows, divided by their number. Without rows it is zero.</summary>
     /// <param name="rows">Standardized rows.</param>
     /// <param name="update">Has the layout <see cref="TreeShape.Sums"/>.</param>
-    /// <param name="cancellationToken">Stops it.</param>
     /// <returns>The rows, one step, and the mean loss of the loaded model.</returns>
     /// <exception cref="DatasetException">The rows are not what the model was opened for.</exception>
     public TrainingResult Sum(Dataset rows, Span<float> update, CancellationToken cancellationToken)

@@ -9,9 +9,9 @@ internal enum BandSignal
     /// <summary>The value minus its moving mean.</summary>
     Jump,
 
-    /// <summary>The value minus what it usually is at this time of day.</summary>
+    /// <summary>The value minus its usual level at this time of day.</summary>
     Clock,
 
-    /// <summary>Its moving mean of the last hour. It shows a lasting change that is small beside the noise.</summary>
+    /// <summary>The value's moving mean over the last hour. It shows a lasting change that is small compared with the noise.</summary>
     Level,
 }

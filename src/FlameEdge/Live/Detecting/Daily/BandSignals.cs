@@ -1,8 +1,8 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>Makes each <see cref="BandSignal"/> of each value.</summary>
+/// <summary>Computes each <see cref="BandSignal"/> of each value.</summary>
 /// <param name="count">The number of values.</param>
-/// <param name="settings">Has the length of a day.</param>
+/// <param name="settings">Provides the length of a day.</param>
 internal sealed class BandSignals(int count, DetectorSettings settings)
 {
     /// <summary>The number of signals.</summary>
@@ -10,10 +10,10 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
 
     private const int FewestForMean = 2;
 
-    // In windows.
+    // A fault must have moved the mean further than a spike of this many windows would.
     private const double LongerThanSpike = 1.25;
 
-    // As a part of the mean's distance from where it was before the alarm.
+    // The last value still shows a fault if its distance from the mean before the alarm is at least this share of the mean's own shift.
     private const double StillAway = 0.25;
     private readonly HourProfile _profile = new(count, settings.Day);
     private readonly double[] _means = Row.Unknown<double>(count);

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The limit of a check that learns once a day.</summary>
-/// <param name="rule">How it follows from the days' highest scores.</param>
+/// <param name="rule">Computes the limit from the days' highest scores.</param>
 /// <param name="settings">How often a false alarm may come.</param>
 internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
 {

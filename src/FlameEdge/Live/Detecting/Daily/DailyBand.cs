@@ -1,20 +1,19 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The band in which one signal of each value stays on most days, and the limit for leaving it.</summary>
-/// <param name="signal">The signal.</param>
 /// <param name="count">The number of values.</param>
 /// <param name="settings">How often a false alarm may come.</param>
 internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings settings)
 {
     private const double DayQuantile = 0.9;
 
-    // Far beyond every limit.
+    // A cap on scores, far beyond every limit.
     private const double MaxScore = 1e6;
     private readonly int _start = (int)signal * count;
     private readonly double[] _middles = Row.Unknown<double>(count);
     private readonly double[] _halves = Row.Unknown<double>(count);
 
-    /// <summary>Its limit.</summary>
+    /// <summary>The limit for the band's score.</summary>
     public CheckLimit Limit { get; } = new(LimitRule.Band, settings);
 
     /// <summary>True if a value has a band.</summary>
@@ -42,7 +41,7 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
         return highest < 0 ? double.NaN : Math.Min(highest, MaxScore);
     }
 
-    /// <summary>Finds the bands anew.</summary>
+    /// <summary>Computes the bands again from the given days.</summary>
     public void Fit(IReadOnlyList<DayExtremes> days, Resolutions resolutions)
     {
         var known = Enumerable
@@ -52,7 +51,7 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
         var allDays = known.Count == 0 ? 0 : known.Max(static own => own.Count);
         for (var value = 0; value < count; value++)
         {
-            // The first day of a value that came later may be a part of a day. Its band also needs the caution of a young limit.
+            // A value that was added later may have only a part of its first day. Its band is also widened, as a limit from few days is.
             var wholeDays = known[value].Count == allDays ? allDays : known[value].Count - 1;
             var (middle, half) = wholeDays > 0 ? BandOf(known[value], _start + value) : (double.NaN, double.NaN);
             _middles[value] = middle;

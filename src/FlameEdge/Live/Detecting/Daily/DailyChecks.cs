@@ -33,14 +33,14 @@ internal sealed class DailyChecks
     /// <summary>True if the state should be stored.</summary>
     public bool IsSaveDue { get; private set; }
 
-    /// <summary>True if the moving mean of a value is further out than its limit.</summary>
+    /// <summary>True if the moving mean of a value is beyond its limit.</summary>
     public bool HasShifted => _bands.OfLimit(BandSignal.Level) > 1;
 
-    /// <summary>Starts without knowledge, or with what fits of a stored state.</summary>
+    /// <summary>Creates the checks, and restores the parts of a stored state that still fit.</summary>
     /// <param name="settings">How often a false alarm may come.</param>
-    /// <param name="names">The values of a window. Stored ones are found by name.</param>
+    /// <param name="names">The names of a window's values. Stored values are matched by name.</param>
     /// <param name="sampling">Describes how windows are cut. A state stored with other windows is ignored.</param>
-    /// <param name="state">What <see cref="Save"/> has returned; null for nothing.</param>
+    /// <param name="state">The result of <see cref="Save"/>; null to start without knowledge.</param>
     public static DailyChecks Of(DetectorSettings settings, IReadOnlyList<string> names, string sampling, byte[]? state = null)
     {
         var checks = new DailyChecks(settings, names, sampling);
@@ -86,10 +86,8 @@ internal sealed class DailyChecks
             _ => _bands.Findings(SignalOf(check), check),
         };
 
-    /// <summary>Judges a window. The first one of a day lets the checks learn the day before.</summary>
-    /// <param name="window">Its values.</param>
+    /// <summary>Judges a window. At the first window of a day, the checks learn from the previous day.</summary>
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
-    /// <param name="moment">When it has come.</param>
     public void Take(ReadOnlySpan<float> window, ReadOnlySpan<float> peers, in Moment moment)
     {
         Advance(moment.Age.Ticks / (_settings.Day.Ticks / Quarters));
@@ -104,9 +102,9 @@ internal sealed class DailyChecks
     }
 
     /// <summary>Handles an alarm that people marked as usual.</summary>
-    /// <param name="from">When its cause began.</param>
-    /// <param name="to">Its end.</param>
-    /// <param name="isRelationOn">True lets <c>relation</c> start afresh.</param>
+    /// <param name="from">When the alarm's cause began.</param>
+    /// <param name="to">When the cause ended.</param>
+    /// <param name="isRelationOn">True makes <c>relation</c> learn again from the start.</param>
     public void Accept(DateTimeOffset from, DateTimeOffset to, bool isRelationOn)
     {
         _bands.Accept(from, to);
@@ -120,7 +118,7 @@ internal sealed class DailyChecks
     /// <inheritdoc cref="DailyBands.Reject"/>
     public void Reject(DateTimeOffset from, DateTimeOffset to, IReadOnlyList<float[]> windows) => _bands.Reject(from, to, windows);
 
-    /// <summary>All that the checks have learned and noted.</summary>
+    /// <summary>Returns the whole state of the checks, for storing on disk.</summary>
     public byte[] Save()
     {
         var state = new StateWalk();

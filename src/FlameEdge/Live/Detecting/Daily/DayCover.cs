@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>Whether the windows since the last day's end are enough to count as a day. Otherwise they join the next one.</summary>
+/// <summary>Decides whether the windows since the last day's end are enough to count as a day. Otherwise they join the next day.</summary>
 /// <remarks>
 /// A trial of a few minutes does not count as the first day. The remainder of a day after a crash does not count as a later one.
 /// </remarks>
@@ -12,7 +12,7 @@ internal sealed class DayCover(TimeSpan day)
     private long _coveredTicks;
     private TimeSpan? _last;
 
-    /// <summary>True from a quarter of a day on. A break counts as a quarter at most.</summary>
+    /// <summary>True if the windows cover at least a quarter of a day. A break counts as at most a quarter.</summary>
     public bool IsDay => _coveredTicks >= _quarter;
 
     /// <summary>True by the rule of <see cref="HistorySpan.IsEnoughForLimit"/>: 12 windows in three quarters of a day.</summary>

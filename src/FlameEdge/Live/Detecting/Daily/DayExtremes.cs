@@ -1,7 +1,7 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>The lowest and the highest number of each signal and value on one day. NaN marks one that did not come.</summary>
-/// <param name="length">Signals times values.</param>
+/// <summary>The lowest and the highest number of each signal and value on one day. NaN marks a value that did not arrive.</summary>
+/// <param name="length">The number of signals times the number of values.</param>
 internal sealed class DayExtremes(int length)
 {
     private long _fromTicks = long.MaxValue;
@@ -11,13 +11,13 @@ internal sealed class DayExtremes(int length)
     /// <summary>The lowest numbers, one signal after the other.</summary>
     public float[] Lows { get; } = Row.Unknown<float>(length);
 
-    /// <summary>The highest ones.</summary>
+    /// <summary>The highest numbers, in the same order.</summary>
     public float[] Highs { get; } = Row.Unknown<float>(length);
 
-    /// <summary>True if people have called its alarm usual.</summary>
+    /// <summary>True if people have marked the day's alarm as usual.</summary>
     public bool IsAccepted => _isAccepted;
 
-    /// <summary>True before its first window.</summary>
+    /// <summary>True before the day's first window.</summary>
     public bool IsEmpty => _fromTicks > _toTicks;
 
     /// <summary>Notes the signals of a window.</summary>
@@ -47,7 +47,7 @@ internal sealed class DayExtremes(int length)
         }
     }
 
-    /// <summary>Whether a part of this time lies between its first and its last window.</summary>
+    /// <summary>True if the period overlaps the time from the day's first window to its last.</summary>
     public bool Overlaps(DateTimeOffset from, DateTimeOffset to) => from.UtcTicks <= _toTicks && to.UtcTicks >= _fromTicks;
 
     /// <inheritdoc cref="DailyChecks.Walk"/>

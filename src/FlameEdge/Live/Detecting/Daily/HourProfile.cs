@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>What each value usually is at each hour of the day, in UTC. It changes only at the end of a day.</summary>
+/// <summary>The usual level of each value at each hour of the day, in UTC. It changes only at the end of a day.</summary>
 /// <param name="count">The number of values.</param>
 /// <param name="day">The length of a day.</param>
 internal sealed class HourProfile(int count, TimeSpan day)

@@ -1,10 +1,13 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>How far and how long one value has been above or below its prediction: a two-sided CUSUM of its misses.</summary>
+/// <summary>
+/// Measures how far and how long a value has been above or below its prediction. It is a two-sided CUSUM of the misses, which are the
+/// prediction errors.
+/// </summary>
 /// <seealso href="https://en.wikipedia.org/wiki/CUSUM"/>
 internal struct MissSum
 {
-    /// <summary>A miss within so many deviations lets the sums fall.</summary>
+    /// <summary>A miss of less than this many deviations lowers the sums.</summary>
     public const double Slack = 2;
 
     // A single outlier counts as at most this many deviations.
@@ -22,7 +25,7 @@ internal struct MissSum
     /// <summary>The mean of the misses until the last day's end.</summary>
     public double Mean { get; private set; }
 
-    /// <summary>Their deviation; 0 if the other values do not explain this one.</summary>
+    /// <summary>The deviation of the misses; 0 if the other values do not explain this value.</summary>
     public double Deviation { get; private set; }
 
     /// <summary>The larger of both sums.</summary>

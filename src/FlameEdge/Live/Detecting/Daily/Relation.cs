@@ -7,10 +7,10 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// </summary>
 internal sealed class Relation
 {
-    // A miss of three deviations adds 1 to the score in so many hours.
+    // A miss of three deviations adds 1 to the score in this many hours.
     private const int Hours = 6;
 
-    // The score stops at so many times the limit.
+    // The score stops at this many times the limit.
     private const double MaxOfLimit = 1.3;
     private const int PartsOfResolution = 3;
     private const int MaxSources = 2;
@@ -21,7 +21,7 @@ internal sealed class Relation
     private readonly Resolutions _resolutions;
     private readonly float[] _window;
 
-    // The last window that had all inputs. One that is left out is 0.
+    // The last window that had all inputs. An unused input is 0.
     private readonly double[] _whole;
     private readonly double[] _misses;
     private readonly MissSum[] _sums;
@@ -67,8 +67,7 @@ internal sealed class Relation
 
     /// <summary>Judges a window, and notes it for the end of the day. A window that lacks an input changes nothing.</summary>
     /// <param name="means">The device's means.</param>
-    /// <param name="peers">The peers' median of each; empty without peers.</param>
-    /// <param name="moment">When it has come.</param>
+    /// <param name="peers">The peers' median of each mean; empty without peers.</param>
     public void Take(ReadOnlySpan<float> means, ReadOnlySpan<float> peers, in Moment moment)
     {
         means.CopyTo(_window);
@@ -97,7 +96,7 @@ internal sealed class Relation
         }
     }
 
-    /// <summary>Learns the day. If an input has come back, it starts afresh.</summary>
+    /// <summary>Learns the day. If a missing input has returned, the check learns again from the start.</summary>
     public void EndDay()
     {
         _resolutions.EndDay();
@@ -112,7 +111,7 @@ internal sealed class Relation
         }
     }
 
-    /// <summary>Forgets all that it has learned.</summary>
+    /// <summary>Discards all that the check has learned.</summary>
     [MemberNotNull(nameof(_model), nameof(_limit), nameof(_cover))]
     public void Restart()
     {
@@ -132,7 +131,10 @@ internal sealed class Relation
             select FindingOf(value);
     }
 
-    /// <summary>The same as <see cref="DailyChecks.Walk"/>. It comes last: a reader stops if the inputs have changed.</summary>
+    /// <summary>
+    /// Writes or reads the state, like <see cref="DailyChecks.Walk"/>. It must be called last, because a reader stops if the inputs have
+    /// changed.
+    /// </summary>
     public void Walk(StateWalk state)
     {
         if (!state.Values(_names) || state.Count(_rows, int.MaxValue) != _rows)

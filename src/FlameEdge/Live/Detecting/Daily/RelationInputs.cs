@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>Which inputs a relation uses. A window counts only if it has all of them.</summary>
+/// <summary>Tracks which inputs a relation uses. A window counts only if it has all of them.</summary>
 /// <param name="own">How many inputs are the device's own means. The peers' medians follow.</param>
 /// <param name="count">The number of inputs.</param>
 internal sealed class RelationInputs(int own, int count)

@@ -31,7 +31,7 @@ internal sealed class RelationModel(int own, int inputs)
     /// <summary>The inputs' moments, relative to the first window.</summary>
     public FadingMoments Moments => _moments;
 
-    /// <summary>Writes by how much each own mean differs from its prediction.</summary>
+    /// <summary>Writes the difference between each of the device's own means and its prediction.</summary>
     public void Misses(ReadOnlySpan<double> window, Span<double> misses)
     {
         TensorPrimitives.Subtract(window, _origin, _row);
@@ -47,7 +47,7 @@ internal sealed class RelationModel(int own, int inputs)
     {
         if (_moments.Count == 0)
         {
-            // Sums of products lose their digits if the numbers are large beside their changes.
+            // Sums of products lose precision if the numbers are large compared with their changes.
             window.CopyTo(_origin);
         }
 
@@ -81,7 +81,7 @@ internal sealed class RelationModel(int own, int inputs)
         }
     }
 
-    /// <summary>Counts the day, and lets it fade.</summary>
+    /// <summary>Counts the day, and lowers the weight of all windows so far.</summary>
     public void EndDay()
     {
         _days++;

@@ -12,7 +12,7 @@ internal sealed class Resolutions(int count)
     private readonly double[] _sums = new double[count];
     private readonly double[] _counts = new double[count];
 
-    /// <summary>NaN until the first day of this value is over.</summary>
+    /// <summary>The resolution of a value; NaN until the value's first day is over.</summary>
     public double this[int value] => _known[value];
 
     /// <summary>Notes a window.</summary>
@@ -28,7 +28,7 @@ internal sealed class Resolutions(int count)
         }
     }
 
-    /// <summary>Ends the first day of the values that have come.</summary>
+    /// <summary>Ends the first day for all values that have arrived.</summary>
     public void EndDay()
     {
         for (var value = 0; value < count; value++)
@@ -37,7 +37,7 @@ internal sealed class Resolutions(int count)
         }
     }
 
-    /// <summary>The same as <see cref="DailyChecks.Walk"/>, for values that are found by name.</summary>
+    /// <summary>Writes or reads the state, like <see cref="DailyChecks.Walk"/>. A reader finds the values by name.</summary>
     public void Walk(StateWalk state, int rows = 1)
     {
         state.OfValues<double>(_known, rows);

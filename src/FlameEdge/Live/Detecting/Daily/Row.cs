@@ -1,9 +1,9 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>Rows of numbers in which NaN marks what is not known.</summary>
+/// <summary>Creates rows of numbers in which NaN marks an unknown number.</summary>
 internal static class Row
 {
-    /// <summary>A row of which nothing is known.</summary>
+    /// <summary>Creates a row that is filled with NaN.</summary>
     public static T[] Unknown<T>(int length)
         where T : System.Numerics.IFloatingPointIeee754<T>
     {

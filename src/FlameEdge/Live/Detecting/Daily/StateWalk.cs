@@ -28,14 +28,14 @@ internal sealed class StateWalk
     /// <summary>True for a reader.</summary>
     public bool IsReading { get; }
 
-    /// <summary>What was written.</summary>
+    /// <summary>The bytes written so far.</summary>
     public byte[] Written => [.. _written];
 
-    /// <summary>One number.</summary>
+    /// <summary>Writes or reads one number.</summary>
     public void Number<T>(ref T number)
         where T : unmanaged => Numbers(new Span<T>(ref number));
 
-    /// <summary>Numbers whose count both sides know.</summary>
+    /// <summary>Writes or reads numbers whose count both the writer and the reader know.</summary>
     public void Numbers<T>(Span<T> numbers)
         where T : unmanaged
     {
@@ -50,14 +50,14 @@ internal sealed class StateWalk
         }
     }
 
-    /// <summary>The count of what follows.</summary>
+    /// <summary>Writes or reads the count of the items that follow.</summary>
     public int Count(int count, int most)
     {
         Number(ref count);
         return count >= 0 && count <= most ? count : throw new InvalidDataException("A count is out of range.");
     }
 
-    /// <summary>A list of at most so many items. A reader replaces them by new ones.</summary>
+    /// <summary>Writes or reads a list of limited length. A reader replaces the list's items by new ones.</summary>
     public void List<T>(List<T> items, int most, Func<T> create, Action<T> walk)
     {
         var count = Count(items.Count, most);
@@ -88,7 +88,9 @@ internal sealed class StateWalk
         return stored.SequenceEqual(names);
     }
 
-    /// <summary>Rows with one number for each value. A reader finds the values by name, and leaves new ones as they are.</summary>
+    /// <summary>
+    /// Writes or reads rows with one number for each value. A reader finds the values by name, and leaves new values unchanged.
+    /// </summary>
     public void OfValues<T>(Span<T> numbers, int rows = 1)
         where T : unmanaged
     {

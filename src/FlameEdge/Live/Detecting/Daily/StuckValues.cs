@@ -1,21 +1,21 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The check <c>stuck</c>: a mean that usually changes within hours has stayed exactly the same for much longer.</summary>
-/// <param name="settings">Has the length of a day.</param>
+/// <param name="settings">Provides the length of a day.</param>
 /// <param name="names">The means. All times are in seconds.</param>
 internal sealed class StuckValues(DetectorSettings settings, string[] names)
 {
     private const int FewestDays = 3;
     private const int FewestWindows = 12;
 
-    // A value that rests for longer, in hours, is not lively.
+    // A value is lively if it never stays the same for more than this many hours. Only lively values are checked.
     private const int LongestLively = 6;
     private const int TimesLongest = 3;
     private readonly float[] _last = Row.Unknown<float>(names.Length);
     private readonly double[] _runs = new double[names.Length];
     private readonly double[] _limits = Row.Unknown<double>(names.Length);
 
-    // 1 while a value's run that people have marked as usual continues.
+    // A run is a time in which a value stays the same. This is 1 while a run that people have marked as usual continues.
     private readonly byte[] _accepted = new byte[names.Length];
 
     // The longest run of each value on each day. It is NaN if the value did not come.
@@ -23,7 +23,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
     private float[] _today = Row.Unknown<float>(names.Length);
     private double _step;
 
-    /// <summary>True if a value is lively.</summary>
+    /// <summary>True if at least one value changes often enough to be checked.</summary>
     public bool IsReady { get; private set; }
 
     /// <summary>The longest current run as a fraction of its limit; NaN if no lively value has arrived.</summary>

@@ -19,7 +19,7 @@ internal sealed class ValueChoice
         Names = [.. list.Select(static value => value.Item)];
     }
 
-    /// <summary>Their names.</summary>
+    /// <summary>The names of the chosen values.</summary>
     public string[] Names { get; }
 
     /// <summary>The mean of each field, at most 64.</summary>
@@ -33,10 +33,10 @@ internal sealed class ValueChoice
         return new(names.Count > MaxValues && essential.Any() ? essential : names.Index());
     }
 
-    /// <summary>The field of a mean; any other name as it is.</summary>
+    /// <summary>Returns the field's name for the name of a mean. Any other name is returned unchanged.</summary>
     public static string FieldOf(string value) => value.EndsWith(Mean, StringComparison.Ordinal) ? value[..^Mean.Length] : value;
 
-    /// <summary>The chosen values of a window, until the next call. NaN marks a missing or infinite one.</summary>
+    /// <summary>The chosen values of a window, valid until the next call. NaN marks a missing or infinite value.</summary>
     public ReadOnlySpan<float> Pick(ReadOnlySpan<float> window)
     {
         for (var value = 0; value < _places.Length; value++)

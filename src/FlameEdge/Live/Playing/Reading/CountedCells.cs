@@ -13,12 +13,10 @@ internal sealed class CountedCells(string file)
             + $"{kind.Key.Effect}: {kind.Value.Count}."
         );
 
-    /// <summary>Counts cells.</summary>
-    /// <param name="column">Their column.</param>
-    /// <param name="effect">What follows from them, such as "rows that are left out".</param>
-    /// <param name="count">How many.</param>
-    /// <param name="line">The line of the first.</param>
-    /// <param name="first">Its text.</param>
+    /// <summary>Counts unusable cells of a column.</summary>
+    /// <param name="effect">The consequence, such as "rows that are left out".</param>
+    /// <param name="line">The line of the first such cell.</param>
+    /// <param name="first">The text of that cell.</param>
     public void Add(string column, string effect, long count, int line, string first)
     {
         if (count > 0)

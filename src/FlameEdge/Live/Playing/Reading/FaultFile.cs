@@ -14,11 +14,12 @@ internal static class FaultFile
         To = "to",
         What = "what";
 
-    /// <summary>The faults. Without a device, a fault is one of each device. A day without a time lasts until its end.</summary>
-    /// <param name="path">The file.</param>
+    /// <summary>
+    /// Reads the faults. A fault without a device applies to every device. An end date without a time means the end of that day.
+    /// </summary>
     /// <param name="devices">The recording's devices.</param>
     /// <param name="zone">The zone of times that name none; null for UTC.</param>
-    /// <param name="notes">Receives what was assumed.</param>
+    /// <param name="notes">Receives notes on the assumptions made.</param>
     /// <exception cref="DatasetException">The file is broken, or a fault has no time or ends before it begins.</exception>
     public static IReadOnlyList<KnownFault> Read(string path, IReadOnlyList<string> devices, TimeZoneInfo? zone, ICollection<string> notes)
     {

@@ -24,10 +24,9 @@ internal static class LabelledFaults
         "usual",
     };
 
-    /// <summary>The faults.</summary>
-    /// <param name="rows">The recording.</param>
-    /// <param name="soundClass">One more label that is no fault; null for none.</param>
-    /// <param name="notes">Receives which labels count as faults.</param>
+    /// <summary>Finds the faults in a recording.</summary>
+    /// <param name="soundClass">An additional label that means healthy; null for none.</param>
+    /// <param name="notes">Receives a note that lists which labels count as faults.</param>
     public static IReadOnlyList<KnownFault> Of(RecordedRows rows, string? soundClass, ICollection<string> notes)
     {
         var counts = rows.Read().CountBy(static row => row.Label).ToDictionary();

@@ -11,14 +11,14 @@ internal sealed partial class LocalTimes(TimeZoneInfo zone)
     /// <summary>True for the text of a time that ends with an offset or the name of a zone.</summary>
     public static bool HasZone(string text) => Zone().IsMatch(text);
 
-    /// <summary>The moment at which the clock showed this.</summary>
+    /// <summary>Converts a local time to UTC.</summary>
     public DateTimeOffset ToUtc(DateTimeOffset shown)
     {
         var wall = shown.DateTime;
         var time = shown - zone.GetUtcOffset(wall);
         if (zone.IsAmbiguousTime(wall))
         {
-            // When summer time ends, an hour comes twice: it is the first one until the times step back.
+            // When summer time ends, one hour occurs twice. A time belongs to the first occurrence until the times step back.
             var first = shown - zone.GetAmbiguousTimeOffsets(wall).Max();
             if (!(first <= _last))
             {

@@ -1,7 +1,7 @@
 namespace FlameEdge.Live.Playing.Reading;
 
-/// <summary>Numbers names in the order in which they come.</summary>
-/// <param name="most">Further names get no number.</param>
+/// <summary>Gives each name a number, in the order of first appearance.</summary>
+/// <param name="most">The largest number of names. Further names get no number.</param>
 internal sealed class NameList(int most)
 {
     private readonly OrderedDictionary<string, int> _places = new(StringComparer.Ordinal);

@@ -1,18 +1,16 @@
 namespace FlameEdge.Live.Playing.Reading;
 
 /// <summary>Statistics of one device's rows in a recording.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="fields">Values of a row.</param>
+/// <param name="fields">The number of values in a row.</param>
 internal sealed class RecordedDevice(string name, int fields)
 {
-    // Of more steps, every second one is dropped.
+    // When this many steps between rows are kept, every second one is dropped.
     private const int MaxSteps = 1024;
 
     private readonly List<TimeSpan> _steps = [];
     private long _stepCount;
     private long _keptEvery = 1;
 
-    /// <summary>Its name.</summary>
     public string Name => name;
 
     /// <summary>Its number of rows.</summary>
@@ -21,7 +19,7 @@ internal sealed class RecordedDevice(string name, int fields)
     /// <summary>Rows that have the time of the row before.</summary>
     public long SameTimes { get; private set; }
 
-    /// <summary>[fields], the rows that have a value.</summary>
+    /// <summary>[fields]: the number of rows that have a value for each field.</summary>
     public long[] Values { get; } = new long[fields];
 
     /// <summary>The time of its first row.</summary>
@@ -33,13 +31,15 @@ internal sealed class RecordedDevice(string name, int fields)
     /// <summary>The longest time without a row, and its start.</summary>
     public (TimeSpan Length, DateTimeOffset From) LongestGap { get; private set; }
 
-    /// <summary>The median time from one row to the next. If most rows share their time with others, they also share that step.</summary>
+    /// <summary>
+    /// The median time from one row to the next. If most rows share their time with others, it is divided by the rows per time.
+    /// </summary>
     public TimeSpan Pace =>
         _steps.Count == 0
             ? TimeSpan.Zero
             : _steps.Order().ElementAt(_steps.Count / 2) / (SameTimes * 3 > Rows ? Math.Round((double)Rows / (Rows - SameTimes)) : 1);
 
-    /// <summary>Takes its next row.</summary>
+    /// <summary>Adds the device's next row.</summary>
     public void Add(RecordedRow row)
     {
         if (Rows++ == 0)

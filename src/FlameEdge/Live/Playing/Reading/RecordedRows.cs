@@ -2,10 +2,12 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Live.Playing.Reading;
 
-/// <summary>The rows of CSV files in the order of their times. They lie in a temporary file, so their number needs no memory.</summary>
+/// <summary>
+/// The rows of CSV files, ordered by time. They are kept in a temporary file, so memory use does not grow with their number.
+/// </summary>
 internal sealed class RecordedRows : IDisposable
 {
-    // A row is compared with so many earlier ones of its device and time.
+    // To find repeats, a row is compared with at most this many earlier rows of the same device and time.
     private const int MaxCompared = 16;
 
     private readonly SortedRows _sorted;

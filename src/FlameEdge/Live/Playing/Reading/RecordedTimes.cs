@@ -6,7 +6,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Live.Playing.Reading;
 
-/// <summary>Reads the times of a file's rows. Rows from all over the file decide on the form, so all parts are read alike.</summary>
+/// <summary>Reads the times of a file's rows. A sample from the whole file determines the format, so all parts are read alike.</summary>
 internal sealed class RecordedTimes
 {
     // A spreadsheet counts days from the end of 1899.
@@ -48,7 +48,7 @@ internal sealed class RecordedTimes
         }
 
         var areStamps = _numbers is null || TimeNumbers.OfStamps(_numbers) is not null;
-        var areDays = !areStamps && TimeNumbers.Of(_numbers!) != _numbers; // Not null: they are no stamps.
+        var areDays = !areStamps && TimeNumbers.Of(_numbers!) != _numbers; // If the numbers were null, areStamps would be true.
         _offset = areDays ? SpreadsheetSeconds : 0;
         var setRows = _stamps.Seconds.Count(seconds => seconds - _offset > SetSeconds);
         _earliest = setRows * 2 > sample.Count ? UnsetSeconds : FirstSecond;
@@ -63,7 +63,7 @@ internal sealed class RecordedTimes
     /// <summary>True if the times name no zone.</summary>
     public bool IsLocal { get; }
 
-    /// <summary>True for numbers that are no dates. They count as seconds since 1970.</summary>
+    /// <summary>True if the times are numbers that are not dates. They count as seconds since 1970.</summary>
     public bool AreSeconds { get; }
 
     /// <summary>How an ambiguous date was interpreted; null if the rows allow only one interpretation.</summary>

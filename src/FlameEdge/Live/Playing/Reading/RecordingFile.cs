@@ -24,8 +24,8 @@ internal sealed class RecordingFile
     private readonly CsvForm _form;
     private readonly int _rowsOfPart;
 
-    /// <summary>Looks at the file.</summary>
-    /// <exception cref="DatasetException">It is missing or broken, or lacks a column.</exception>
+    /// <summary>Samples the file and finds the meaning of its columns.</summary>
+    /// <exception cref="DatasetException">The file is missing or broken, or lacks a column.</exception>
     public RecordingFile(string path, RecordingOptions options, CancellationToken cancellationToken)
     {
         Path = path;
@@ -55,10 +55,10 @@ internal sealed class RecordingFile
         }
     }
 
-    /// <summary>The file.</summary>
+    /// <summary>The file's path.</summary>
     public string Path { get; }
 
-    /// <summary>The file as messages call it.</summary>
+    /// <summary>The file's name in messages.</summary>
     public string Name => System.IO.Path.GetFileName(Path);
 
     /// <summary>Its number of rows.</summary>
@@ -73,7 +73,7 @@ internal sealed class RecordingFile
     /// <summary>A column that may name devices, if none was given; otherwise null.</summary>
     public string? DeviceGuess { get; }
 
-    /// <summary>True if that column also has a name such as <c>device</c>.</summary>
+    /// <summary>True if the guessed column also has a name such as <c>device</c>.</summary>
     public bool NamesDevices => DeviceGuess is { } column && HasWord(column, s_deviceWords);
 
     /// <summary>The column that marks faults; null for none.</summary>
@@ -88,7 +88,7 @@ internal sealed class RecordingFile
     /// <summary>Notes on omissions and assumptions in reading the file.</summary>
     public List<string> Notes { get; }
 
-    /// <summary>The name of a file without its endings, which is that of its device.</summary>
+    /// <summary>The device's name for a file: the file's name without its extensions.</summary>
     public static string DeviceOf(string path) =>
         System.IO.Path.GetFileNameWithoutExtension(path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? path[..^".gz".Length] : path);
 

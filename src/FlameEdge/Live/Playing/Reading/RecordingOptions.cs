@@ -12,7 +12,7 @@ internal sealed record RecordingOptions(IReadOnlyList<string> Paths)
     /// <summary>The column that marks known faults; null for none.</summary>
     public string? Label { get; init; }
 
-    /// <summary>The columns of a row's time; empty for the first that hold times.</summary>
+    /// <summary>The columns of a row's time; empty to use the first columns that hold times.</summary>
     public IReadOnlyList<string> Time { get; init; } = [];
 
     /// <summary>The zone of times that name none; null for UTC.</summary>
@@ -21,7 +21,7 @@ internal sealed record RecordingOptions(IReadOnlyList<string> Paths)
     /// <summary>The columns that are read; empty for all that hold numbers.</summary>
     public IReadOnlyList<string> Fields { get; init; } = [];
 
-    /// <summary>How the files are written, if they do not show it.</summary>
+    /// <summary>The CSV settings that cannot be detected from the files.</summary>
     public CsvSpec Csv { get; init; } = new();
 
     /// <summary>Receives the share of the rows that are read, from 0 to 1.</summary>

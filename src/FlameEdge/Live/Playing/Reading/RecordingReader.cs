@@ -18,7 +18,6 @@ internal sealed class RecordingReader
     private readonly Dictionary<int, LocalTimes> _clocks = [];
     private readonly DateTimeOffset[] _last = new DateTimeOffset[DeviceLimit.Default];
 
-    /// <param name="options">What the columns mean.</param>
     /// <param name="fields">The fields of all files.</param>
     public RecordingReader(RecordingOptions options, IReadOnlyList<string> fields)
     {
@@ -34,9 +33,8 @@ internal sealed class RecordingReader
     public NameList Labels { get; } = new(MaxLabels);
 
     /// <summary>Reads a file.</summary>
-    /// <param name="file">The file.</param>
     /// <param name="take">Receives its rows, a part at a time.</param>
-    /// <returns>What was left out or assumed.</returns>
+    /// <returns>Notes on omissions and assumptions.</returns>
     /// <exception cref="DatasetException">The file is broken, or has too many devices or labels.</exception>
     public IEnumerable<string> Read(RecordingFile file, Action<IReadOnlyList<RecordedRow>> take)
     {
@@ -70,7 +68,7 @@ internal sealed class RecordingReader
         return column.Values;
     }
 
-    // Only numbers such as -9999: a fault can be far from all other values too.
+    // Reports only typical markers such as -9999, because a real fault can be far from all other values too.
     private string? FarNote(CsvTable part, NumberValues?[] columns) =>
         columns
             .Index()

@@ -16,7 +16,7 @@ internal sealed class SortedRows : IDisposable
     private readonly FileStream _file;
     private readonly int _rowBytes;
 
-    // The first row of each run that is in order. A file that is in order already is one run.
+    // The index of the first row of each sorted run. A file that is already sorted is one run.
     private readonly List<long> _runs = [];
     private DateTimeOffset _last = DateTimeOffset.MaxValue;
     private long _count;
@@ -30,7 +30,7 @@ internal sealed class SortedRows : IDisposable
         {
             _file = new(Path.GetTempFileName(), FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, 0, FileOptions.DeleteOnClose);
 
-            // The open file needs no name, and so a kill leaves nothing behind.
+            // The file is deleted while it is open, so a kill leaves nothing behind.
             File.Delete(_file.Name);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

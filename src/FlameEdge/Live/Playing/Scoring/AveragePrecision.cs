@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace FlameEdge.Live.Playing.Scoring;
 
-/// <summary>How well scores put faulty windows above sound ones, without a threshold: 1 is perfect.</summary>
+/// <summary>Measures how well scores rank faulty windows above healthy ones, without a threshold. 1 is perfect.</summary>
 /// <remarks>Scores have two decimals and end at 999, so their counts need bounded memory.</remarks>
 internal sealed class AveragePrecision
 {
@@ -23,7 +23,10 @@ internal sealed class AveragePrecision
         _faulty += isFaulty ? 1 : 0;
     }
 
-    /// <summary>The mean, over all faulty windows, of the faulty share among those that score as high; null without one.</summary>
+    /// <summary>
+    /// For each faulty window, takes the share of faulty windows among those that score at least as high. Returns the mean of these shares;
+    /// null without a faulty window.
+    /// </summary>
     public double? Value()
     {
         var all = 0L;

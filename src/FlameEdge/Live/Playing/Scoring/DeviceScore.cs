@@ -16,10 +16,9 @@ internal sealed class DeviceScore
     private long _windows;
     private DateTimeOffset? _last;
 
-    /// <param name="name">The device.</param>
+    /// <param name="name">The device's name.</param>
     /// <param name="firstRow">The time of its first row.</param>
     /// <param name="faults">The known faults of all devices.</param>
-    /// <param name="rules">What counts.</param>
     public DeviceScore(string name, DateTimeOffset firstRow, IEnumerable<KnownFault> faults, ScoreRules rules)
     {
         _rules = rules;
@@ -32,7 +31,7 @@ internal sealed class DeviceScore
     /// <summary>The average precision over all scored windows.</summary>
     public AveragePrecision Precision { get; } = new();
 
-    /// <summary>Posts outside the faults.</summary>
+    /// <summary>The number of alarms that were published outside the faults.</summary>
     public long FalseAlarms { get; private set; }
 
     /// <summary>The time outside the faults, gaps included.</summary>
@@ -70,10 +69,11 @@ internal sealed class DeviceScore
         _windows++;
     }
 
-    /// <summary>Each fault, after the last window.</summary>
+    /// <summary>The result for each fault. Call it after the last window.</summary>
     public IEnumerable<ScoredFault> Faults()
     {
-        // Chance shifts all alarms cyclically. The alarm after a gap is the first in a fault for min(gap, windows of the fault) shifts.
+        // The chance level comes from shifting all alarms cyclically. The alarm after a gap is the first in a fault for min(gap, windows of
+        // the fault) shifts.
         long[] gaps = [.. _posts.Select((post, at) => (at + 1 < _posts.Count ? _posts[at + 1] : _posts[0] + _windows) - post)];
         return _faults.Select(tally => new ScoredFault(
             tally.Fault,

@@ -10,10 +10,12 @@ internal sealed class ReplayScore(IReadOnlyList<DeviceScore> devices)
     public IReadOnlyList<ScoredFault> Faults { get; } =
     [.. devices.SelectMany(static device => device.Faults()).OrderBy(static fault => fault.Fault.From)];
 
-    /// <summary>The faults in which an alarm was posted.</summary>
+    /// <summary>The number of faults during which an alarm was published.</summary>
     public int Found => Faults.Count(static fault => fault.FoundAt is not null);
 
-    /// <summary>How many the same posts find on average, if those of each device are moved by one random time.</summary>
+    /// <summary>
+    /// The mean number of faults that the same alarms would find if each device's alarms were shifted by one random time.
+    /// </summary>
     public double Chance => Faults.Sum(static fault => fault.Chance);
 
     /// <summary>The median time from a fault's start to its alarm; null if none was found.</summary>
@@ -22,7 +24,7 @@ internal sealed class ReplayScore(IReadOnlyList<DeviceScore> devices)
             ? (delays[(delays.Count - 1) / 2] + delays[delays.Count / 2]) / 2
             : null;
 
-    /// <summary>Posts outside the faults.</summary>
+    /// <summary>The number of alarms that were published outside the faults.</summary>
     public long FalseAlarms => devices.Sum(static device => device.FalseAlarms);
 
     /// <summary>False alarms per device and week without a fault; null if there is no such time.</summary>
