@@ -391,6 +391,6 @@ internal sealed partial class MqttLink : IAsyncDisposable
     )]
     private partial void LogSkipped(string topic, int bytes, int most);
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "A packet for {Client} was ignored: {Cause}.")]
+    [LoggerMessage(Level = LogLevel.Debug, Message = "A request of {Client} has failed, so it connects again: {Cause}.")]
     private partial void LogFailed(string client, string cause);
 }
