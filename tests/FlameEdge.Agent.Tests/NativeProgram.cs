@@ -24,8 +24,8 @@ public sealed class NativeProgram
         Log = log;
     }
 
-    /// <summary>True on x64, where the agent also has a build for AVX2.</summary>
-    public static bool HasTwoBuilds => Architecture == "x64";
+    /// <summary>True if the published agent also has a build for AVX2.</summary>
+    public static bool HasTwoBuilds => Architecture == "x64" && !NativeAgent.IsShared;
 
     /// <summary>The executable.</summary>
     public string Path { get; }

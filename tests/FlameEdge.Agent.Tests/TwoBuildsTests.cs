@@ -16,7 +16,8 @@ public sealed class TwoBuildsTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Theory]
+    // Started by ./test long two-builds.
+    [Theory(Explicit = true)]
     [InlineData("optimizer=fedadam", $"{Codec}=int8")]
     [InlineData("robust=geometric-median", $"{Codec}=float16")]
     [InlineData("robust={ kind: norm-clipping, norm: 0.1 }", $"{Codec}=bfloat16")]

@@ -15,6 +15,9 @@ public static class NativeAgent
     /// <summary>The executable, waited for where it is still being published; null where nobody publishes it.</summary>
     public static string? Published => s_executable.Value;
 
+    /// <summary>True if <c>./test all</c> publishes it. It then has no build for AVX2.</summary>
+    public static bool IsShared => s_folder is not null;
+
     /// <summary>What the publish printed. The file appears when it is over.</summary>
     public static string Log => File.ReadAllText($"{s_folder}.log");
 

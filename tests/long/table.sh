@@ -50,6 +50,7 @@ status-traffic      fleet      The bytes that a long job costs the device of the
 storage-figures     fleet      How often a small update waits for the disk
 takeovers           kills      Kills the active controller and the aggregator, and lets a standby take over
 tree-figures        learning   Boosted trees with their defaults on five data sets of plants, beside forests and boosting
+two-builds          table      Publishes the agent with and without AVX2, and compares the bits of both builds
 uneven-figures      learning   Time to 90 % accuracy with slow lines, a slow aggregator and stragglers
 view-figures        table      What the page of flame-edge view costs a browser with 1 000 devices
 view-pictures       live       Takes the pictures of docs/view.md
@@ -93,6 +94,13 @@ packages() {
   [ $# = 0 ] || usage
   build tests/FlameEdge.Packages.Tests
   run_explicit Packages.Tests
+}
+
+# ./test long two-builds
+# Compiles the native agent twice, which takes about ten minutes. Needs clang and mosquitto.
+two_builds() {
+  build tests/FlameEdge.Agent.Tests
+  run_tests Agent.Tests -explicit on -method '*.TwoBuildsTests.*' -method '*.PublishTests.It_holds_the_program_and_its_library*'
 }
 
 # ./test long view-figures
