@@ -325,7 +325,7 @@ public class RefusedJobTests
             {
                 "\"job\":",
                 "\"training\": { \"steps\": 5 }, \"sampler\": §\"fedbalancer\", \"job\":",
-                "role 't' counts training.steps",
+                "role 't' takes a fixed number of training.steps",
                 "use training.epochs"
             },
             { "\"replica\": 1", "§\"replcia\": 1", "role: unknown key 'replcia'", "did you mean 'replica'?" },

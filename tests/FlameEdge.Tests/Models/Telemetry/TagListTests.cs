@@ -158,7 +158,7 @@ public sealed class TagListTests
                 {
                     var why = PayloadReaderTests.Read(new() { Fields = ["unknown"] }, payload).Faults["unknown"].Why;
                     var names = why.Split("; it has ")[1].Split(". Correct")[0].Split(", ");
-                    foreach (var name in names.Where(static name => !name.StartsWith("nothing", StringComparison.Ordinal)))
+                    foreach (var name in names.Where(static name => name != "no usable field"))
                     {
                         listed++;
                         var reader = new PlayedReader(new() { Fields = [name] });
