@@ -66,7 +66,7 @@ internal static class FleetInitVerb
         verb.Add(remove);
         verb.SetAction(parsed =>
         {
-            var address = parsed.GetValue(broker)!; // The option is required.
+            var address = parsed.GetValue(broker)!; // The broker is required, and the folder has a default.
             if (address.Scheme != "mqtts")
             {
                 throw new TopologyException(
@@ -74,7 +74,6 @@ internal static class FleetInitVerb
                 );
             }
 
-            // The option has a default.
             var fleet = new FleetFolder(parsed.GetValue(folder)!, address, TimeSpan.FromDays(parsed.GetValue(days)));
             var change = new FleetChange(
                 Split(parsed.GetValue(agents)),
