@@ -88,7 +88,8 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
 
             if (
                 // The loop takes only workers that have an agent.
-                fleet.Find(worker.Agent!)?.Confirmed(record.Job, record.Generation) is { } confirmed
+                fleet.Find(worker.Agent!)?.Confirmed(record.Job, record.Generation)
+                    is { } confirmed
                 && confirmed.Workers.GetValueOrDefault(worker.Id, -1) == worker.Attempt
                 && confirmed.Leased.Contains(worker.Id)
             )

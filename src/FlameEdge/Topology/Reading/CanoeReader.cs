@@ -192,5 +192,8 @@ internal static class CanoeReader
 
     private static string? PathOf(Fields fields, string key, string folder) =>
         // The scalar is not null, because it has a text.
-        fields.Text(key) is { } path ? Paths.Resolve(fields.Scalar(key)!, path, folder, fields.Problems) : null;
+        fields.Text(key)
+            is { } path
+            ? Paths.Resolve(fields.Scalar(key)!, path, folder, fields.Problems)
+            : null;
 }
