@@ -15,14 +15,16 @@ namespace FlameEdge.Agent.Tests;
 public sealed class AnswerKillTests : IDisposable
 {
     private const string Configuration = """
-        { "telemetry": [{ "name": "press", "filter": "plant/press/x", "fields": ["x"], "window": { "samples": 1 }, "features": ["mean"], "classes": ["low", "high"] }],
+        { "telemetry": [{ "name": "press", "filter": "plant/press/x", "fields": ["x"],
+          "window": { "samples": 1 }, "features": ["mean"], "classes": ["low", "high"] }],
           "monitors": [{ "dataset": "press" }] }
         """;
 
     // As an earlier run left it.
     private const string Device = """
         { "name": "", "dataset": "press", "since": "2026-03-01T10:00:00+00:00",
-          "question": { "text": { "id": "w7", "time": "2026-03-01T10:00:00+00:00", "guess": "low", "confidence": 0.55, "classes": ["low", "high"], "because": [] }, "window": [3] } }
+          "question": { "text": { "id": "w7", "time": "2026-03-01T10:00:00+00:00", "guess": "low",
+            "confidence": 0.55, "classes": ["low", "high"], "because": [] }, "window": [3] } }
         """;
 
     private static readonly AgentId s_edge = new("edge-1");

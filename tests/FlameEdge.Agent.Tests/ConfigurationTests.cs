@@ -98,7 +98,8 @@ public sealed class ConfigurationTests : IDisposable
     {
         File.WriteAllText(
             _folder["agent.json"],
-            """{ "broker": { "url": "press:1884", "passwordFile": "~/password" }, "limits": { "isMetered": "True", "threads": 2.0, "power": "Solar" }, "logLevel": "Warning" }"""
+            """{ "broker": { "url": "press:1884", "passwordFile": "~/password" },"""
+                + """ "limits": { "isMetered": "True", "threads": 2.0, "power": "Solar" }, "logLevel": "Warning" }"""
         );
 
         var settings = Read([]).Settings;

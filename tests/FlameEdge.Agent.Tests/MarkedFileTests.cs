@@ -24,7 +24,8 @@ public sealed class MarkedFileTests : IDisposable
     public void Every_file_is_read_as_without_the_mark(string encoding)
     {
         const string Telemetry =
-            """[ { "name": "lathe", "filter": "hall/lathe/spindle", "fields": ["kühlung"], "window": { "samples": 4 }, "classes": ["an", "aus"], "label": { "topic": "hall/lathe/state" } } ]""";
+            """[ { "name": "lathe", "filter": "hall/lathe/spindle", "fields": ["kühlung"],"""
+            + """ "window": { "samples": 4 }, "classes": ["an", "aus"], "label": { "topic": "hall/lathe/state" } } ]""";
 
         Assert.Equal("kühlung", Assert.Single(TelemetryFile.Read(Save(encoding, Telemetry))).Fields[0]);
         Assert.Equal(["trainer"], AgentPolicy.Read(Save(encoding, """{ "programs": ["trainer"] }""")).Programs);
@@ -62,7 +63,8 @@ public sealed class MarkedFileTests : IDisposable
                     TelemetryFile.Read(
                         Save(
                             "utf-8",
-                            """[ { "name": "lathe", "filter": "hall/lathe", "fields": ["x"], "window": { "samples": 4.0 }, "classes": ["on", "off"], "label": { "topic": "hall/state" } }, ]"""
+                            """[ { "name": "lathe", "filter": "hall/lathe", "fields": ["x"], "window": { "samples": 4.0 },"""
+                                + """ "classes": ["on", "off"], "label": { "topic": "hall/state" } }, ]"""
                         )
                     )
                 )

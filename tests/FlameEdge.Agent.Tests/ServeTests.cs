@@ -39,7 +39,8 @@ public sealed class ServeTests : IDisposable
                 BulletinTopic.OfFleet(s_edge, BulletinKind.Config),
                 """
                 { "labels": { "site": "north" }, "name": "other", "limits": { "workers": 3 },
-                  "telemetry": [ { "name": "press", "filter": "plant/press/vibration", "fields": ["x"], "window": { "samples": 16 }, "classes": ["a", "b"], "label": { "topic": "plant/label" } },
+                  "telemetry": [ { "name": "press", "filter": "plant/press/vibration", "fields": ["x"],
+                    "window": { "samples": 16 }, "classes": ["a", "b"], "label": { "topic": "plant/label" } },
                                  { "name": "bad" } ] }
                 """u8.ToArray(),
                 TestContext.Current.CancellationToken

@@ -101,8 +101,10 @@ public sealed class TelemetryKillTests : IDisposable
                 Encoding.UTF8.GetBytes(
                     $$"""
                     { "labels": { "step": "{{step}}" },
-                      "telemetry": [ { "name": "press", "filter": "plant/press/x", "fields": ["x"], "window": { "samples": 4 }, "features": ["mean"], "classes": ["low", "high"], "maximumRate": 10000,
-                                       "label": { "rules": [ { "field": "x", "above": 300, "class": "high" } ], "otherwise": "low" }, "reservoir": { "capacity": 5000 } } ] }
+                      "telemetry": [ { "name": "press", "filter": "plant/press/x", "fields": ["x"],
+                        "window": { "samples": 4 }, "features": ["mean"], "classes": ["low", "high"], "maximumRate": 10000,
+                                       "label": { "rules": [ { "field": "x", "above": 300, "class": "high" } ], "otherwise": "low" },
+                                         "reservoir": { "capacity": 5000 } } ] }
                     """
                 ),
                 bound.Token

@@ -29,10 +29,13 @@ public class NumberCurveTests : Tool
             ", ",
             Directory.EnumerateFiles(folder, "*.csv.gz").Select(path => Path.GetFileName(path).Split('.')[0]).Order(StringComparer.Ordinal)
         );
-        var columns = """
-            label: { column: PM2.5, unit: µg/m³ }, require: "*",
-                features: [SO2, NO2, CO, O3, TEMP, PRES, DEWP, RAIN, WSPM, { compass: wd }, { cycle: hour, period: 24 }, { cycle: month, period: 12, offset: 1 }]
-            """;
+        var columns =
+            """
+                label: { column: PM2.5, unit: µg/m³ }, require: "*",
+                    features: [SO2, NO2, CO, O3, TEMP, PRES, DEWP, RAIN, WSPM, { compass: wd },
+                """ + " { cycle: hour, period: 24 }, { cycle: month, period: 12, offset: 1 }]";
+        var table = $$"""path: "{{folder}}/{device}.csv.gz", {{columns}}""";
+        var march = "{ year: 2016, month: 3, day: 1 }";
         var job = Write(
             "job.yaml",
             $$"""
@@ -43,8 +46,8 @@ public class NumberCurveTests : Tool
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
               channels: [{ name: param, pair: [trainer, aggregator] }]
             datasets:
-              - { name: stations, devices: [{{stations}}], path: "{{folder}}/{device}.csv.gz", {{columns}}, rows: { before: { year: 2016, month: 3, day: 1 } }, standardize: pooled }
-              - { name: test, devices: [{{stations}}], merge: true, path: "{{folder}}/{device}.csv.gz", {{columns}}, rows: { from: { year: 2016, month: 3, day: 1 } }, standardize: { like: stations } }
+              - { name: stations, devices: [{{stations}}], {{table}}, rows: { before: {{march}} }, standardize: pooled }
+              - { name: test, devices: [{{stations}}], merge: true, {{table}}, rows: { from: {{march}} }, standardize: { like: stations } }
             evaluation: test
             model: { kind: linear }
             training: { loss: mean-squared, learningRate: 0.05, batchSize: all, epochs: 5 }

@@ -82,8 +82,12 @@ internal static class ApiSignature
 
     /// <summary>A method's result, name and parameters.</summary>
     public static string Of(MethodInfo method, string name) =>
-        $"{(method.Name is "op_Implicit" or "op_Explicit" ? string.Empty : CSharpName.Of(method.ReturnType, s_nullability.Create(method.ReturnParameter), method.ReturnParameter) + " ")}"
-        + $"{name}"
+        (
+            method.Name is "op_Implicit" or "op_Explicit"
+                ? string.Empty
+                : CSharpName.Of(method.ReturnType, s_nullability.Create(method.ReturnParameter), method.ReturnParameter) + " "
+        )
+        + name
         + $"{(method.IsGenericMethod ? $"<{string.Join(", ", method.GetGenericArguments().Select(type => type.Name))}>" : string.Empty)}("
         + $"{Parameters(method)})";
 
@@ -175,7 +179,11 @@ internal static class ApiSignature
                             ? "in "
                             : "ref ";
                 return $"{way}{CSharpName.Of(parameter.ParameterType, s_nullability.Create(parameter), parameter)} {parameter.Name}"
-                    + $"{(!parameter.HasDefaultValue ? string.Empty : parameter is { DefaultValue: null, ParameterType.IsValueType: false } ? " = null" : $" = {Value(parameter.DefaultValue)}")}";
+                    + (
+                        !parameter.HasDefaultValue ? string.Empty
+                        : parameter is { DefaultValue: null, ParameterType.IsValueType: false } ? " = null"
+                        : $" = {Value(parameter.DefaultValue)}"
+                    );
             })
         );
 

@@ -72,8 +72,10 @@ internal static class CSharpName
         if (type.Name.StartsWith("ValueTuple`", StringComparison.Ordinal))
         {
             string?[] own = [.. arguments.Select(_ => names.TryDequeue(out var name) ? name : null)];
-            return $"("
-                + $"{string.Join(", ", arguments.Select((item, at) => Of(item, At(nullability, at), names) + (own[at] is { } name ? $" {name}" : string.Empty)))})";
+            var elements = arguments.Select(
+                (item, at) => Of(item, At(nullability, at), names) + (own[at] is { } name ? $" {name}" : string.Empty)
+            );
+            return $"({string.Join(", ", elements)})";
         }
 
         // It stands in one.

@@ -61,7 +61,10 @@ public class JobSchemaTests
     public void The_schema_takes_the_optimizers_that_the_reader_takes(string optimizer, bool isSound)
     {
         var job = JsonNode.Parse(
-            $$"""{ "job": "a", "parameters": { "optimizer": "fedadam" }, "topology": { "roles": [{ "name": "t", "isDataConsumer": true }, { "name": "a" }], "channels": [{ "name": "c", "pair": ["t", "a"] }] }, "datasets": ["d"], "optimizer": {{optimizer}} }"""
+            $$"""
+            { "job": "a", "parameters": { "optimizer": "fedadam" }, "topology": { "roles": [{ "name": "t", "isDataConsumer": true },
+            { "name": "a" }], "channels": [{ "name": "c", "pair": ["t", "a"] }] }, "datasets": ["d"], "optimizer": {{optimizer}} }
+            """
         );
         var problems = new SpecProblems();
 

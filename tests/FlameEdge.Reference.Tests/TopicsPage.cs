@@ -71,8 +71,8 @@ internal static class TopicsPage
             - A field without a value is left out. Readers ignore fields that they do not know.
             - A message has no effect if a field stands in it twice, if a list contains `null`, or if it names another sender than its topic.
             - Numbers are whole and from 0 to 2^53 − 1, unless the table says *number*. Times are in UTC, such as `2026-03-01T12:00:05Z`.
-            - FlameEdge's programs add two fields: `time`, when the message was sent, and `signed`, its [signature](../protocol.md#signatures), in a fleet that signs.
-            """
+            - FlameEdge's programs add two fields: `time`, when the message was sent, and `signed`,
+            """ + " its [signature](../protocol.md#signatures), in a fleet that signs."
         );
         var json = new JsonPage(page);
         WriteGroup(page, json, "Agents and controllers", TopicList.Fleet);

@@ -13,7 +13,8 @@ namespace FlameEdge.Sdk.Tests;
 public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
 {
     private const string Sensors =
-        """[{"name":"pumps","filter":"plant/+/flow","deviceLevel":1,"fields":["flow"],"classes":["tight","leaky"],"window":{"samples":1},"features":["mean"]}]""";
+        """[{"name":"pumps","filter":"plant/+/flow","deviceLevel":1,"fields":["flow"]"""
+        + ""","classes":["tight","leaky"],"window":{"samples":1},"features":["mean"]}]""";
     private static readonly DateTimeOffset s_noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
@@ -149,10 +150,13 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
             foreach (
                 var text in (string[])
                     [
-                        $$"""{"id":"{{words[2]}}","part":3,"parts":3,"rows":[],"states":[{"time":"2026-03-01T12:00:00Z","class":"worn"},{"time":"2026-03-01T12:01:00Z","silent":true}],"classes":["fine","worn"]}""",
+                        $$"""{"id":"{{words[2]}}","part":3,"parts":3,"rows":[]"""
+                            + ""","states":[{"time":"2026-03-01T12:00:00Z","class":"worn"},"""
+                            + """{"time":"2026-03-01T12:01:00Z","silent":true}],"classes":["fine","worn"]}""",
                         $$"""{"id":"{{words[2]}}","part":2,"parts":3,"rows":[["2026-03-01T12:02:00Z",null,3]]}""",
                         """{"id":"another","part":1,"parts":1,"values":["heat mean"],"usual":[null],"rows":[]}""",
-                        $$"""{"id":"{{words[2]}}","part":1,"parts":3,"values":["heat mean","flow mean"],"usual":[[18,25],null],"rows":[["2026-03-01T12:00:00Z",20.5,1],["2026-03-01T12:01:00Z",21,2]]}""",
+                        $$"""{"id":"{{words[2]}}","part":1,"parts":3,"values":["heat mean","flow mean"]"""
+                            + ""","usual":[[18,25],null],"rows":[["2026-03-01T12:00:00Z",20.5,1],["2026-03-01T12:01:00Z",21,2]]}""",
                     ]
             )
             {

@@ -25,8 +25,11 @@ public class HistoryTests
         foreach (
             var part in (string[])
                 [
-                    $$"""{"id":"{{words[2]}}","part":1,"parts":2,"values":["heat mean","flow mean"],"usual":[[18,25],null],"rows":[["2026-03-01T12:00:00Z",20.5,1],["2026-03-01T12:01:00Z",null,2]]}""",
-                    $$"""{"id":"{{words[2]}}","part":2,"parts":2,"rows":[],"states":[{"time":"2026-03-01T12:00:00Z","kind":"class","text":"<b>worn</b>"}],"classes":["fine","worn"]}""",
+                    $$"""{"id":"{{words[2]}}","part":1,"parts":2,"values":["heat mean","flow mean"]"""
+                        + ""","usual":[[18,25],null],"rows":[["2026-03-01T12:00:00Z",20.5,1],["2026-03-01T12:01:00Z",null,2]]}""",
+                    $$"""{"id":"{{words[2]}}","part":2,"parts":2,"rows":[]"""
+                        + ""","states":[{"time":"2026-03-01T12:00:00Z","kind":"class","text":"<b>worn</b>"}]"""
+                        + ""","classes":["fine","worn"]}""",
                 ]
         )
         {

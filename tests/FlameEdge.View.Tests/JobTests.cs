@@ -43,7 +43,10 @@ public class JobTests
         await PostAsync(controller, Job("first", JobPhase.Running));
         await page.Line.Bulletin.PostAsync(
             BulletinTopic.OfJob(new("first"), page.Line.Agent, BulletinKind.Round),
-            """{"round":3,"rounds":9,"outcome":"completed","accuracy":0.75,"seconds":2,"bytesUp":10,"bytesDown":10,"counted":1,"workers":2,"notCounted":[{"worker":"trainer_1","verdict":"late"}]}"""u8.ToArray(),
+            (
+                """{"round":3,"rounds":9,"outcome":"completed","accuracy":0.75,"seconds":2,"bytesUp":10"""u8
+                + ""","bytesDown":10,"counted":1,"workers":2,"notCounted":[{"worker":"trainer_1","verdict":"late"}]}"""u8
+            ).ToArray(),
             Token
         );
 

@@ -29,13 +29,12 @@ internal static class BandReport
         foreach (var dataset in datasets.Count > 0 ? datasets : bench.Datasets)
         {
             var rate = bands.IsolatedRate(dataset);
-            Line(
-                output,
-                $"\n## {dataset}\n\nIsolated learner at {rate}, the rate the reference tuned it to (its best here by mean accuracy over W1: {bench.TunedRate(dataset)}); W6 at the same rate on both sides.\n"
-            );
-            Line(
-                output,
-                $"| workload | method | isolated, batches per seed | method, batches per seed | median × / means × | smoothed 95 %, 90 % | area 1–30 | final | worst seed | payload bytes | refused | alarms/100 | bands |"
+            var tuned = string.Create(CultureInfo.InvariantCulture, $"its best here by mean accuracy over W1: {bench.TunedRate(dataset)}");
+            Line(output, $"\n## {dataset}\n");
+            Line(output, $"Isolated learner at {rate}, the rate the reference tuned it to ({tuned}); W6 at the same rate on both sides.\n");
+            output.WriteLine(
+                "| workload | method | isolated, batches per seed | method, batches per seed | median × / means × "
+                    + "| smoothed 95 %, 90 % | area 1–30 | final | worst seed | payload bytes | refused | alarms/100 | bands |"
             );
             Line(output, $"|---|---|---|---|---|---|---|---|---|---|---|---|---|");
             foreach (var workload in bench.Workloads(dataset))
@@ -77,11 +76,18 @@ internal static class BandReport
             _ => s_canoe,
         };
 
-    private static void Write(TextWriter output, StreamFigures figures, string verdict) =>
-        Line(
-            output,
-            $"| {figures.Workload} | {figures.Method} | {string.Join(' ', figures.IsolatedBatches)} | {string.Join(' ', figures.Batches)} | {figures.MedianRatio:0.0} / {figures.RatioOfMeans:0.0} | {figures.Smooth.At95:0.0}, {figures.Smooth.At90:0.0} | {figures.Area.Isolated:0.000} → {figures.Area.Method:0.000} | {figures.Final:0.000} | {figures.WorstSeed:+0.000;-0.000;0.000} | {figures.PayloadBytes:0} | {figures.Refused} | {figures.AlarmsPer100:0.0} | {verdict} |"
+    private static void Write(TextWriter output, StreamFigures figures, string verdict)
+    {
+        var row = string.Create(
+            CultureInfo.InvariantCulture,
+            $"| {figures.Workload} | {figures.Method} | {string.Join(' ', figures.IsolatedBatches)} "
+                + $"| {string.Join(' ', figures.Batches)} | {figures.MedianRatio:0.0} / {figures.RatioOfMeans:0.0} "
+                + $"| {figures.Smooth.At95:0.0}, {figures.Smooth.At90:0.0} | {figures.Area.Isolated:0.000} → {figures.Area.Method:0.000} "
+                + $"| {figures.Final:0.000} | {figures.WorstSeed:+0.000;-0.000;0.000} | {figures.PayloadBytes:0} | {figures.Refused} "
+                + $"| {figures.AlarmsPer100:0.0} | {verdict} |"
         );
+        Line(output, $"{row}");
+    }
 
     private static void Line(TextWriter output, FormattableString line)
     {

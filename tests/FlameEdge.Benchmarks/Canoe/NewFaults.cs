@@ -17,10 +17,10 @@ internal static class NewFaults
     /// <summary>Writes a table: new faults that were found before their first label, and false reports.</summary>
     public static void Run(TextWriter output)
     {
-        output.WriteLine(
-            $"| machines differ | new fault named rightly by the neighbour's model | "
-                + $"{string.Join(" | ", s_limits.Select(static limit => Text($"{limit.Least} of {NewClassWatch.Recent} windows, {limit.Confidence:0.0} sure")))} |"
+        var headings = s_limits.Select(static limit =>
+            Text($"{limit.Least} of {NewClassWatch.Recent} windows, {limit.Confidence:0.0} sure")
         );
+        output.WriteLine($"| machines differ | new fault named rightly by the neighbour's model | {string.Join(" | ", headings)} |");
         output.WriteLine($"|---|---:|{string.Concat(Enumerable.Repeat("---:|", s_limits.Length))}");
         foreach (var (name, variation) in new[] { ("not at all", 0.0), ("half as much", 0.5), ("as sensors of one type do", 1.0) })
         {

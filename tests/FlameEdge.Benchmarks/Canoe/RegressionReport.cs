@@ -28,16 +28,25 @@ internal static class RegressionReport
             // Within a tenth of what the isolated learner converges to, three in a row.
             var threshold = 1.1 * run.Isolated.TakeLast(30).Average();
             batches.Add((BatchesTo(threshold, run.Isolated), BatchesTo(threshold, run.Canoe)));
-            Line(
-                output,
-                $"| {run.Seed} | {batches[^1].Isolated}, {run.Isolated.Take(30).Average():0.000}, {run.Isolated.TakeLast(30).Average():0.000} | {batches[^1].Canoe}, {run.Canoe.Take(30).Average():0.000}, {run.Canoe.TakeLast(30).Average():0.000} | {run.PayloadBytes} | {run.Accepted} |"
+            output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {run.Seed} | {batches[^1].Isolated}, {run.Isolated.Take(30).Average():0.000}, "
+                        + $"{run.Isolated.TakeLast(30).Average():0.000} | {batches[^1].Canoe}, {run.Canoe.Take(30).Average():0.000}, "
+                        + $"{run.Canoe.TakeLast(30).Average():0.000} | {run.PayloadBytes} | {run.Accepted} |"
+                )
             );
         }
 
         double[] ratios = [.. batches.Select(pair => (double)pair.Isolated / pair.Canoe).Order()];
-        Line(
-            output,
-            $"\nMedian {ratios[ratios.Length / 2]:0.0} ×, ratio of means {batches.Average(pair => pair.Isolated) / batches.Average(pair => pair.Canoe):0.0} ×; worst seed's mean error against isolated in batches 1–60: {runs[best].Max(run => run.Canoe.Zip(run.Isolated, (mine, other) => mine - other).Take(60).Average()):+0.000;-0.000} (above 0 is worse)."
+        var ratioOfMeans = batches.Average(pair => pair.Isolated) / batches.Average(pair => pair.Canoe);
+        var worstSeed = runs[best].Max(run => run.Canoe.Zip(run.Isolated, (mine, other) => mine - other).Take(60).Average());
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"\nMedian {ratios[ratios.Length / 2]:0.0} ×, ratio of means {ratioOfMeans:0.0} ×; "
+                    + $"worst seed's mean error against isolated in batches 1–60: {worstSeed:+0.000;-0.000} (above 0 is worse)."
+            )
         );
     }
 

@@ -101,7 +101,10 @@ internal sealed partial record ShellCommand(int Line, IReadOnlyList<string> Word
 
     // A redirection takes its file with it; $(…) is part of a word.
     [GeneratedRegex(
-        """(?<comment>(?<=^|\s)\#.*)|(?<redirection>\d?(&>|>>?|<<?-?)\s*(&\d|[^\s;|&()]+))|(?<operator>\|\||&&|[|&;()])|(?<word>('[^']*'|"[^"]*"|\$\([^)]*\)|\\.|[^\s'"|&;()<>])+)""",
+        """(?<comment>(?<=^|\s)\#.*)"""
+            + """|(?<redirection>\d?(&>|>>?|<<?-?)\s*(&\d|[^\s;|&()]+))"""
+            + """|(?<operator>\|\||&&|[|&;()])"""
+            + """|(?<word>('[^']*'|"[^"]*"|\$\([^)]*\)|\\.|[^\s'"|&;()<>])+)""",
         RegexOptions.ExplicitCapture,
         1000
     )]

@@ -99,7 +99,9 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         await PostAsync("alive", """{"session":"s","connection":1,"state":"lost"}""");
         await PostAsync(
             "state",
-            $$"""{"agent":"gone-1","incarnation":1,"state":"busy","work":[{"job":"left","generation":"{{generation}}","worker":"trainer_7","attempt":1,"phase":"running"}]}"""
+            """{"agent":"gone-1","incarnation":1"""
+                + $$""","state":"busy","work":[{"job":"left","generation":"{{generation}}","worker":"trainer_7","attempt":1"""
+                + ""","phase":"running"}]}"""
         );
 
         var show = await fleet.AskAsync("job", "show", "left");
@@ -129,7 +131,10 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         var topic = BulletinTopic.OfJob(new("stuck"), new("mute"), BulletinKind.State);
         await mute.Bulletin.PostAsync(
             topic,
-            """{"job":"stuck","generation":"g","state":"running","round":7,"rounds":9,"controller":"mute","epoch":1,"time":"2026-03-01T12:00:05Z"}"""u8.ToArray(),
+            (
+                """{"job":"stuck","generation":"g","state":"running","round":7,"rounds":9"""u8
+                + ""","controller":"mute","epoch":1,"time":"2026-03-01T12:00:05Z"}"""u8
+            ).ToArray(),
             TestContext.Current.CancellationToken
         );
 
@@ -429,7 +434,8 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         await session.Bulletin.PostAsync(
             topic,
             """
-            { "agent": "hub", "incarnation": 1, "version": "test", "hardware": { "architecture": "x64", "cores": 1, "memoryBytes": 1, "freeStorageBytes": 1 }, "limits": {}, "telemetry": {
+            { "agent": "hub", "incarnation": 1, "version": "test",
+              "hardware": { "architecture": "x64", "cores": 1, "memoryBytes": 1, "freeStorageBytes": 1 }, "limits": {}, "telemetry": {
                 "ovens": { "messages": 900, "rows": { "cold": 3, "hot": 40 }, "dropped": { "malformed door": 2 } },
                 "drills": { "messages": 50, "rows": { "sharp": 9 }, "dropped": { "malformed speed": 50 } },
                 "saws": { "messages": 20, "rows": {}, "dropped": { "malformed speed": 20 } },

@@ -29,7 +29,8 @@ public sealed class LearnedModelTests(LiveFleet fleet) : IClassFixture<LiveFleet
         await File.WriteAllTextAsync(
             fleet.PathOf("job.json"),
             $$"""
-            {"job":"{{job}}","fleet":{{terms}},"topology":{"roles":[{"name":"trainer","isDataConsumer":true},{"name":"aggregator"}],"channels":[{"name":"param","pair":["trainer","aggregator"]}]},
+            {"job":"{{job}}","fleet":{{terms}},"topology":{"roles":[{"name":"trainer","isDataConsumer":true},{"name":"aggregator"}],
+              "channels":[{"name":"param","pair":["trainer","aggregator"]}]},
             "datasets":[{"name":"flow","path":"flow.csv","label":"label"}],"model":{"kind":"softmax"},"rounds":{"count":20} }
             """,
             TestContext.Current.CancellationToken

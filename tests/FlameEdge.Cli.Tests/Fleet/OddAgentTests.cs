@@ -11,9 +11,13 @@ namespace FlameEdge.Cli.Tests.Fleet;
 public class OddAgentTests
 {
     private const string Birth =
-        """{"agent":"a","incarnation":2,"version":"v","hardware":{"architecture":"x64","cores":4,"memoryBytes":1000000000,"freeStorageBytes":1000000000},"limits":{"workers":9},"runtimes":{"onnx":"1"},"programs":["trainer"],"datasets":[{"name":"d-0","rows":10}],"datasetCount":1,"labels":{"site":"north"}}""";
+        """{"agent":"a","incarnation":2,"version":"v","hardware":{"architecture":"x64","cores":4"""
+        + ""","memoryBytes":1000000000,"freeStorageBytes":1000000000},"limits":{"workers":9},"runtimes":{"onnx":"1"}"""
+        + ""","programs":["trainer"],"datasets":[{"name":"d-0","rows":10}],"datasetCount":1,"labels":{"site":"north"}}""";
     private const string State =
-        """{"agent":"a","incarnation":1,"state":"busy","reason":"why","epoch":1,"revision":1,"work":[{"job":"demo","generation":"0123456789ab","worker":"trainer_0","attempt":1,"phase":"running"}],"workCount":{"running":1,"done":1},"bytesToday":1}""";
+        """{"agent":"a","incarnation":1,"state":"busy","reason":"why","epoch":1,"revision":1"""
+        + ""","work":[{"job":"demo","generation":"0123456789ab","worker":"trainer_0","attempt":1,"phase":"running"}]"""
+        + ""","workCount":{"running":1,"done":1},"bytesToday":1}""";
 
     [Fact]
     public void It_is_shown_or_left_out_and_its_work_counted()

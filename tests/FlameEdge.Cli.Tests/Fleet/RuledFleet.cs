@@ -154,7 +154,8 @@ internal sealed class RuledFleet : IAsyncDisposable
             _folder[$"{name}.json"],
             $$"""
             { "job": "{{name}}",
-              "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ], "channels": [ { "name": "param", "pair": ["trainer", "aggregator"] } ] },
+              "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
+                "channels": [ { "name": "param", "pair": ["trainer", "aggregator"] } ] },
               "datasets": [ { "name": "{{name}}-rows", "path": "rows.csv", "label": "label" } ],
               "model": { "kind": "softmax", "input": [2], "classes": 2 }, "rounds": { "count": 2 } }
             """

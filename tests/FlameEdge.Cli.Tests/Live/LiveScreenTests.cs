@@ -28,7 +28,8 @@ public class LiveScreenTests
     public void Measured_values_stand_beside_what_is_expected_with_their_unit()
     {
         const string State =
-            """{"device":"press-1","since":"2026-03-01T12:00:00Z","numbers":{"power":{"unit":"kW","value":3.4,"expected":3.1,"forecast":3.9},"flow":{"expected":0.25},"heat":null}}""";
+            """{"device":"press-1","since":"2026-03-01T12:00:00Z","numbers":{"power":{"unit":"kW","value":3.4"""
+            + ""","expected":3.1,"forecast":3.9},"flow":{"expected":0.25},"heat":null}}""";
         _screen.Devices.Update(Of(StateOf("press-2"), Message("press-1", "line-1", LiveKind.State, State)));
 
         var lines = Lines(160);

@@ -82,9 +82,8 @@ public class CanoeCycles
             );
         }
 
-        Say(
-            $"| {string.Join(", ", kills.Select(kill => kill.Victim))} | {string.Join(", ", kills.Select(kill => kill.At))} | {outcome[..Math.Min(outcome.Length, 200)]} |"
-        );
+        var victims = string.Join(", ", kills.Select(kill => kill.Victim));
+        Say($"| {victims} | {string.Join(", ", kills.Select(kill => kill.At))} | {outcome[..Math.Min(outcome.Length, 200)]} |");
     }
 
     private void Say(FormattableString line)

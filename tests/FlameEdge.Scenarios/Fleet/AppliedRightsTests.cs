@@ -12,7 +12,8 @@ public sealed class AppliedRightsTests
         {
           "defaultACLAccess": { "publishClientSend": false, "publishClientReceive": false, "subscribe": false, "unsubscribe": true },
           "clients": [ { "username": "admin", "roles": [ { "rolename": "admin" } ] }, { "username": "meter", "roles": [ { "rolename": "metering" } ] } ],
-          "roles": [ { "rolename": "metering", "acls": [ { "acltype": "publishClientSend", "topic": "meter/#", "allow": true } ] }, { "rolename": "admin", "acls": [
+          "roles": [ { "rolename": "metering", "acls": [ { "acltype": "publishClientSend", "topic": "meter/#", "allow": true } ] },
+            { "rolename": "admin", "acls": [
             { "acltype": "publishClientSend", "topic": "$CONTROL/dynamic-security/#", "allow": true },
             { "acltype": "publishClientReceive", "topic": "$CONTROL/dynamic-security/#", "allow": true },
             { "acltype": "subscribePattern", "topic": "$CONTROL/dynamic-security/#", "allow": true } ] } ]

@@ -19,7 +19,8 @@ public class RepeatingFleetTests
     private const string Text = """
         {
           "job": "tides", "seed": 3,
-          "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ], "channels": [ { "name": "param", "pair": ["trainer", "aggregator"] } ] },
+          "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
+            "channels": [ { "name": "param", "pair": ["trainer", "aggregator"] } ] },
           "datasets": [
             { "name": "machine-0", "format": "vibration", "generator": { "sites": 2, "site": 0, "windows": 60 }, "standardize": "local", "agents": "gw-0" },
             { "name": "machine-1", "format": "vibration", "generator": { "sites": 2, "site": 1, "windows": 60 }, "standardize": "local", "agents": "gw-1" },

@@ -276,7 +276,8 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
 
     private const string HybridTopology = """
         "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
-        "channels": [ { "name": "ring", "pair": ["trainer", "trainer"], "groupBy": { "label": "region" } }, { "name": "global", "pair": ["trainer", "aggregator"] } ]
+        "channels": [ { "name": "ring", "pair": ["trainer", "trainer"], "groupBy": { "label": "region" } },
+          { "name": "global", "pair": ["trainer", "aggregator"] } ]
         """;
 
     private const string SparseTopology = """
@@ -286,7 +287,8 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
 
     private const string TreeTopology = """
         "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "middle", "program": "middle-aggregator" }, { "name": "aggregator" } ],
-        "channels": [ { "name": "param", "pair": ["trainer", "middle"], "groupBy": { "label": "region" } }, { "name": "global", "pair": ["middle", "aggregator"] } ]
+        "channels": [ { "name": "param", "pair": ["trainer", "middle"], "groupBy": { "label": "region" } },
+          { "name": "global", "pair": ["middle", "aggregator"] } ]
         """;
 
     private const string ReplicatedTopology = """
@@ -295,10 +297,12 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
         """;
 
     private const string CoordinatedTopology = """
-        "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "middle", "replica": 2 }, { "name": "aggregator" }, { "name": "coordinator", "program": "coordinator" } ],
+        "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "middle", "replica": 2 },
+          { "name": "aggregator" }, { "name": "coordinator", "program": "coordinator" } ],
         "channels": [
           { "name": "param", "pair": ["trainer", "middle"] }, { "name": "global", "pair": ["middle", "aggregator"] },
-          { "name": "plans-trainer", "pair": ["trainer", "coordinator"] }, { "name": "plans-middle", "pair": ["middle", "coordinator"] }, { "name": "plans-top", "pair": ["aggregator", "coordinator"] } ]
+          { "name": "plans-trainer", "pair": ["trainer", "coordinator"] }, { "name": "plans-middle", "pair": ["middle", "coordinator"] },
+          { "name": "plans-top", "pair": ["aggregator", "coordinator"] } ]
         """;
 
     private static string Machines(int count, int windows, string label, bool isOnDevices = false, params string[] regions) =>
@@ -309,7 +313,10 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
                 .Select(site =>
                 {
                     var labels = regions.Length == 0 ? string.Empty : $$""", "labels": { "{{label}}": "{{regions[site]}}" }""";
-                    return $$"""{ "name": "machine-{{site}}", "format": "vibration", "generator": { "sites": {{count}}, "site": {{site}}, "windows": {{windows}} }, "standardize": "local"{{labels}}{{(isOnDevices ? $$""", "agents": "gw-{{site}}" """ : string.Empty)}} }""";
+                    var agents = isOnDevices ? $$""", "agents": "gw-{{site}}" """ : string.Empty;
+                    return $$"""{ "name": "machine-{{site}}", "format": "vibration","""
+                        + $$""" "generator": { "sites": {{count}}, "site": {{site}}, "windows": {{windows}} },"""
+                        + $$""" "standardize": "local"{{labels}}{{agents}} }""";
                 })
         );
 

@@ -63,13 +63,15 @@ public class HybridJobTests
             Topology.JobTexts.Sound(
                 """
                 { "job": "tiers", "backend": "memory", "seed": 5, "datasets": [ "d-0", "d-1", "d-2", "d-3", "d-4", "test" ], "evaluation": "test",
-                  "model": { "kind": "softmax" }, "training": { "learningRate": 0.5, "steps": 3, "batchSize": "all" }, "rounds": { "count": 3, "deadline": "30s", "patience": "30s" },
+                  "model": { "kind": "softmax" }, "training": { "learningRate": 0.5, "steps": 3, "batchSize": "all" },
+                    "rounds": { "count": 3, "deadline": "30s", "patience": "30s" },
                   "topology": {
                     "roles": [ { "name": "trainer", "isDataConsumer": true, "datasets": { "a": [ "d-0", "d-1" ], "b": [ "d-2" ], "c": [ "d-3", "d-4" ] },
                                  "groupAssociation": [ { "ring": "a", "low": "west" }, { "ring": "b", "low": "west" }, { "ring": "c", "low": "east" } ] },
                                { "name": "middle" }, { "name": "aggregator" } ],
                     "channels": [ { "name": "ring", "pair": [ "trainer", "trainer" ], "groupBy": [ "a", "b", "c" ] },
-                                  { "name": "low", "pair": [ "trainer", "middle" ], "groupBy": [ "west", "east" ] }, { "name": "high", "pair": [ "middle", "aggregator" ] } ] } }
+                                  { "name": "low", "pair": [ "trainer", "middle" ], "groupBy": [ "west", "east" ] },
+                                  { "name": "high", "pair": [ "middle", "aggregator" ] } ] } }
                 """
             )
         );

@@ -147,8 +147,10 @@ public class OwnKindFaultTests
     private static Task RunAsync(string ofChannel, string ofJob, Action<RoleCatalog> add, CancellationToken cancellationToken)
     {
         var text = $$"""
-            { "job": "own", "backend": "memory", "model": { "kind": "softmax", "input": [2], "classes": 2 }, "training": { "learningRate": 0.5 }, "rounds": { "count": 3, "quorum": 1 },
-              "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ], "channels": [ { "name": "param", "pair": ["trainer", "aggregator"] {{ofChannel}} } ] },
+            { "job": "own", "backend": "memory", "model": { "kind": "softmax", "input": [2], "classes": 2 },
+              "training": { "learningRate": 0.5 }, "rounds": { "count": 3, "quorum": 1 },
+              "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
+                "channels": [ { "name": "param", "pair": ["trainer", "aggregator"] {{ofChannel}} } ] },
               "datasets": [ { "name": "a", "path": "a.csv" }, { "name": "b", "path": "b.csv" } ] {{ofJob}} }
             """;
         var roles = StandardRoles.Catalog();

@@ -62,7 +62,8 @@ public sealed class ScoredRoundsTests
     {
         const string old = """
             { "job": "j", "title": "J", "state": "completed", "runtime": "r", "workers": 2, "model": "ab", "rounds": [
-              { "round": 1, "outcome": "completed", "accuracy": 0.5, "loss": 1.25, "norm": 1, "samples": 10, "seconds": 1, "base": "aa", "model": "ab", "verdicts": [ { "worker": "trainer_0", "verdict": "counted", "samples": 10 } ] } ] }
+              { "round": 1, "outcome": "completed", "accuracy": 0.5, "loss": 1.25, "norm": 1, "samples": 10, "seconds": 1,
+                "base": "aa", "model": "ab", "verdicts": [ { "worker": "trainer_0", "verdict": "counted", "samples": 10 } ] } ] }
             """;
         using var folder = new TemporaryFolder();
         File.WriteAllText(folder["result.json"], old);

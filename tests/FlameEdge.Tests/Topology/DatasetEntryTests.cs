@@ -11,7 +11,12 @@ public class DatasetEntryTests
     public void A_partition_makes_one_dataset_per_part()
     {
         var job = Read(
-            """{ "name": "digits", "format": "csv", "path": "data/d.csv.gz", "label": "label", "features": ["p0..p2", { "compass": "wd" }, { "cycle": "month", "period": 12, "offset": 1 }], "classes": 10, "scale": 0.0625, "rows": { "where": { "split": "train" }, "from": { "year": 2016, "month": 3 }, "count": 1437 }, "partition": { "kind": "modulo", "parts": 2 }, "labels": { "region": ["north", "south"], "kind": "pen" }, "agents": { "digits-1": "GW 1" } }"""
+            """
+            { "name": "digits", "format": "csv", "path": "data/d.csv.gz", "label": "label", "features": ["p0..p2", { "compass": "wd" },
+            { "cycle": "month", "period": 12, "offset": 1 }], "classes": 10, "scale": 0.0625, "rows": { "where": { "split": "train" },
+              "from": { "year": 2016, "month": 3 }, "count": 1437 }, "partition": { "kind": "modulo", "parts": 2 },
+              "labels": { "region": ["north", "south"], "kind": "pen" }, "agents": { "digits-1": "GW 1" } }
+            """
         );
 
         Assert.Equal(["digits-0", "digits-1"], job.Datasets.Keys.Select(id => id.Value));
@@ -47,7 +52,10 @@ public class DatasetEntryTests
     public void Devices_make_one_dataset_each_that_lives_on_its_device()
     {
         var job = Read(
-            """{ "name": "stations", "devices": ["Aotizhongxin", "Changping"], "path": "air/{device}.csv.gz", "label": { "column": "PM2.5", "bands": [35, 75] }, "standardize": "pooled", "require": "*" }"""
+            """
+            { "name": "stations", "devices": ["Aotizhongxin", "Changping"], "path": "air/{device}.csv.gz",
+              "label": { "column": "PM2.5", "bands": [35, 75] }, "standardize": "pooled", "require": "*" }
+            """
         );
 
         var first = job.Datasets[new("aotizhongxin")];
@@ -102,7 +110,11 @@ public class DatasetEntryTests
     public void A_list_names_the_classes_and_csv_says_how_files_are_written()
     {
         var job = Read(
-            """{ "name": "presses", "path": "{device}.csv", "devices": ["a", "b"], "merge": true, "label": "state", "classes": ["healthy", "worn"], "features": ["s_08..s_11", { "category": "product" }], "csv": { "separator": "tab", "decimal": ",", "header": "none", "missing": [-9999, "off"] } }"""
+            """
+            { "name": "presses", "path": "{device}.csv", "devices": ["a", "b"], "merge": true, "label": "state",
+              "classes": ["healthy", "worn"], "features": ["s_08..s_11", { "category": "product" }],
+              "csv": { "separator": "tab", "decimal": ",", "header": "none", "missing": [-9999, "off"] } }
+            """
         );
 
         var source = job.Datasets[new("presses")].Source!;
@@ -243,7 +255,8 @@ public class DatasetEntryTests
         var job = JobTexts.Sound(
             """
             { "job": "x", "evaluation": "test",
-              "datasets": [ { "name": "d", "path": "d.csv", "partition": { "kind": "iid", "parts": 3 }, "labels": { "region": ["South End", "north", "South End"] } }, "test" ],
+              "datasets": [ { "name": "d", "path": "d.csv", "partition": { "kind": "iid", "parts": 3 },
+                "labels": { "region": ["South End", "north", "South End"] } }, "test" ],
               "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
                 "channels": [ { "name": "param", "pair": ["trainer", "aggregator"], "groupBy": { "label": "region" } } ] } }
             """
@@ -263,7 +276,8 @@ public class DatasetEntryTests
             """
             { "job": "x", "datasets": [ { "name": "lines", "onBoard": "line-*" } ],
               "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "middle" }, { "name": "top" } ],
-                "channels": [ { "name": "leaves", "pair": ["trainer", "middle"], "groupBy": { "label": "region" } }, { "name": "trunk", "pair": ["middle", "top"] } ] } }
+                "channels": [ { "name": "leaves", "pair": ["trainer", "middle"], "groupBy": { "label": "region" } },
+                  { "name": "trunk", "pair": ["middle", "top"] } ] } }
             """
         );
 

@@ -91,8 +91,10 @@ public class HybridChecksTests
             """
             { "job": "x", "datasets": [ "d-0", "d-1" ],
               "topology": {
-                "roles": [ { "name": "t", "isDataConsumer": true, "datasets": { "near": [ "d-0" ], "far": [ "d-1" ] }, "groupAssociation": [ { "ring": "eu", "up": "near" }, { "ring": "eu", "up": "far" } ] }, { "name": "a" } ],
-                "channels": [ { "name": "ring", "pair": [ "t", "t" ], "groupBy": "eu" }, { "name": "up", "pair": [ "t", "a" ], "groupBy": [ "near", "far" ] } ] } }
+                "roles": [ { "name": "t", "isDataConsumer": true, "datasets": { "near": [ "d-0" ], "far": [ "d-1" ] },
+                  "groupAssociation": [ { "ring": "eu", "up": "near" }, { "ring": "eu", "up": "far" } ] }, { "name": "a" } ],
+                "channels": [ { "name": "ring", "pair": [ "t", "t" ], "groupBy": "eu" },
+                  { "name": "up", "pair": [ "t", "a" ], "groupBy": [ "near", "far" ] } ] } }
             """
         );
 

@@ -69,11 +69,13 @@ public class JobFuzzTests
             );
 
     private const string Rich = """
-        { "job": "rich", "seed": 7, "parameters": { "p": "v" }, "optimizer": { "kind": "fedavg", "rate": 1 }, "robust": { "kind": "trimmed-mean", "trim": 1 }, "evaluation": "test", "backend": "memory",
+        { "job": "rich", "seed": 7, "parameters": { "p": "v" }, "optimizer": { "kind": "fedavg", "rate": 1 },
+          "robust": { "kind": "trimmed-mean", "trim": 1 }, "evaluation": "test", "backend": "memory",
           "datasets": [ { "name": "d", "path": "d.csv", "label": { "column": "y", "bands": [1, 2] }, "features": ["p0..p3", { "cycle": "h", "period": 24 }],
               "rows": { "where": { "a": "b" }, "from": { "y": 1 }, "first": 0 }, "partition": { "kind": "column", "column": "u", "values": [1, 2] },
               "labels": { "r": ["x", "y"] }, "agents": { "d-1": "a" }, "standardize": { "like": "test" } },
-            { "name": "v", "devices": ["x1", "x2"], "generator": { "windows": 3 }, "labels": { "r": "x" } }, { "name": "test", "paths": ["a", "b"], "labels": { "r": "y" } } ],
+            { "name": "v", "devices": ["x1", "x2"], "generator": { "windows": 3 }, "labels": { "r": "x" } },
+            { "name": "test", "paths": ["a", "b"], "labels": { "r": "y" } } ],
           "topology": { "roles": [ { "name": "t", "isDataConsumer": true, "settings": { "epochs": 2 } }, { "name": "a", "program": "aggregator" } ],
             "channels": [ { "name": "c", "pair": ["t", "a"], "groupBy": { "label": "r" }, "funcTags": { "t": ["fetch"], "a": ["distribute"] } } ] },
           "model": { "kind": "mlp", "hidden": [3] }, "training": { "batchSize": "all" }, "rounds": { "quorum": "80%", "deadline": "5s" } }

@@ -18,10 +18,12 @@ namespace FlameEdge.Tests.Topology;
 public class OwnKindsTests
 {
     private const string Job = """
-        { "job": "own", "backend": "memory", "model": { "kind": "softmax", "input": [2], "classes": 2 }, "training": { "learningRate": 0.5 }, "rounds": { "count": 3, "quorum": 1 },
+        { "job": "own", "backend": "memory", "model": { "kind": "softmax", "input": [2], "classes": 2 },
+          "training": { "learningRate": 0.5 }, "rounds": { "count": 3, "quorum": 1 },
           "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
                         "channels": [ { "name": "param", "pair": ["trainer", "aggregator"], "selector": { "kind": "in-turn", "count": 1 } } ] },
-          "datasets": [ { "name": "a", "format": "ramp", "path": "ramp-4" }, { "name": "b", "format": "ramp", "path": "ramp-4" }, { "name": "c", "format": "ramp", "path": "ramp-4" } ],
+          "datasets": [ { "name": "a", "format": "ramp", "path": "ramp-4" }, { "name": "b",
+            "format": "ramp", "path": "ramp-4" }, { "name": "c", "format": "ramp", "path": "ramp-4" } ],
           "optimizer": { "kind": "slow", "rate": 0.25 } }
         """;
 

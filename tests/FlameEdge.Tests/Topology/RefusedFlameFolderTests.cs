@@ -26,9 +26,11 @@ public sealed class RefusedFlameFolderTests : IDisposable
             """{ "name": "Two Tiers!", "designId": "x", "backend": "mqtt", "dataSpecPath": "data/spec.json", "modelSpecPath": "modelSpec.json" }""",
         ["data/spec.json"] = """[ { "role": "trainer", "datasetGroups": { "us": [ "d1" ], "eu": [ "d2" ] } } ]""",
         ["modelSpec.json"] =
-            """{ "hyperparameters": { "rounds": 7, "batchSize": 8, "mine": { "x": 1 } }, "selector": { "sort": "default", "kwargs": { "//": "free" } }, "optimizer": { "sort": "fedavg", "kwargs": {} } }""",
+            """{ "hyperparameters": { "rounds": 7, "batchSize": 8, "mine": { "x": 1 } },"""
+            + """ "selector": { "sort": "default", "kwargs": { "//": "free" } }, "optimizer": { "sort": "fedavg", "kwargs": {} } }""",
         ["datasets.json"] =
-            """{ "d1": { "id": "d1", "url": "file://1", "realm": "default/us", "computeId": "GW1.plant.local" }, "d2": { "url": "file://2", "//": "comment" } }""",
+            """{ "d1": { "id": "d1", "url": "file://1", "realm": "default/us", "computeId": "GW1.plant.local" },"""
+            + """ "d2": { "url": "file://2", "//": "comment" } }""",
     };
 
     private readonly string _folder = Directory.CreateTempSubdirectory("flame-").FullName;

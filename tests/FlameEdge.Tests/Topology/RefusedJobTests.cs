@@ -545,8 +545,8 @@ public class RefusedJobTests
     {
         var (_, found) = JobTexts.Read(
             """
-            { "job": "x",
-              "datasets": [ { "name": "d-0", "labels": { "city": "ulm", "region": "north" } }, { "name": "d-1", "labels": { "city": "ulm", "region": "south" } } ],
+            { "job": "x", "datasets": [ { "name": "d-0", "labels": { "city": "ulm", "region": "north" } },
+                { "name": "d-1", "labels": { "city": "ulm", "region": "south" } } ],
               "topology": { "roles": [ { "name": "t", "isDataConsumer": true }, { "name": "k" }, { "name": "r" } ],
                 "channels": [ { "name": "low", "pair": [ "t", "k" ], "groupBy": { "label": "city" } },
                               { "name": "high", "pair": [ "k", "r" ], "groupBy": { "label": "region" } } ] } }

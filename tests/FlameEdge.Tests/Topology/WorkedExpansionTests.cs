@@ -11,7 +11,10 @@ public class WorkedExpansionTests
     public void Two_tiers_make_one_aggregator_and_one_trainer_per_dataset()
     {
         var plan = Expand(
-            """{ "name": "trainer", "isDataConsumer": true, "groupAssociation": [{ "param": "us" }], "datasets": { "us": ["d-9", "d-1", "d-5"] } }, { "name": "aggregator", "groupAssociation": [{ "param": "us" }] }""",
+            """
+            { "name": "trainer", "isDataConsumer": true, "groupAssociation": [{ "param": "us" }],
+              "datasets": { "us": ["d-9", "d-1", "d-5"] } }, { "name": "aggregator", "groupAssociation": [{ "param": "us" }] }
+            """,
             """{ "name": "param", "pair": ["trainer", "aggregator"], "groupBy": ["us"] }"""
         );
 
@@ -34,7 +37,11 @@ public class WorkedExpansionTests
     public void Replicas_repeat_all_associations_before_the_next_one()
     {
         var plan = Expand(
-            """{ "name": "t", "isDataConsumer": true, "groupAssociation": [{ "param": "us" }, { "param": "eu" }], "datasets": { "us": ["d-0", "d-1"], "eu": ["d-2", "d-3"] } }, { "name": "m", "replica": 3, "groupAssociation": [{ "param": "us", "global": "default" }, { "param": "eu", "global": "default" }] }, { "name": "a" }""",
+            """
+            { "name": "t", "isDataConsumer": true, "groupAssociation": [{ "param": "us" }, { "param": "eu" }],
+              "datasets": { "us": ["d-0", "d-1"], "eu": ["d-2", "d-3"] } }, { "name": "m", "replica": 3,
+              "groupAssociation": [{ "param": "us", "global": "default" }, { "param": "eu", "global": "default" }] }, { "name": "a" }
+            """,
             """{ "name": "param", "pair": ["t", "m"], "groupBy": ["us", "eu"] }, { "name": "global", "pair": ["m", "a"] }"""
         );
 
@@ -49,7 +56,10 @@ public class WorkedExpansionTests
     public void Two_replicas_of_one_association_share_its_group()
     {
         var plan = Expand(
-            """{ "name": "t", "isDataConsumer": true, "datasets": { "red": ["d-0"] } }, { "name": "m", "groupAssociation": [{ "param": "red", "global": "black" }, { "param": "red", "global": "black" }] }, { "name": "a" }""",
+            """
+            { "name": "t", "isDataConsumer": true, "datasets": { "red": ["d-0"] } }, { "name": "m",
+              "groupAssociation": [{ "param": "red", "global": "black" }, { "param": "red", "global": "black" }] }, { "name": "a" }
+            """,
             """{ "name": "param", "pair": ["t", "m"], "groupBy": "red" }, { "name": "global", "pair": ["m", "a"], "groupBy": "black" }"""
         );
 
@@ -72,7 +82,10 @@ public class WorkedExpansionTests
     public void Hybrid_trainers_stand_in_a_ring_and_below_an_aggregator()
     {
         var plan = Expand(
-            """{ "name": "trainer", "isDataConsumer": true, "groupAssociation": [{ "param": "us", "global": "default" }, { "param": "eu", "global": "default" }], "datasets": { "eu": ["d-0", "d-1"], "us": ["d-2", "d-3"] } }, { "name": "aggregator" }""",
+            """
+            { "name": "trainer", "isDataConsumer": true, "groupAssociation": [{ "param": "us", "global": "default" }, { "param": "eu",
+              "global": "default" }], "datasets": { "eu": ["d-0", "d-1"], "us": ["d-2", "d-3"] } }, { "name": "aggregator" }
+            """,
             """{ "name": "param", "pair": ["trainer", "trainer"], "groupBy": ["eu", "us"] }, { "name": "global", "pair": ["trainer", "aggregator"] }"""
         );
 
@@ -86,7 +99,10 @@ public class WorkedExpansionTests
     public void A_coordinator_hears_every_role()
     {
         var plan = Expand(
-            """{ "name": "coordinator" }, { "name": "m", "replica": 2 }, { "name": "a" }, { "name": "t", "isDataConsumer": true, "datasets": ["d-0", "d-1", "d-2"] }""",
+            """
+            { "name": "coordinator" }, { "name": "m", "replica": 2 }, { "name": "a" },
+            { "name": "t", "isDataConsumer": true, "datasets": ["d-0", "d-1", "d-2"] }
+            """,
             """
             { "name": "c-a", "pair": ["a", "coordinator"], "funcTags": { "a": ["coordinate"], "coordinator": ["coordinateWithTopAgg"] } },
             { "name": "c-m", "pair": ["m", "coordinator"], "funcTags": { "m": ["coordinate"], "coordinator": ["coordinateWithMidAgg"] } },
@@ -114,7 +130,10 @@ public class WorkedExpansionTests
     public void Two_roles_may_consume_data()
     {
         var plan = Expand(
-            """{ "name": "phone", "isDataConsumer": true, "datasets": ["d-0", "d-1"] }, { "name": "car", "isDataConsumer": true, "datasets": ["d-2"] }, { "name": "a" }""",
+            """
+            { "name": "phone", "isDataConsumer": true, "datasets": ["d-0", "d-1"] },
+            { "name": "car", "isDataConsumer": true, "datasets": ["d-2"] }, { "name": "a" }
+            """,
             """{ "name": "p", "pair": ["phone", "a"] }, { "name": "c", "pair": ["car", "a"] }"""
         );
 
@@ -129,7 +148,10 @@ public class WorkedExpansionTests
             ", ",
             sizes.Select(
                 (size, city) =>
-                    $$"""{ "name": "c{{city}}", "partition": { "kind": "modulo", "parts": {{size}} }, "labels": { "city": "city-{{city}}", "region": "{{(city < 2 ? "north" : "south")}}" }, "path": "x.csv" }"""
+                    $$"""
+                        { "name": "c{{city}}", "partition": { "kind": "modulo", "parts": {{size}} },
+                          "labels": { "city": "city-{{city}}", "region": "{{(city < 2 ? "north" : "south")}}" }, "path": "x.csv" }
+                        """
             )
         );
         var job = JobTexts.Sound(

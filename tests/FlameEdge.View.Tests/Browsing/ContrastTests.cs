@@ -14,7 +14,9 @@ public class ContrastTests(Chromium chromium)
     private const string Faint = """
         (() => {
           const parts = colour => (colour.match(/[\d.]+/g) ?? []).map(Number);
-          const light = ([r, g, b]) => [r, g, b].map(part => part / 255).map(part => part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4).reduce((sum, part, index) => sum + part * [0.2126, 0.7152, 0.0722][index], 0);
+          const light = ([r, g, b]) => [r, g, b].map(part => part / 255)
+            .map(part => part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4)
+            .reduce((sum, part, index) => sum + part * [0.2126, 0.7152, 0.0722][index], 0);
           const groundOf = element => {
             const band = element.previousElementSibling; // In a drawing a text can stand on a rectangle.
             if (element instanceof SVGElement && band instanceof SVGRectElement) {
@@ -29,7 +31,8 @@ public class ContrastTests(Chromium chromium)
             return [255, 255, 255];
           };
           return [...document.body.querySelectorAll("*")]
-            .filter(one => one.checkVisibility() && one.closest(".unseen, .symbols, :disabled") === null && [...one.childNodes].some(child => child.nodeType === 3 && child.textContent.trim() !== ""))
+            .filter(one => one.checkVisibility() && one.closest(".unseen, .symbols, :disabled") === null
+              && [...one.childNodes].some(child => child.nodeType === 3 && child.textContent.trim() !== ""))
             .map(one => {
               const style = getComputedStyle(one);
               const [text, ground] = [light(parts(one instanceof SVGElement ? style.fill : style.color)), light(groundOf(one))];
@@ -56,9 +59,49 @@ public class ContrastTests(Chromium chromium)
         var values = new Dictionary<string, double>(StringComparer.Ordinal) { ["heat mean"] = 21 };
         await using var agent = new RememberingAgent(
             session,
-            """ "values":["heat mean"],"usual":[[18,25]],"rows":[["2026-03-01T12:00:00Z",20.5],["2026-03-01T12:01:00Z",21]],"states":[{"time":"2026-03-01T12:00:30Z","kind":"class","text":"worn"}],"classes":["fine","worn"] """
+            """ "values":["heat mean"],"usual":[[18,25]],"rows":[["2026-03-01T12:00:00Z",20.5],["2026-03-01T12:01:00Z",21]]"""
+                + ""","states":[{"time":"2026-03-01T12:00:30Z","kind":"class","text":"worn"}],"classes":["fine","worn"] """
         );
-        LiveState[] devices =
+        foreach (var device in DevicesOfEveryLook(values))
+        {
+            await PostAsync(session, device.Device, device);
+        }
+
+        await AskAsync(session, "asked", new("w81", OpenPage.Noon, "worn", 0.5, ["fine", "worn"], []));
+        foreach (var phase in Enum.GetValues<JobPhase>())
+        {
+            var job = new JobStatus
+            {
+                Job = $"job-{(int)phase}",
+                Generation = "0123456789ab",
+                State = phase,
+                Reason = "as it is",
+                Rounds = 9,
+                Controller = "line-1",
+                Epoch = 1,
+            };
+            await session.Bulletin.PostAsync(
+                BulletinTopic.OfJob(new(job.Job), session.Agent, BulletinKind.State),
+                FleetJson.Write(job, FleetJson.Default.JobStatus),
+                TestContext.Current.CancellationToken
+            );
+        }
+
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/asked"), isDark: isDark);
+        await tab.UntilAsync("document.querySelectorAll('.question .buttons button').length === 2");
+        Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
+        await tab.GoToPartAsync("device=line-1/presses/warm&hours=8");
+        await tab.UntilAsync("Boolean(document.querySelector('#device-view .plot text'))");
+        Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
+        await tab.GoToPartAsync("agents=all&open=line-1");
+        await tab.UntilTextAsync(".log li span", "late");
+        Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
+        await tab.GoToPartAsync("jobs=all");
+        await tab.UntilAsync($"document.querySelectorAll('.jobs .job').length === {Enum.GetValues<JobPhase>().Length}");
+        Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
+    }
+
+    private static LiveState[] DevicesOfEveryLook(Dictionary<string, double> values) =>
         [
             new()
             {
@@ -102,42 +145,4 @@ public class ContrastTests(Chromium chromium)
                 Since = OpenPage.Noon,
             },
         ];
-        foreach (var device in devices)
-        {
-            await PostAsync(session, device.Device, device);
-        }
-
-        await AskAsync(session, "asked", new("w81", OpenPage.Noon, "worn", 0.5, ["fine", "worn"], []));
-        foreach (var phase in Enum.GetValues<JobPhase>())
-        {
-            var job = new JobStatus
-            {
-                Job = $"job-{(int)phase}",
-                Generation = "0123456789ab",
-                State = phase,
-                Reason = "as it is",
-                Rounds = 9,
-                Controller = "line-1",
-                Epoch = 1,
-            };
-            await session.Bulletin.PostAsync(
-                BulletinTopic.OfJob(new(job.Job), session.Agent, BulletinKind.State),
-                FleetJson.Write(job, FleetJson.Default.JobStatus),
-                TestContext.Current.CancellationToken
-            );
-        }
-
-        await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/asked"), isDark: isDark);
-        await tab.UntilAsync("document.querySelectorAll('.question .buttons button').length === 2");
-        Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
-        await tab.GoToPartAsync("device=line-1/presses/warm&hours=8");
-        await tab.UntilAsync("Boolean(document.querySelector('#device-view .plot text'))");
-        Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
-        await tab.GoToPartAsync("agents=all&open=line-1");
-        await tab.UntilTextAsync(".log li span", "late");
-        Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
-        await tab.GoToPartAsync("jobs=all");
-        await tab.UntilAsync($"document.querySelectorAll('.jobs .job').length === {Enum.GetValues<JobPhase>().Length}");
-        Assert.Equal(string.Empty, await tab.ReadAsync(Faint));
-    }
 }

@@ -101,7 +101,8 @@ public class DevicesTests(Chromium chromium)
             $$"""
             (async () => {
               const body = JSON.stringify({ id: "line-1/presses/press-1", command: "forget" });
-              const tries = [{ mode: "no-cors", headers: { "Content-Type": "text/plain" } }, { headers: { "Content-Type": "application/json", "X-FlameEdge": "1" } }];
+              const tries = [{ mode: "no-cors", headers: { "Content-Type": "text/plain" } },
+                { headers: { "Content-Type": "application/json", "X-FlameEdge": "1" } }];
               for (const one of tries) {
                 await fetch("{{target}}", { method: "POST", credentials: "include", body, ...one }).catch(() => null);
               }
@@ -111,7 +112,8 @@ public class DevicesTests(Chromium chromium)
         );
         await tab.Page.EvaluateExpressionAsync(
             $$"""
-            document.body.innerHTML = `<form method="post" enctype="text/plain" action="{{target}}"><input name='{"id":"line-1/presses/press-1","command":"forget","x":"' value='"}'></form>`;
+            document.body.innerHTML = `<form method="post" enctype="text/plain" action="{{target}}">`
+              + `<input name='{"id":"line-1/presses/press-1","command":"forget","x":"' value='"}'></form>`;
             document.forms[0].submit();
             """
         );

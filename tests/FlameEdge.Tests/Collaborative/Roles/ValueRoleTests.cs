@@ -65,7 +65,8 @@ public class ValueRoleTests
               "model": { "kind": "mlp", "hidden": [24, 12] },
               "training": { "batchSize": 16 },
               "rounds": { "patience": "20s" },
-              "canoe": { "warmUp": {{WarmUp}}, "batches": 100000, "batchesPerSecond": 20, "scoreEvery": 1, "value": { "name": "load", "center": 1, "deviation": 2 } }
+              "canoe": { "warmUp": {{WarmUp}}, "batches": 100000, "batchesPerSecond": 20,
+                "scoreEvery": 1, "value": { "name": "load", "center": 1, "deviation": 2 } }
             }
             """;
 

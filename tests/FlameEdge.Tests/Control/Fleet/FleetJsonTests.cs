@@ -143,11 +143,14 @@ public sealed class FleetJsonTests
                     ],
                     Config = new(Hash, [new("name", "no")], ["limits.threads"]) { Removed = ["monitors.fan"] },
                 },
-                """{"agent":"gw1","incarnation":3,"state":"sleeping","reason":"why","epoch":4,"revision":5,"work":[{"job":"j","generation":"g","worker":"w_0","attempt":2,"phase":"waiting","reason":"why","round":7,"""
+                """{"agent":"gw1","incarnation":3,"state":"sleeping","reason":"why","epoch":4,"revision":5"""
+                    + ""","work":[{"job":"j","generation":"g","worker":"w_0","attempt":2,"phase":"waiting","reason":"why","round":7,"""
                     + """
                         "known":[{"name":"leak","rows":4,"canHelp":true,"helpsFrom":5,"from":"gw2","bytes":536}]
                         """
-                    + """}],"workCount":{"running":1},"config":{"hash":"ab12","refused":[{"key":"name","why":"no"}],"needsRestart":["limits.threads"],"removed":["monitors.fan"]},"bytesToday":6,"lastLoss":{"time":"1970-01-01T00:00:00Z","reason":"line"}}""",
+                    + """}],"workCount":{"running":1},"config":{"hash":"ab12","refused":[{"key":"name","why":"no"}]"""
+                    + ""","needsRestart":["limits.threads"],"removed":["monitors.fan"]}"""
+                    + ""","bytesToday":6,"lastLoss":{"time":"1970-01-01T00:00:00Z","reason":"line"}}""",
                 """{"agent":"gw1","incarnation":3,"state":"ready"}"""
             },
             {
@@ -175,7 +178,10 @@ public sealed class FleetJsonTests
                         },
                     ],
                 },
-                """{"epoch":1,"controller":"c","revision":2,"jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5,"workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}],"isDraining":true,"models":{"j":"ab12"}}""",
+                """{"epoch":1,"controller":"c","revision":2"""
+                    + ""","jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5"""
+                    + ""","workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}]"""
+                    + ""","isDraining":true,"models":{"j":"ab12"}}""",
                 """{"epoch":1,"controller":"c","revision":2}"""
             },
             {
@@ -246,7 +252,10 @@ public sealed class FleetJsonTests
                     OnBoard = new Dictionary<string, string> { ["rows"] = "room" },
                     Start = Hash,
                 },
-                """{"job":"j","generation":"g","revision":1,"text":{"job":"j"},"workers":[{"id":"w_0","agent":"gw1","dataset":"rows","groups":{"site":"north"},"attempt":1},{"id":"top_0","agent":"gw2","dataset":null,"groups":{"site":"north"},"attempt":2}],"files":{"m.onnx":"ab12"},"onBoard":{"rows":"room"},"start":"ab12"}""",
+                """{"job":"j","generation":"g","revision":1,"text":{"job":"j"}"""
+                    + ""","workers":[{"id":"w_0","agent":"gw1","dataset":"rows","groups":{"site":"north"},"attempt":1},"""
+                    + """{"id":"top_0","agent":"gw2","dataset":null,"groups":{"site":"north"},"attempt":2}]"""
+                    + ""","files":{"m.onnx":"ab12"},"onBoard":{"rows":"room"},"start":"ab12"}""",
                 """{"job":"j","generation":"g","revision":1,"text":{},"workers":[]}"""
             },
             {
@@ -307,7 +316,8 @@ public sealed class FleetJsonTests
                     Checkpoint = Hash,
                     CheckpointRound = 4,
                 },
-                """{"job":"j","title":"J","generation":"g","rounds":5,"workers":{"trainer":2},"document":"ab12","revision":1,"checkpoint":"ab12","checkpointRound":4}""",
+                """{"job":"j","title":"J","generation":"g","rounds":5,"workers":{"trainer":2}"""
+                    + ""","document":"ab12","revision":1,"checkpoint":"ab12","checkpointRound":4}""",
                 """{"job":"j","title":"J","generation":"g","workers":{}}"""
             },
             {
@@ -415,7 +425,8 @@ public sealed class FleetJsonTests
     public void A_profile_without_optional_keys_makes_limits()
     {
         const string smallest = """
-            {"name":"p","hardware":"h","architecture":"x64","memoryBytes":1,"storageBytes":1,"threads":1,"runtimes":[],"precision":[],"largestBatch":1,"largestPacketBytes":1,"windowBytes":1,
+            {"name":"p","hardware":"h","architecture":"x64","memoryBytes":1,"storageBytes":1,"threads":1,
+              "runtimes":[],"precision":[],"largestBatch":1,"largestPacketBytes":1,"windowBytes":1,
              "keepAliveSeconds":1,"sessionExpirySeconds":1,"isMetered":false,"power":"mains","temperatureLimitCelsius":80}
             """;
         var profile = JsonSerializer.Deserialize(smallest, ProfileJson.Default.FirmwareProfile);

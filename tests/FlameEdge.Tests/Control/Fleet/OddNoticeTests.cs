@@ -13,7 +13,9 @@ namespace FlameEdge.Tests.Control.Fleet;
 public class OddNoticeTests
 {
     private const string Task =
-        """{"epoch":1,"controller":"controller","revision":9,"jobs":[{"job":"study","generation":"0123456789ab","document":"HASH","desired":"run","leaseSeconds":15,"workers":{"trainer_0":1},"leased":["trainer_0"],"checkpoints":{"trainer_0":"HASH"}}],"isDraining":false}""";
+        """{"epoch":1,"controller":"controller","revision":9"""
+        + ""","jobs":[{"job":"study","generation":"0123456789ab","document":"HASH","desired":"run","leaseSeconds":15"""
+        + ""","workers":{"trainer_0":1},"leased":["trainer_0"],"checkpoints":{"trainer_0":"HASH"}}],"isDraining":false}""";
 
     /// <summary>A kind of notice that controllers read, and a sound one.</summary>
     public static TheoryData<BulletinKind, string> OfFleet =>
@@ -21,12 +23,19 @@ public class OddNoticeTests
         {
             {
                 BulletinKind.Birth,
-                """{"agent":"a","incarnation":2,"version":"v","hardware":{"architecture":"x64","cores":4,"memoryBytes":1000000000,"freeStorageBytes":1000000000},"limits":{"workers":9,"trainingWindows":["22:00-06:00"]},"runtimes":{"onnx":"1"},"programs":["trainer","aggregator"],"datasets":[{"name":"d-0","rows":10,"labels":{"site":"north"}}],"datasetCount":1,"labels":{"site":"north"},"telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}}}"""
+                """{"agent":"a","incarnation":2,"version":"v","hardware":{"architecture":"x64","cores":4,"memoryBytes":1000000000"""
+                    + ""","freeStorageBytes":1000000000},"limits":{"workers":9,"trainingWindows":["22:00-06:00"]}"""
+                    + ""","runtimes":{"onnx":"1"},"programs":["trainer","aggregator"]"""
+                    + ""","datasets":[{"name":"d-0","rows":10,"labels":{"site":"north"}}],"datasetCount":1,"labels":{"site":"north"}"""
+                    + ""","telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}}}"""
             },
             { BulletinKind.Birth, """{"controller":"a","epoch":1,"session":"s","version":"v"}""" },
             {
                 BulletinKind.State,
-                """{"agent":"a","incarnation":1,"state":"busy","reason":"why","epoch":1,"revision":1,"work":[{"job":"demo","generation":"0123456789ab","worker":"trainer_0","attempt":1,"phase":"running","reason":"why","round":1}],"workCount":{"running":1},"config":{"hash":"a","refused":[{"key":"a","why":"b"}],"needsRestart":["a"]},"bytesToday":1}"""
+                """{"agent":"a","incarnation":1,"state":"busy","reason":"why","epoch":1,"revision":1"""
+                    + ""","work":[{"job":"demo","generation":"0123456789ab","worker":"trainer_0","attempt":1"""
+                    + ""","phase":"running","reason":"why","round":1}],"workCount":{"running":1}"""
+                    + ""","config":{"hash":"a","refused":[{"key":"a","why":"b"}],"needsRestart":["a"]},"bytesToday":1}"""
             },
             { BulletinKind.Alive, """{"session":"s","connection":1,"state":"online","run":"r"}""" },
             { BulletinKind.Task, Task },
@@ -38,12 +47,17 @@ public class OddNoticeTests
         {
             {
                 BulletinKind.State,
-                """{"job":"demo","generation":"0123456789ab","state":"running","round":1,"rounds":5,"accuracy":0.5,"evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1},{"name":"b","rows":2,"predicted":2,"right":1}],"counts":[[1,1],[1,1]]},"workers":{"running":1},"controller":"controller","epoch":1,"request":"r","refusal":"no"}"""
+                """{"job":"demo","generation":"0123456789ab","state":"running","round":1,"rounds":5,"accuracy":0.5"""
+                    + ""","evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1},"""
+                    + """{"name":"b","rows":2,"predicted":2,"right":1}],"counts":[[1,1],[1,1]]}"""
+                    + ""","workers":{"running":1},"controller":"controller","epoch":1,"request":"r","refusal":"no"}"""
             },
             { BulletinKind.Round, """{"state":"running","round":1,"accuracy":0.5,"reason":"why","evaluationRows":4}""" },
             {
                 BulletinKind.Desired,
-                """{"state":"running","text":{"job":"demo","topology":{"roles":[{"name":"trainer","isDataConsumer":true},{"name":"aggregator"}],"channels":[{"name":"param","pair":["trainer","aggregator"]}]},"datasets":[{"name":"d-0"}],"rounds":{"count":5}},"files":{"m.onnx":"HASH"},"request":"r"}"""
+                """{"state":"running","text":{"job":"demo","topology":{"roles":[{"name":"trainer","isDataConsumer":true},"""
+                    + """{"name":"aggregator"}],"channels":[{"name":"param","pair":["trainer","aggregator"]}]}"""
+                    + ""","datasets":[{"name":"d-0"}],"rounds":{"count":5}},"files":{"m.onnx":"HASH"},"request":"r"}"""
             },
         };
 

@@ -122,7 +122,9 @@ public class MonthTests
 
     private static string JobOf(int rounds) =>
         $$"""
-            {"job":"rooms","topology":{"roles":[{"name":"trainer","program":"hourly-trainer","isDataConsumer":true},{"name":"aggregator"}],"channels":[{"name":"param","pair":["trainer","aggregator"]}]},
-            "datasets":[{"name":"rooms","onBoard":"room"}],"model":{"kind":"softmax","input":[2],"classes":2},"rounds":{"count":{{rounds}},"deadline":"3h" },"fleet":{"lease":"2m"} }
+            {"job":"rooms","topology":{"roles":[{"name":"trainer","program":"hourly-trainer","isDataConsumer":true},
+            {"name":"aggregator"}],"channels":[{"name":"param","pair":["trainer","aggregator"]}]},
+            "datasets":[{"name":"rooms","onBoard":"room"}],"model":{"kind":"softmax","input":[2],"classes":2},
+              "rounds":{"count":{{rounds}},"deadline":"3h" },"fleet":{"lease":"2m"} }
             """;
 }

@@ -8,9 +8,11 @@ public sealed class NumberJobTests : IDisposable
     private const string Given = """{ "column": "power", "unit": "kW", "mean": 440, "deviation": 100 }""";
     private const string Coordinated = """
         {
-          "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall", "replica": 2 }, { "name": "plant" }, { "name": "planner", "program": "coordinator" }],
+          "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall", "replica": 2 },
+            { "name": "plant" }, { "name": "planner", "program": "coordinator" }],
           "channels": [
-            { "name": "machines", "pair": ["trainer", "hall"] }, { "name": "halls", "pair": ["hall", "plant"] }, { "name": "plans-machines", "pair": ["trainer", "planner"] },
+            { "name": "machines", "pair": ["trainer", "hall"] }, { "name": "halls", "pair": ["hall", "plant"] },
+            { "name": "plans-machines", "pair": ["trainer", "planner"] },
             { "name": "plans-halls", "pair": ["hall", "planner"] }, { "name": "plans-plant", "pair": ["plant", "planner"] }
           ]
         }
@@ -67,10 +69,18 @@ public sealed class NumberJobTests : IDisposable
         new()
         {
             """{ "roles": [{ "name": "trainer", "isDataConsumer": true }], "channels": [{ "name": "ring", "pair": ["trainer", "trainer"] }] }""",
-            """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }], "channels": [{ "name": "hall", "pair": ["trainer", "trainer"], "groupBy": { "label": "hall" } }, { "name": "param", "pair": ["trainer", "aggregator"] }] }""",
-            """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall" }, { "name": "plant" }], "channels": [{ "name": "machines", "pair": ["trainer", "hall"], "groupBy": { "label": "hall" } }, { "name": "halls", "pair": ["hall", "plant"] }] }""",
-            """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator", "program": "asynchronous-aggregator", "settings": { "buffer": 4 } }], "channels": [{ "name": "param", "pair": ["trainer", "aggregator"] }] }""",
-            """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall", "replica": 2 }, { "name": "plant" }], "channels": [{ "name": "machines", "pair": ["trainer", "hall"] }, { "name": "halls", "pair": ["hall", "plant"] }] }""",
+            """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }],"""
+                + """ "channels": [{ "name": "hall", "pair": ["trainer", "trainer"], "groupBy": { "label": "hall" } },"""
+                + """ { "name": "param", "pair": ["trainer", "aggregator"] }] }""",
+            """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall" }, { "name": "plant" }],"""
+                + """ "channels": [{ "name": "machines", "pair": ["trainer", "hall"], "groupBy": { "label": "hall" } },"""
+                + """ { "name": "halls", "pair": ["hall", "plant"] }] }""",
+            """{ "roles": [{ "name": "trainer", "isDataConsumer": true },"""
+                + """ { "name": "aggregator", "program": "asynchronous-aggregator", "settings": { "buffer": 4 } }],"""
+                + """ "channels": [{ "name": "param", "pair": ["trainer", "aggregator"] }] }""",
+            """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall", "replica": 2 }, { "name": "plant" }],"""
+                + """ "channels": [{ "name": "machines", "pair": ["trainer", "hall"] },"""
+                + """ { "name": "halls", "pair": ["hall", "plant"] }] }""",
             Coordinated,
         };
 

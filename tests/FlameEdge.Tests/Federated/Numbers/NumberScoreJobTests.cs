@@ -22,7 +22,9 @@ public sealed class NumberScoreJobTests : IDisposable
     [Theory]
     [InlineData(PowerMeters.Flat)]
     [InlineData(
-        """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall" }, { "name": "plant" }], "channels": [{ "name": "machines", "pair": ["trainer", "hall"], "groupBy": { "label": "hall" } }, { "name": "halls", "pair": ["hall", "plant"] }] }"""
+        """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall" }, { "name": "plant" }],"""
+            + """ "channels": [{ "name": "machines", "pair": ["trainer", "hall"], "groupBy": { "label": "hall" } },"""
+            + """ { "name": "halls", "pair": ["hall", "plant"] }] }"""
     )]
     public async Task Devices_that_score_by_themselves_come_to_the_same_errors(string topology)
     {

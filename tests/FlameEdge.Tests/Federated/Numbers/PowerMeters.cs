@@ -18,7 +18,8 @@ internal sealed class PowerMeters(string folder, int devices = 4)
 
     /// <summary>One aggregator; CHANNEL stands for settings of its channel.</summary>
     public const string Flat =
-        """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }], "channels": [{ "name": "param", "pair": ["trainer", "aggregator"]CHANNEL }] }""";
+        """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }],"""
+        + """ "channels": [{ "name": "param", "pair": ["trainer", "aggregator"]CHANNEL }] }""";
 
     private const int Learned = 40;
     private readonly double[][][] _devices = [.. Enumerable.Range(0, devices).Select(RowsOf)];
@@ -65,7 +66,8 @@ internal sealed class PowerMeters(string folder, int devices = 4)
             )}}, "labels": { "hall": [{{string.Join(", ", _devices.Select((_, device) => device < 2 ? "\"a\"" : "\"b\""))}}] } }
                 {{(
                 hasTest
-                    ? $", {{ \"name\": \"test\", {Source(label)}, \"standardize\": {{ \"like\": \"meters\" }}, \"merge\": true, \"rows\": {{ \"first\": {Learned} }} }}"
+                    ? $", {{ \"name\": \"test\", {Source(label)}, \"standardize\": {{ \"like\": \"meters\" }}, "
+                        + $"\"merge\": true, \"rows\": {{ \"first\": {Learned} }} }}"
                     : ""
             )}}
               ],

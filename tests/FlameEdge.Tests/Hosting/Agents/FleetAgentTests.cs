@@ -189,7 +189,8 @@ public sealed class FleetAgentTests : IAsyncLifetime
     [InlineData("not JSON")]
     [InlineData("""{"controller":"edge","epoch":5,"session":"x"}""")]
     [InlineData(
-        """{"agent":"edge","incarnation":1,"session":"x","version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}"""
+        """{"agent":"edge","incarnation":1,"session":"x","version":"x","hardware":{"architecture":"x64","cores":1"""
+            + ""","memoryBytes":1,"freeStorageBytes":1},"limits":{}}"""
     )]
     public async Task A_birth_that_is_overwritten_is_posted_again(string text)
     {
@@ -535,7 +536,9 @@ public sealed class FleetAgentTests : IAsyncLifetime
     [Theory]
     [InlineData("not JSON")]
     [InlineData(
-        """{"epoch":1,"revision":1,"controller":"c","jobs":[{"job":"../x","generation":"0123456789ab","document":"","desired":"run","leaseSeconds":1,"workers":{}}]}"""
+        """{"epoch":1,"revision":1"""
+            + ""","controller":"c","jobs":[{"job":"../x","generation":"0123456789ab","document":"","desired":"run","leaseSeconds":1"""
+            + ""","workers":{}}]}"""
     )]
     [InlineData("""{"epoch":1,"revision":1,"controller":"c/d","jobs":[]}""")]
     public async Task A_text_that_is_no_task_changes_nothing(string text)

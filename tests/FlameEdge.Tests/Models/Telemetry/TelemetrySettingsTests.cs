@@ -35,8 +35,11 @@ public sealed class TelemetrySettingsTests
     {
         var reading = TelemetryReading.Read(
             Encoding.UTF8.GetBytes(
-                $"[ "
-                    + $"{Sound.Replace("512", "\"512\" /* a second */", StringComparison.Ordinal).Replace("[0, 50, 256]", "[0, 50, 256,]", StringComparison.Ordinal)}, ]"
+                "[ "
+                    + Sound
+                        .Replace("512", "\"512\" /* a second */", StringComparison.Ordinal)
+                        .Replace("[0, 50, 256]", "[0, 50, 256,]", StringComparison.Ordinal)
+                    + ", ]"
             )
         );
 
