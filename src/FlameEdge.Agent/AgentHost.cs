@@ -39,7 +39,7 @@ public static class AgentHost
 
     /// <summary>All commands with their options. docs/reference/commands.md is generated from them.</summary>
     internal static RootCommand Verbs(HostParts parts) =>
-        new RootCommand("FlameEdge on a device: takes part in jobs that edge devices learn together.")
+        new RootCommand("FlameEdge on a gateway: takes part in jobs in which gateways learn together.")
         {
             RunVerb.Create(parts),
             ServeVerb.Create(parts),

@@ -74,7 +74,7 @@ public static class FlameEdgeHost
     private static RootCommand Tree(HostParts parts) => Tree(parts, new JobSource(YamlSpecReader.Read, parts.Roles.Kinds));
 
     private static RootCommand Tree(HostParts parts, JobSource jobs) =>
-        new("FlameEdge: edge devices learn together over MQTT, and their data stays on them.")
+        new("FlameEdge: gateways learn together over MQTT, and their data stays on them.")
         {
             RunVerb.Create(parts, new CsvArguments(jobs, parts.Roles.Kinds)),
             CompareVerb.Create(),
@@ -110,7 +110,7 @@ public static class FlameEdgeHost
             IdentityVerbs.Create(),
             new Command("broker", "Test brokers.") { BrokerProbeVerb.Create() },
             new Command("sensor", "Simulate sensors, to try telemetry without hardware.") { SensorSimulateVerb.Create() },
-            new Command("canoe", "Measure what devices gain when they borrow knowledge from each other.")
+            new Command("canoe", "Measure what gateways gain when they borrow knowledge from each other.")
             {
                 CanoeBenchVerb.Create(),
                 CanoeStreamsVerb.Create(),

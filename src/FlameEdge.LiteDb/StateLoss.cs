@@ -102,7 +102,7 @@ internal static class StateLoss
         {
             "telemetry" => "the collected rows",
             "telemetry_intake" => "incomplete windows, last values and Sparkplug's aliases",
-            "live" when hasCopies => "up to a day of what devices have learned without answers, and open questions",
+            "live" when hasCopies => "open questions, and up to a day of what the monitors learned on their own",
             "live" => "the devices with their alarms and pauses, and what is usual for them (also from the answers usual and unusual)",
             MonitorStore.Copies => "the devices that had no file yet",
             MonitorStore.Checks => "what all checks but range have learned, which they learn anew",

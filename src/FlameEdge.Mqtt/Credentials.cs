@@ -148,7 +148,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
             throw new CredentialsException(
                 now > until
                     ? $"the certificate {file} expired on {until:u}; have a new one issued and put it in its place"
-                    : $"the certificate {file} is not valid before {from:u}; check the clock of this device"
+                    : $"the certificate {file} is not valid before {from:u}; check the clock of this gateway"
             );
         }
 

@@ -85,7 +85,7 @@ public sealed class LostStateTests : IDisposable
 
     [Theory]
     [InlineData(null, "Lost: the devices with their alarms and pauses")]
-    [InlineData("{}", "Lost: up to a day of what devices have learned without answers, and open questions.")]
+    [InlineData("{}", "Lost: open questions, and up to a day of what the monitors learned on their own.")]
     [InlineData("{", "; the devices whose file is damaged too")]
     public async Task Devices_are_named_as_lost_only_without_a_whole_file(string? file, string lost)
     {

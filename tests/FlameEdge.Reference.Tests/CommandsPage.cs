@@ -33,7 +33,7 @@ internal static class CommandsPage
     {
         var page = new Markdown("Commands", "the descriptions of commands and options in src");
         page.Paragraph(
-            "`flame-edge` is the tool for people who write jobs and run a fleet. `flame-edge-agent` is the program on a device. "
+            "`flame-edge` is the tool for people who write jobs and run a fleet. `flame-edge-agent` is the program on a gateway. "
                 + "`--help` shows the same texts as this page."
         );
         page.Paragraph(

@@ -18,7 +18,7 @@ internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserv
     public void RoundScored(WorkerId worker, RoundResult round) =>
         Write(
             $"{(plan.Servers.Count > 1 ? $"{worker}: " : string.Empty)}round {round.Round}/{plan.Job.Rounds.Count} scored by its "
-                + $"devices: {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss {Figures.Score(round.Loss)}"
+                + $"gateways: {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss {Figures.Score(round.Loss)}"
         );
 
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)

@@ -18,7 +18,7 @@ internal static class EnrolVerb
             Required = true,
             HelpName = "FILE",
         };
-        var verb = new Command("enrol", "Create this device's key, and print a signing request for 'flame-edge identity approve'.")
+        var verb = new Command("enrol", "Create this gateway's key, and print a signing request for 'flame-edge identity approve'.")
         {
             name,
             keyFile,

@@ -27,7 +27,7 @@ internal sealed class ServeArguments
         (new("--prefix") { Description = "first level of every topic of FlameEdge", HelpName = "NAME" }, "prefix"),
         (new("--state") { Description = "folder where the agent keeps its state", HelpName = "DIR" }, "state"),
         (new("--data") { Description = "folder that jobs may read", HelpName = "DIR" }, "data"),
-        (new("--profile") { Description = "firmware profile: a file, or the name of a device class", HelpName = "NAME" }, "profile"),
+        (new("--profile") { Description = "firmware profile: a file, or the name of a gateway class", HelpName = "NAME" }, "profile"),
     ];
 
     public ServeArguments(Command verb)

@@ -9,7 +9,7 @@ internal static class ServeVerb
 {
     public static Command Create(HostParts parts)
     {
-        var verb = new Command("serve", "Join the fleet at a broker and do the work that its controller gives to this device.");
+        var verb = new Command("serve", "Join the fleet at a broker and do the work that its controller gives to this gateway.");
         var arguments = new ServeArguments(verb);
         verb.SetAction(
             async (parsed, cancellationToken) =>

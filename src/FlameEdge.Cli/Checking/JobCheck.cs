@@ -31,7 +31,8 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
         if (data.Elsewhere is [var first, ..] elsewhere)
         {
             Found.Note(
-                $"not checked: {first}{(elsewhere.Count > 1 ? $" and {elsewhere.Count - 1} more" : string.Empty)}; the devices that learn from it need it"
+                $"not checked: {first}{(elsewhere.Count > 1 ? $" and {elsewhere.Count - 1} more" : string.Empty)}; "
+                    + "the gateways that learn from it need it"
             );
         }
 

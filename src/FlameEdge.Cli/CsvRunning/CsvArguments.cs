@@ -15,7 +15,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
 
     private readonly Option<string?> _label = new("--label")
     {
-        Description = "learn to predict this column of the CSV files, without a job file; each file is one device",
+        Description = "learn to predict this column of the CSV files, without a job file; each file is one gateway",
         HelpName = "COLUMN",
     };
 

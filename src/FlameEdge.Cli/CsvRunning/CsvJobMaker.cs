@@ -84,7 +84,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             ?
             [
                 $"The {job.Paths.Count} files are one dataset, which is much faster. "
-                    + $"For a device each, add --set datasets.{CsvJob.Dataset}.merge=false",
+                    + $"For one gateway per file, add --set datasets.{CsvJob.Dataset}.merge=false",
             ]
             : [];
 

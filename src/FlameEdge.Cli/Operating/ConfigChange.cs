@@ -78,7 +78,7 @@ internal sealed class ConfigChange
 
         if (!key.IsRemote)
         {
-            throw new TopologyException($"{option} '{path}': only the device itself sets this key");
+            throw new TopologyException($"{option} '{path}': only the gateway itself sets this key");
         }
     }
 

@@ -32,7 +32,7 @@ internal static class RemovedItems
 
         foreach (var list in ItemKey.Lists.Where(list => report is null && old?[list] is null && next?[list] is not null))
         {
-            error.WriteLine($"warning: {before.Agent}: '{list}' replaces the device's own list. Its log will name removed items");
+            error.WriteLine($"warning: {before.Agent}: '{list}' replaces the gateway's own list. Its log will name removed items");
         }
     }
 

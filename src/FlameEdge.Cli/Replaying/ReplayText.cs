@@ -96,7 +96,7 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
             var longest = alarms.OrderByDescending(static alarm => alarm.To - alarm.From).Take(MaxSilences);
             output.WriteLine();
             output.WriteLine(
-                $"Gaps and missing values raise {Counted(alarms.Count, "alarm")} of the kind 'silent', which count for no figure"
+                $"Gaps and missing values raise {Counted(alarms.Count, "alarm")} of the kind 'silent', which the figures leave out"
                     + (alarms.Count > MaxSilences ? ". The longest:" : ":")
             );
             WriteTable(["device", "from", "lasted", "why"], longest.OrderBy(static alarm => alarm.From).Select(CellsOf));

@@ -107,7 +107,7 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         {
             throw new TopologyException(
                 $"--remove '{unknown}': {Of(FleetMembers.FileName)} has no such sensor, person or filter. "
-                    + "Retire a device with `flame-edge fleet forget`"
+                    + "Retire a gateway with `flame-edge fleet forget`"
             );
         }
 

@@ -15,7 +15,7 @@ internal static class CanoeStreamsVerb
         var arguments = new StreamArguments();
         var verb = new Command(
             "streams",
-            "Make streams of a workload and store them, for a job's key canoe.stream or for 'canoe bench --streams'."
+            "Write a workload's data streams to files. Use them in a job (canoe.stream) or with 'canoe bench --streams'."
         );
         arguments.AddTo(verb, "out/streams", "folder for DATASET/WORKLOAD-sN.json.gz and DATASET/base-sN.json.gz");
         verb.SetAction(

@@ -22,7 +22,7 @@ internal static class FleetConfigVerb
         var set = SetOption();
         var remove = new Option<string[]>("--remove")
         {
-            Description = "remove a key, so that the device uses its own value again; can be given several times",
+            Description = "remove a key, so that the gateway uses its own value again; can be given several times",
             HelpName = "KEY",
         };
         var replace = new Option<bool>("--replace") { Description = "remove all keys that --set does not name" };

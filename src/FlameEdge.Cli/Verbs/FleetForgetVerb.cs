@@ -17,23 +17,23 @@ internal static class FleetForgetVerb
     public static Command Create()
     {
         var name = new Argument<string>("AGENT") { Description = "name of the agent" };
-        var undo = new Option<bool>("--undo") { Description = "take the device back" };
+        var undo = new Option<bool>("--undo") { Description = "take the gateway back" };
         var folder = new Option<string?>("--folder")
         {
-            Description = "folder of the certificate authority; the command sets the device's certificate aside there and deletes its key",
+            Description = "folder of the certificate authority; the command sets the gateway's certificate aside there and deletes its key",
             HelpName = "DIR",
         };
         var rights = new Option<string?>("--rights")
         {
             Description =
-                "the broker's rights file, written by 'topology acl --out'; the command removes the device from it (needs --broker-type)",
+                "the broker's rights file, written by 'topology acl --out'; the command removes the gateway from it (needs --broker-type)",
             HelpName = "FILE",
         };
         var access = new AccessArguments(
             isProductRequired: false,
-            "only remove the device's rights at the running broker, with the login of this administrator (mosquitto-dynsec, rabbitmq)"
+            "only remove the gateway's rights at the running broker, with the login of this administrator (mosquitto-dynsec, rabbitmq)"
         );
-        var verb = new Command("forget", "Retire a device: it gets no more work, and its messages, rights and certificate are removed.")
+        var verb = new Command("forget", "Retire a gateway: it gets no more work, and its messages, rights and certificate are removed.")
         {
             name,
             undo,
@@ -102,7 +102,7 @@ internal static class FleetForgetVerb
         if (!session.Senders.MayWork(agent) || agent == session.Controller.Value || agent == session.Self.Value)
         {
             throw new TopologyException(
-                $"'{agent}' is a controller or an operator; only devices are retired. Take the name out of the policy file instead"
+                $"'{agent}' is a controller or an operator; only gateways are retired. Take the name out of the policy file instead"
             );
         }
 

@@ -25,7 +25,7 @@ internal static class FleetInitVerb
             HelpName = "URL",
             CustomParser = RunOptionChecks.Broker,
         };
-        var agents = Names("--agents", "names of the devices");
+        var agents = Names("--agents", "names of the gateways");
         var controllers = Names("--controllers", "names of the controllers; by default 'controller'");
         var operators = Names("--operators", "names of the operators, who submit jobs and configure agents; by default 'operator'");
         var days = new Option<double>("--days")

@@ -12,12 +12,12 @@ internal static class FleetReplaceVerb
 {
     public static Command Create()
     {
-        var former = new Argument<string>("OLD") { Description = "the former device, or the former name of the same device" };
+        var former = new Argument<string>("OLD") { Description = "the former gateway, or the former name of the same gateway" };
         var agent = new Argument<string>("NEW")
         {
-            Description = "the device that takes its place; run this command before its agent starts for the first time",
+            Description = "the gateway that takes its place; run this command before its agent starts for the first time",
         };
-        var verb = new Command("replace", "Give the work of a device to another device, and retire the former one.") { former, agent };
+        var verb = new Command("replace", "Give the work of a gateway to another gateway, and retire the former one.") { former, agent };
         var asking = new OperatorArguments(verb, hasFormat: false);
         verb.SetAction(
             async (parsed, cancellationToken) =>
@@ -26,13 +26,13 @@ internal static class FleetReplaceVerb
                 var next = parsed.GetValue(agent)!; // Both arguments are required.
                 if (!SafeName.IsSafe(next) || old == next)
                 {
-                    throw new TopologyException($"'{next}' cannot replace '{old}': give the name of another device");
+                    throw new TopologyException($"'{next}' cannot replace '{old}': give the name of another gateway");
                 }
 
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
                 if (!session.Senders.MayWork(next) || next == session.Controller.Value)
                 {
-                    throw new TopologyException($"'{next}' is a controller or an operator, which cannot do a device's work");
+                    throw new TopologyException($"'{next}' is a controller or an operator, which cannot do a gateway's work");
                 }
 
                 var configs = await ControllerConfigs.RequireAsync(session, cancellationToken);

@@ -10,10 +10,10 @@ internal static class IdentityApproveVerb
 {
     public static Command Create(Option<string> folder, Option<double> days)
     {
-        var name = new Argument<string>("NAME") { Description = "name of the device; the request must have the same" };
+        var name = new Argument<string>("NAME") { Description = "name of the gateway; the request must have the same" };
         var file = new Argument<string>("REQUEST") { Description = "file with the signing request that 'flame-edge-agent enrol' printed" };
         var replace = new Option<bool>("--replace") { Description = "approve it although the name has a valid certificate" };
-        var verb = new Command("approve", "Create a certificate for a signing request. The key stays on the device.")
+        var verb = new Command("approve", "Create a certificate for a signing request. The key stays on the gateway.")
         {
             name,
             file,

@@ -26,7 +26,7 @@ internal static class JobControlVerbs
             Ask("resume", "Continue a paused job.", "running"),
             Ask("stop", "Stop a job for good. Its last checkpoint is kept.", "stopped"),
             Ask("delete", "Stop a job, and delete it with its checkpoint.", "deleted"),
-            Ask("revert", "Return to the previous model of a job on all devices that use it on live data.", "previous"),
+            Ask("revert", "Return to the previous model of a job on all gateways that use it on live data.", "previous"),
         ];
 
     /// <summary>The argument that names a job.</summary>

@@ -32,7 +32,7 @@ internal static class JobJsonVerb
 
             var root = reading.Text
                 ?? throw new TopologyException(
-                    "this is a folder in Flame's format, which a device can read directly: copy the folder to it"
+                    "this is a folder in Flame's format, which a gateway can read directly: copy the folder to it"
                 );
             using var text = new JsonText(parsed.InvocationConfiguration.Output);
             SpecJson.Write(text, root);

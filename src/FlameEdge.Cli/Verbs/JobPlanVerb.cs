@@ -27,7 +27,7 @@ internal static class JobPlanVerb
         var asking = new OperatorArguments(verb, isBrokerRequired: false);
         var profiles = new Option<string?>("--profiles")
         {
-            Description = "plan without a broker: assume one agent for each device class in this folder of firmware profiles",
+            Description = "plan without a broker: assume one agent for each gateway class in this folder of firmware profiles",
             HelpName = "DIR",
         };
         verb.Add(profiles);

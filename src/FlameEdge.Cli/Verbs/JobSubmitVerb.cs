@@ -18,7 +18,7 @@ internal static class JobSubmitVerb
         var job = new JobArguments(verb, jobs);
         var asking = new OperatorArguments(verb);
         var watch = new Option<bool>("--watch") { Description = "show the progress until the job is over" };
-        var withData = new Option<bool>("--with-data") { Description = "also send the data files, to the devices that learn from them" };
+        var withData = new Option<bool>("--with-data") { Description = "also send the data files, to the gateways that learn from them" };
         verb.Add(watch);
         verb.Add(withData);
         verb.SetAction(

@@ -69,7 +69,7 @@ internal static class ModelExportVerb
             throw data is { Faults: [var fault, ..] }
                 ? new DatasetException(fault.Message)
                 : new TopologyException(
-                    $"job '{plan.Job.Name}' does not give the model's shape, and its data is on the devices: "
+                    $"job '{plan.Job.Name}' does not give the model's shape, and its data is on the gateways: "
                         + $"add model.input{(spec.Classes is null ? " and model.classes" : "")}"
                 );
         }

@@ -192,7 +192,7 @@ internal sealed class RabbitMqStore : IAccessStore
             var why = exception is HttpRequestException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden }
                 ? $"it does not accept {_administrator}: use a user with the tag administrator, and its password file"
                 : $"{exception.Message.TrimEnd('.')}; enable the plugin rabbitmq_management and check its address";
-            throw new ChannelException($"RabbitMQ's management at {_options.Broker} gives no rights ({why})", exception)
+            throw new ChannelException($"cannot set rights through RabbitMQ's management at {_options.Broker} ({why})", exception)
             {
                 Fault = ChannelFault.BrokerUnreachable,
             };

@@ -110,7 +110,7 @@ public sealed class PrivateAuthority
         {
             throw new StateException(
                 $"{name} was retired, and its certificate is valid until {until.UtcDateTime:u}: "
-                    + $"use another name until then, or take the device back with 'flame-edge fleet forget {name} --undo --folder DIR'"
+                    + $"use another name until then, or take the gateway back with 'flame-edge fleet forget {name} --undo --folder DIR'"
             );
         }
     }
@@ -177,7 +177,7 @@ public sealed class PrivateAuthority
 
         if (_folder.Find(wanted.Name) is { } present && (present.IsServer || (!isReplacing && present.Expires > _time.GetUtcNow())))
         {
-            var remedy = present.IsServer ? "it is a broker's, so choose another name" : "add --replace if this device takes its place";
+            var remedy = present.IsServer ? "it is a broker's, so choose another name" : "add --replace if this gateway takes its place";
             throw new StateException($"{wanted.Name} has a certificate until {present.Expires.UtcDateTime:u}; {remedy}");
         }
 

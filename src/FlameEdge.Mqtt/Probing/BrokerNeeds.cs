@@ -45,7 +45,7 @@ internal static class BrokerNeeds
 
         if (!found.SpeaksWills)
         {
-            yield return "it sends no last will messages: a device that fails is noticed after half a minute";
+            yield return "it sends no last will messages: a gateway that fails is noticed after half a minute";
         }
     }
 }

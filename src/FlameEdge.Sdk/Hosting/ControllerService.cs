@@ -63,7 +63,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         {
             throw new TopologyException(
                 $"{options.Policy} does not list the controller '{options.Name}'; "
-                    + "add it to 'controllers' there and on the devices, or start it under a listed name"
+                    + "add it to 'controllers' there and on the gateways, or start it under a listed name"
             );
         }
 

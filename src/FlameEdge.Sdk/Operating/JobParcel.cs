@@ -114,7 +114,7 @@ internal sealed record JobParcel(
             {
                 throw new DatasetException(
                     $"{source} {(File.Exists(source) ? $"has more than {LargestFile >> 20} MB" : "does not exist")}; "
-                        + "correct the path in the job, or copy it to the devices and declare it there"
+                        + "correct the path in the job, or copy it to the gateways and declare it there"
                 );
             }
 

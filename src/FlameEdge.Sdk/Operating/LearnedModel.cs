@@ -45,7 +45,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         {
             // The controller reads paths as if they started at the root.
             var hash = document.Files.GetValueOrDefault(Path.GetRelativePath("/", path))
-                ?? throw new TopologyException($"the model's file '{path[1..]}' was not sent with the job: it is on the devices");
+                ?? throw new TopologyException($"the model's file '{path[1..]}' was not sent with the job: it is on the gateways");
             DurableFile.Write(file, new ReadOnlySequence<byte>(await fetch(hash)));
             return Of(job, model with { Path = file }, snapshot);
         }
@@ -76,7 +76,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         if ((description?.SampleShape ?? model.Input, description?.Count ?? model.Classes) is not ({ } shape, { } classes))
         {
             throw new TopologyException(
-                "the job does not specify the model's shape, and its data is on the devices: "
+                "the job does not specify the model's shape, and its data is on the gateways: "
                     + $"give model.input{(model.Classes is null ? " and model.classes" : "")}, "
                     + "or use `flame-edge model export` with the job's file and data"
             );

@@ -38,7 +38,7 @@ internal static class JobWords
         {
             JobPhase.Submitted => "The controller has taken the job",
             JobPhase.Waiting => "The job waits",
-            JobPhase.Deploying => "The job is being started on its devices",
+            JobPhase.Deploying => "The job is being started on its gateways",
             JobPhase.Running => "All workers run",
             JobPhase.Paused => "The job is paused",
             JobPhase.Stopping => "The job is being stopped",

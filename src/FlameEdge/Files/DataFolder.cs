@@ -80,8 +80,8 @@ internal sealed class DataFolder
 
     private static RefusedFileException Outside() =>
         new(
-            "it is outside the device's data folder, or a link leads out of it; "
-                + "copy the file into the folder, or declare the dataset in the device's own configuration"
+            "it is outside the gateway's data folder, or a link leads out of it; "
+                + "copy the file into the folder, or declare the dataset in the gateway's own configuration"
         );
 
     private static bool IsBelow(IEnumerable<string> folders, string path) =>

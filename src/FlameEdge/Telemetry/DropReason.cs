@@ -24,7 +24,7 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
         new("too many devices", DropKind.Message, "the dataset is full; raise 'maxDevices', or forget unused devices");
 
     public static DropReason TooSlow { get; } =
-        new("too slow", DropKind.Message, "messages came faster than the agent could read them; send fewer, or use a faster device");
+        new("too slow", DropKind.Message, "messages came faster than the agent could read them; send fewer, or use a faster gateway");
 
     public static DropReason WrongTime { get; } =
         new("wrong time", DropKind.Message, "the reading's time was far from those around it; check the sensor's clock");

@@ -50,7 +50,7 @@ public sealed class ConfigItemTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         await device.StopAsync();
         var away = await ConfigureAsync("monitors=[]", "telemetry=[]");
         Assert.Contains("this removes monitors.saw.", away.Error, StringComparison.Ordinal);
-        Assert.Contains("'telemetry' replaces the device's own list", away.Error, StringComparison.Ordinal);
+        Assert.Contains("'telemetry' replaces the gateway's own list", away.Error, StringComparison.Ordinal);
     }
 
     private Task<Outcome> ConfigureAsync(params string[] keys) =>

@@ -37,7 +37,7 @@ public sealed class DemoTests : IDisposable
         var error = await Assert.ThrowsAsync<JobFailedException>(() => PlayAsync(patience: TimeSpan.Zero));
 
         Assert.True(error.IsTimeout);
-        Assert.Contains("waited in vain for the gateways", error.Message, StringComparison.Ordinal);
+        Assert.Contains("while waiting for the gateways", error.Message, StringComparison.Ordinal);
     }
 
     private Task PlayAsync(TimeSpan patience)

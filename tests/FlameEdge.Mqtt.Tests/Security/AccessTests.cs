@@ -306,8 +306,8 @@ public sealed class RabbitMqAccessTests(SharedRabbitMq rabbit) : AccessContract
         var failure = await Assert.ThrowsAsync<ChannelException>(() => rabbit.ApplyAsync(Rules, "guess"));
 
         Assert.Matches(
-            "^RabbitMQ's management at http://127.0.0.1:.* gives no rights \\(it does not accept guest: use a user with the tag "
-                + "administrator, and its password file\\)$",
+            "^cannot set rights through RabbitMQ's management at http://127.0.0.1:.* \\(it does not accept guest: "
+                + "use a user with the tag administrator, and its password file\\)$",
             failure.Message
         );
     }

@@ -119,7 +119,7 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
         var apart = await RunApartAsync(plan);
 
         Assert.All(apart.End!.Rounds, round => Assert.Null(round.Accuracy));
-        Assert.StartsWith("the model has no score, because devices send none", Assert.Single(apart.End.Doubts), StringComparison.Ordinal);
+        Assert.StartsWith("the model has no score, because gateways send none", Assert.Single(apart.End.Doubts), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -48,7 +48,7 @@ public sealed class DataFolderTests : IDisposable
         Directory.CreateDirectory(_machine["database"]);
         File.WriteAllText(_machine["database", "rows.csv"], Secret);
 
-        Assert.Contains("outside the device's data folder", Refused(Data, name), StringComparison.Ordinal);
+        Assert.Contains("outside the gateway's data folder", Refused(Data, name), StringComparison.Ordinal);
         Assert.NotNull(Data.Refusal(name));
     }
 

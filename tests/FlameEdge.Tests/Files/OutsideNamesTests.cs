@@ -103,7 +103,7 @@ public sealed class OutsideNamesTests : IDisposable
         Assert.Equal(2, Open(DataFolder.Everywhere).Classes.Count);
 
         var refusal = Assert.Throws<DatasetException>(() => Open(Data));
-        Assert.Contains("outside the device's data folder", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("outside the gateway's data folder", refusal.Message, StringComparison.Ordinal);
         Assert.StartsWith(
             $"{_machine["data", "W1-s1.json.gz"]}: a file that this stream names cannot be read",
             refusal.ForOthers,

@@ -118,7 +118,7 @@ public class QuotedContentTests : TemporaryFiles
             );
 
     [Theory]
-    [InlineData("TOP-SECRET,x\n1,2\n", "there is no column 'label'; the log of the device lists the file's columns")]
+    [InlineData("TOP-SECRET,x\n1,2\n", "there is no column 'label'; the log of the gateway lists the file's columns")]
     [InlineData(
         "x,label\nQZJVGT,1\n2,QZJVGT\nQZJVGT,0\n",
         ":2: column 'x': '…' is not a finite number, and neither are 2 of 3 cells; name another column, or add such texts to 'csv.missing'"

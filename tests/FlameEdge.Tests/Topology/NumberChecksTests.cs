@@ -18,12 +18,12 @@ public class NumberChecksTests
     )]
     [InlineData(
         "\"privacy\": { \"kind\": \"server\", \"clip\": 1, \"noise\": 1 }",
-        "predict: number: dataset 'meter-0' and 3 more: privacy keeps the devices' sums secret: give 'mean' and 'deviation' of "
+        "predict: number: dataset 'meter-0' and 3 more: privacy keeps the gateways' sums secret: give 'mean' and 'deviation' of "
             + "the label 'power', or name a dataset as 'evaluation'"
     )]
     [InlineData(
         "\"secureAggregation\": {}",
-        "predict: number: dataset 'meter-0' and 3 more: secureAggregation keeps the devices' sums secret: give 'mean' and "
+        "predict: number: dataset 'meter-0' and 3 more: secureAggregation keeps the gateways' sums secret: give 'mean' and "
             + "'deviation' of the label 'power', or name a dataset as 'evaluation'"
     )]
     public void It_is_refused_once_with_the_remedy(string settings, string problem) =>

@@ -54,7 +54,7 @@ internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvi
         if (!await Deadline.TryAsync(Patience, time, scenario.PlayAsync, cancellationToken))
         {
             throw new JobFailedException(
-                $"the demo has waited in vain for {scenario.Awaited}, and ends after {Patience.TotalSeconds:0} s; is this computer very busy?"
+                $"the demo timed out after {Patience.TotalSeconds:0} s while waiting for {scenario.Awaited}; is this computer very busy?"
             )
             {
                 IsTimeout = true,

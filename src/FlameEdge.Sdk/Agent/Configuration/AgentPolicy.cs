@@ -66,7 +66,8 @@ internal sealed record AgentPolicy
 
         return policy.Controllers.Concat(policy.Operators ?? []).FirstOrDefault(name => !SafeName.IsSafe(name)) is { } odd
             ? throw new TopologyException(
-                $"{path}: '{odd}' is not the name of a controller or operator; write each name in full. Only the policy of a single device can have patterns."
+                $"{path}: '{odd}' is not the name of a controller or operator; write each name in full. "
+                    + "Only the policy of a single gateway can have patterns."
             )
             : policy;
     }

@@ -87,7 +87,7 @@ internal static class ConfigKeys
             )
         ),
         new("peer.ports", "any free port", "port, or range of ports, for these connections", Ports),
-        new("profile", "none", "firmware profile with the limits of a device class: a file, or the name of a class", (_, node, to) =>
+        new("profile", "none", "firmware profile with the limits of a gateway class: a file, or the name of a class", (_, node, to) =>
             Text(node, value => to.Profile = value)
         ),
         new("state", "/var/lib/flameedge", "folder where the agent keeps its state, its jobs and their results", (_, node, to) =>
@@ -97,24 +97,24 @@ internal static class ConfigKeys
             File(node, value => to.Data = value)
         ),
         new("labels.*", "none", "labels that jobs can ask for, such as labels.site", Label) { IsRemote = true },
-        new("datasets", "none", "datasets on this device, written as in a job file", (_, node, to) => Datasets(node, to))
+        new("datasets", "none", "datasets on this gateway, written as in a job file", (_, node, to) => Datasets(node, to))
         {
             IsRemote = true,
             IsTree = true,
         },
-        new("limits.memoryBytes", "the device's", "memory for the agent with all its workers", (_, node, to) =>
+        new("limits.memoryBytes", "the gateway's", "memory for the agent with all its workers", (_, node, to) =>
             Whole(node, 1 << 20, 1L << 50, value => to.Limits = to.Limits with { MemoryBytes = value })
         )
         {
             IsRemote = true,
         },
-        new("limits.storageBytes", "the device's", "disk space for state and data", (_, node, to) =>
+        new("limits.storageBytes", "the gateway's", "disk space for state and data", (_, node, to) =>
             Whole(node, 1 << 20, 1L << 50, value => to.Limits = to.Limits with { StorageBytes = value })
         )
         {
             IsRemote = true,
         },
-        new("limits.threads", "the device's cores", "processor threads for training", (_, node, to) =>
+        new("limits.threads", "the gateway's cores", "processor threads for training", (_, node, to) =>
             Whole(node, 1, 1024, value => to.Limits = to.Limits with { Threads = (int)value })
         )
         {
@@ -159,19 +159,22 @@ internal static class ConfigKeys
         {
             IsRemote = true,
         },
-        new("limits.power", "none", "power supply of the device", (_, node, to) =>
+        new("limits.power", "none", "power supply of the gateway", (_, node, to) =>
             Word(node, ["mains", "battery", "solar"], value => to.Limits = to.Limits with { Power = value })
         )
         {
             IsRemote = true,
         },
-        new("limits.leastBatteryPercent", "none", "charge below which training waits while the device runs on its battery", (_, node, to) =>
-            Whole(node, 1, 100, value => to.Limits = to.Limits with { LeastBatteryPercent = (int)value })
+        new(
+            "limits.leastBatteryPercent",
+            "none",
+            "charge below which training waits while the gateway runs on its battery",
+            (_, node, to) => Whole(node, 1, 100, value => to.Limits = to.Limits with { LeastBatteryPercent = (int)value })
         )
         {
             IsRemote = true,
         },
-        new("limits.trainingWindows", "always", "times of day at which training is allowed, by the device's clock", (_, node, to) =>
+        new("limits.trainingWindows", "always", "times of day at which training is allowed, by the gateway's clock", (_, node, to) =>
             Windows(node, to)
         )
         {
@@ -226,7 +229,7 @@ internal static class ConfigKeys
         {
             IsRemote = true,
         },
-        new("policy", "none", "policy file of the device's owner, which can only restrict", (_, node, to) =>
+        new("policy", "none", "policy file of the gateway's owner, which can only restrict", (_, node, to) =>
             File(node, value => to.Policy = value)
         ),
     ];

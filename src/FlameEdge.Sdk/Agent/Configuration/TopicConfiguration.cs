@@ -93,8 +93,8 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
     private static string HashOf(ReadOnlyMemory<byte> json) => Convert.ToHexStringLower(SHA256.HashData(json.Span))[..HashDigits];
 
     private static string? RefusalOf(string path, AgentPolicy policy) =>
-        ConfigKeys.Find(path) is not { IsRemote: true } ? "only the device itself sets this"
-        : !AgentPolicy.Allows(policy.ConfigKeys, path) ? "the device's policy does not allow this key to be set through the broker"
+        ConfigKeys.Find(path) is not { IsRemote: true } ? "only the gateway itself sets this"
+        : !AgentPolicy.Allows(policy.ConfigKeys, path) ? "the gateway's policy does not allow this key to be set through the broker"
         : null;
 
     private static IEnumerable<RefusedKey> FilesOutside(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)

@@ -145,7 +145,7 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
         {
             found.Add(
                 new SpecPosition(path),
-                "this is not JSON, and a device reads only JSON; write the job with `flame-edge job json JOB` and give that file"
+                "this is not JSON, and a gateway reads only JSON; write the job with `flame-edge job json JOB` and give that file"
             );
             return null;
         }

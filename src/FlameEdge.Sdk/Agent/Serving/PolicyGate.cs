@@ -12,9 +12,9 @@ internal sealed class PolicyGate(AgentPolicy policy) : IWorkGate
     {
         var program = job.Graph.Roles.First(role => role.Name == worker.Role).Program;
         return !AgentPolicy.Allows(policy.Jobs, job.Name.Value)
-                ? new WorkHold($"the device's policy does not allow the job '{job.Name}'", IsForGood: true)
+                ? new WorkHold($"the gateway's policy does not allow the job '{job.Name}'", IsForGood: true)
             : !AgentPolicy.Allows(policy.Programs, program)
-                ? new WorkHold($"the device's policy does not allow the program '{program}'", IsForGood: true)
+                ? new WorkHold($"the gateway's policy does not allow the program '{program}'", IsForGood: true)
             : null;
     }
 }

@@ -64,7 +64,7 @@ function logOf({ log, isMetered }) {
   const lineOf = ({ time, text, isProblem }) =>
     element("li", isProblem ? { class: "problem" } : {}, element("time", { datetime: time }, clock(time)), element("span", {}, text));
   const why = isMetered ? "Its line is metered, so it sends only the lines of jobs." : "The agent has reported no lines.";
-  return log.length > 0 ? element("ol", {}, ...log.map(lineOf)) : note(`${why} Its whole log is on the device.`);
+  return log.length > 0 ? element("ol", {}, ...log.map(lineOf)) : note(`${why} Its whole log is on the gateway.`);
 }
 
 function bytes(number) {

@@ -5,7 +5,7 @@ export const conditions = {
   failed: { word: "failed", shape: "alarm", tone: "alarm" },
   refused: { word: "refused", shape: "alarm", tone: "alarm" },
   lost: { word: "lost", shape: "unknown", tone: "alarm" },
-  unplaced: { word: "without a device", shape: "unknown", tone: "alarm" },
+  unplaced: { word: "without a gateway", shape: "unknown", tone: "alarm" },
   waiting: { word: "waiting", shape: "waiting", tone: "warning" },
   starting: { word: "starting", shape: "running", tone: "active" },
   running: { word: "running", shape: "running", tone: "active" },

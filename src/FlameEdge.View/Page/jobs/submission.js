@@ -15,7 +15,8 @@ export class Submission {
   constructor(ground) {
     this.element = element("section", { class: "submission" },
       element("label", { class: "pick" }, element("strong", {}, "Submit a job file"), this.#input),
-      element("p", { id: "submission-help" }, "Choose a .yaml or .json file, or drop it on this page. The controller checks it and starts the job at once. Data files are not sent: they stay on the devices."),
+      element("p", { id: "submission-help" }, "Choose a .yaml or .json file, or drop it on this page. "
+        + "The controller checks it and starts the job at once. Data files are not sent: they stay on the gateways."),
       this.#report);
     this.#input.addEventListener("change", () => this.#take(this.#input.files));
     ground.addEventListener("dragover", event => {

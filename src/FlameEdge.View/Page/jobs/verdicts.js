@@ -6,7 +6,7 @@ const words = {
   left: "lost during the round",
   absent: "away during the whole round",
   refused: "refused",
-  unheard: "cut off, since the device that collects for them was not counted",
+  unheard: "cut off, since the gateway that collects for them was not counted",
   "not-selected": "not chosen for this round",
   surplus: "not needed, since others were faster",
 };

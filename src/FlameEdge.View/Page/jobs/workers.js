@@ -33,7 +33,7 @@ export class Workers {
     const { workers } = this.#crew;
     const rows = workers.slice(0, mostRows).map(worker =>
       [worker.agent ?? "none", worker.name, Object.values(worker.groups).filter(group => group !== "default").join(", ") || "–", conditions[worker.condition].word, worker.round === null ? "–" : count(worker.round), worker.reason]);
-    redraw(this.#content, table("Workers", ["Device", "Worker", "Group", "State", "Last round", "Why"], rows),
+    redraw(this.#content, table("Workers", ["Gateway", "Worker", "Group", "State", "Last round", "Why"], rows),
       workers.length > mostRows ? element("p", {}, `${count(workers.length - mostRows)} more are not shown. 'flame-edge job show' lists all.`) : "");
   }
 }

@@ -369,7 +369,7 @@ internal sealed class OutgoingTransfers(
         else if (IsSilent(target))
         {
             message.Completion.TrySetException(
-                Failure(target, ChannelFault.TimedOut, "did not accept the message in time; check its device and the broker's limits")
+                Failure(target, ChannelFault.TimedOut, "did not accept the message in time; check its gateway and the broker's limits")
             );
         }
     }

@@ -47,7 +47,7 @@ internal static class WishMessage
         var count = reader.Short();
         if (count != 0 && (count != features || count > MaxFeatures))
         {
-            throw reader.Fault($"it has conditions of {count} features, the rows here have {features}");
+            throw reader.Fault($"its conditions describe {count} features, but this site's rows have {features}");
         }
 
         var means = new sbyte[count];

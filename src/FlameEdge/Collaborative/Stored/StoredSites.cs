@@ -40,7 +40,7 @@ internal static class StoredSites
             // These file names are content of the stream, so the message for other machines leaves them out.
             throw new DatasetException(error.Message, error)
             {
-                ForOthers = $"{stream}: a file that this stream names cannot be read; the log of the device says which and why",
+                ForOthers = $"{stream}: a file that this stream names cannot be read; the log of the gateway says which and why",
             };
         }
     }

@@ -65,7 +65,8 @@ public static class Fitness
 
     private static string? OfModel(long least, long available) =>
         least > available
-            ? $"memory: the model needs at least {Megabytes(least)} (make it smaller, or take a device with more), has {Megabytes(Math.Max(0, available))}"
+            ? $"memory: the model needs at least {Megabytes(least)} (make it smaller, or use a gateway with more), "
+                + $"has {Megabytes(Math.Max(0, available))}"
             : null;
 
     private static string? AtLeast(string what, long? needed, long available, Func<long, string> text) =>

@@ -11,7 +11,7 @@ public static class PatternFilling
     /// <summary>
     /// The job with these datasets, each identified by its name alone. Null if its patterns match none, or the job is invalid with them.
     /// </summary>
-    [Obsolete("Use the overload that takes agents: devices may use the same name for data of their own.")]
+    [Obsolete("Use the overload that takes agents: gateways may use the same name for data of their own.")]
     [EditorBrowsable(EditorBrowsableState.Never)]
     public static JobSpec? Fill(JsonElement text, IReadOnlyList<DatasetOnBoard> onBoard) =>
         JobText.Read(JobText.Fill(text, [.. onBoard.DistinctBy(dataset => dataset.Name).Select(JoinedDataset.Of)]), new());

@@ -6,7 +6,8 @@ namespace FlameEdge.Control.Jobs;
 internal sealed class QuorumCheck
 {
     private const string WaysOut =
-        "The job continues when they are back. If a device does not come back: flame-edge fleet forget or fleet replace, a lower rounds.quorum, or job stop";
+        "The job continues when they are back. If a gateway does not come back: "
+        + "flame-edge fleet forget or fleet replace, a lower rounds.quorum, or job stop";
     private readonly JobSpec _job;
     private readonly ILookup<(string Channel, string Group, RoleName Role), WorkerRecord> _members;
 

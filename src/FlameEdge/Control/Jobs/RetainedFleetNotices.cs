@@ -95,9 +95,9 @@ internal sealed partial class RetainedFleetNotices(IBulletin bulletin, Func<Bull
     [LoggerMessage(LogLevel.Warning, "the retained messages of {Sender} could not be read: {Why}")]
     private partial void LogNotRead(string sender, string why);
 
-    [LoggerMessage(LogLevel.Information, "device {Agent} is retired, its retained messages are deleted")]
+    [LoggerMessage(LogLevel.Information, "gateway {Agent} is retired, its retained messages are deleted")]
     private partial void LogRetired(string agent);
 
-    [LoggerMessage(LogLevel.Warning, "the retained messages of the retired device {Agent} could not be deleted: {Why}")]
+    [LoggerMessage(LogLevel.Warning, "the retained messages of the retired gateway {Agent} could not be deleted: {Why}")]
     private partial void LogNotTakenDown(string agent, string why);
 }

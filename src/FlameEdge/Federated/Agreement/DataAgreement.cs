@@ -172,7 +172,8 @@ internal sealed partial class DataAgreement(
         catch (DatasetException error) when (IsSecret)
         {
             throw new DatasetException(
-                $"{error.Message}. With privacy or secureAggregation devices report no sums of their rows: give mean and deviation, or use standardize: local.",
+                $"{error.Message}. With privacy or secureAggregation, gateways report no sums of their rows: "
+                    + "give mean and deviation, or use standardize: local.",
                 error
             );
         }
@@ -372,7 +373,7 @@ internal sealed partial class DataAgreement(
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Worker}: the aggregator merges no reports on data; {What} numbered by this device's file alone"
+        Message = "{Worker}: the aggregator merges no reports on data; {What} numbered by this gateway's file alone"
     )]
     private static partial void LogAlone(ILogger logger, string worker, string what);
 
@@ -385,7 +386,7 @@ internal sealed partial class DataAgreement(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "{Worker} continues a run that has no common data description; each device uses only its own file"
+        Message = "{Worker} continues a run that has no common data description; each gateway uses only its own file"
     )]
     private static partial void LogOlder(ILogger logger, string worker);
 }

@@ -265,7 +265,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
                         ? "its update was not there when the new model was made"
                         : $"no complete update within {(EndedBy ?? deadline).TotalSeconds:0.###} s"
                 )
-            : _seen.Contains(worker) ? (Verdict.Left, "it left, or its device was lost, before its update was complete")
+            : _seen.Contains(worker) ? (Verdict.Left, "it left, or its gateway was lost, before its update was complete")
             : (Verdict.Absent, Absences.GetValueOrDefault(worker) ?? "it was offline in this round");
         return new()
         {

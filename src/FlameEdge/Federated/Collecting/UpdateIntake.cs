@@ -207,7 +207,12 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
 
         if (round.Groups.HasRings && !round.Groups.Accounts(worker, report, head.Samples))
         {
-            return Refuse(round, worker, $"a group's update needs a report that accounts for its {head.Samples} samples", isHostile: true);
+            return Refuse(
+                round,
+                worker,
+                $"the group's update has {head.Samples} samples, but no report that matches this number",
+                isHostile: true
+            );
         }
 
         return null;

@@ -11,7 +11,7 @@ internal static class ModelDoubts
     // On fewer rows an accuracy of 0.9 is uncertain by more than 0.1, at a confidence of 95 %.
     private const int MinRows = 30;
     private const string OnlyOnDevices =
-        "the model has no score, because devices send none with privacy or secureAggregation: see their logs, or name an 'evaluation'";
+        "the model has no score, because gateways send none with privacy or secureAggregation: see their logs, or name an 'evaluation'";
 
     private const string NoneArrived =
         "the last model has no score, because no held-back row was scored: add rows, or name an 'evaluation'";

@@ -65,7 +65,7 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
         var (verdict, reason) =
             (_refused.GetValueOrDefault(member) ?? place?.Refusal) is { } why ? (Verdict.Refused, why)
             : isOnline ? (Verdict.Late, $"no change from it within {Deadline.TotalSeconds:0.#} s")
-            : _seen.Contains(member) ? (Verdict.Left, "it left, or its device was lost, before the sum was complete")
+            : _seen.Contains(member) ? (Verdict.Left, "it left, or its gateway was lost, before the sum was complete")
             : (Verdict.Absent, "it was offline in this round");
         return new()
         {

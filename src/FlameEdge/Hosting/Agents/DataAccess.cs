@@ -54,7 +54,7 @@ internal sealed class DataAccess(
                     }
                 : IsCollected(id, dataset) ? dataset with { Id = id, Standardize = Pooled(dataset) }
                 : throw new DatasetException(
-                    $"dataset '{id}' is not on this device; declare it under datasets or telemetry in the agent's configuration"
+                    $"dataset '{id}' is not on this gateway; declare it under datasets or telemetry in the agent's configuration"
                 );
         }
 
@@ -81,8 +81,8 @@ internal sealed class DataAccess(
         }
 
         throw new TopologyException(
-            $"the job names {path}, which is outside this device's data folder {_root}; "
-                + "a job reads that folder, the device's declared datasets and files it brings along"
+            $"the job names {path}, which is outside this gateway's data folder {_root}; "
+                + "a job reads that folder, the gateway's declared datasets and files it brings along"
         );
     }
 

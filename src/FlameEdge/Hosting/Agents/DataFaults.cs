@@ -61,14 +61,14 @@ internal sealed partial class DataFaults(DataAccess access, string? model, ILogg
             DatasetException fault => access.Named(fault.ForOthers),
             ModelMismatchException when model is not null && !access.IsBrought(model) => ModelReasonOf(error, model),
             FlameEdgeException => error.Message,
-            _ => $"{error.GetType().Name}; the log of the device has the details",
+            _ => $"{error.GetType().Name}; the log of the gateway has the details",
         };
 
     // A local model file may hold anything, and error messages may quote it. A file that the job brought is not secret.
     private string ModelReasonOf(Exception error, string path) =>
         error.InnerException is FileNotFoundException or DirectoryNotFoundException or RefusedFileException
             ? access.Named(error.Message)
-            : $"the model file '{access.Named(path)}' cannot be used in this job; the log of the device says why";
+            : $"the model file '{access.Named(path)}' cannot be used in this job; the log of the gateway says why";
 
     private string[] Named(IEnumerable<string> texts) => [.. texts.Select(access.Named)];
 

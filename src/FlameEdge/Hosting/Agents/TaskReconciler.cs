@@ -117,7 +117,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         var senders = core.Setup.Senders();
         if (!senders.MayControl(task.Controller))
         {
-            return $"the device's policy does not allow the controller '{task.Controller}'";
+            return $"the gateway's policy does not allow the controller '{task.Controller}'";
         }
 
         if (

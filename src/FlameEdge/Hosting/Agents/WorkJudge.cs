@@ -80,7 +80,7 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
             {
                 if (data.IsAbsent(dataset))
                 {
-                    return new(WorkPhase.Waiting, $"waiting for data: dataset '{dataset.Id}' is not on this device");
+                    return new(WorkPhase.Waiting, $"waiting for data: dataset '{dataset.Id}' is not on this gateway");
                 }
 
                 data.Resolve(dataset);

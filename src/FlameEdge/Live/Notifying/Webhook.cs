@@ -48,7 +48,7 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
             HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError } =>
                 "its name is unknown; check the address and DNS",
             HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } =>
-                "TLS has failed; check its certificate, this device's date, and the package ca-certificates",
+                "TLS has failed; check its certificate, this gateway's date, and the package ca-certificates",
             HttpRequestException { HttpRequestError: HttpRequestError.ProxyTunnelError } => "the proxy refuses the connection",
             HttpRequestException { HttpRequestError: HttpRequestError.InvalidResponse } => "its response is not HTTP; check the port",
             { InnerException: SocketException socket } => $"the connection has failed ({socket.SocketErrorCode})",

@@ -28,7 +28,7 @@ public sealed record DescribedLabel
         Mean is { } mean && Deviation is { } deviation
             ? new(Column, Unit, mean, deviation)
             : throw new DatasetException(
-                $"the devices have no common scale for '{Column}': give 'mean' and 'deviation' of the label, "
+                $"the gateways have no common scale for '{Column}': give 'mean' and 'deviation' of the label, "
                     + $"such as label: {{ column: {Column}, mean: 20, deviation: 5 }}"
             );
 }

@@ -12,7 +12,7 @@ internal static class FaultText
 
     /// <summary>A hint for the columns of a file. Other machines receive it without the column names.</summary>
     public static DataText ColumnHint(string name, IReadOnlyCollection<string> columns) =>
-        DataText.Of(Hint(name, columns), "; the log of the device lists the file's columns");
+        DataText.Of(Hint(name, columns), "; the log of the gateway lists the file's columns");
 
     private static string Listed(IReadOnlyCollection<string> known) =>
         string.Join(", ", known.Take(12).Select(name => $"'{Short(name)}'")) + (known.Count > 12 ? $" and {known.Count - 12} more" : "");

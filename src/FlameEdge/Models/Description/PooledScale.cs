@@ -44,7 +44,7 @@ internal static class PooledScale
         && reports.FirstOrDefault(report => report is { IsScored: false, Standardize: "pooled" }) is { } pooled
         && reports.FirstOrDefault(report => report is { IsScored: false, Standardize: "none" or "local" }) is { } other
             ? $"{pooled.Source} has standardize: pooled, {other.Source} {other.Standardize}: there is no common scale. "
-                + "Write the same for all; next to 'onBoard', the setting applies to every device."
+                + "Write the same for all; next to 'onBoard', the setting applies to every gateway."
             : null;
 
     // The sums are not needed any more, so the description omits them.

@@ -85,7 +85,7 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             throw new DatasetException(
                 $"telemetry '{settings.Name}' has {(settings.LearnsNumbers ? "measured values" : "classes")} as labels, "
                     + $"and the job learns {(settings.LearnsNumbers ? "classes" : "measured values")}; "
-                    + "use the same 'classes' and 'label' in the settings of all devices"
+                    + "use the same 'classes' and 'label' in the settings of all gateways"
             );
         }
 
@@ -103,7 +103,7 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         {
             throw new DatasetException(
                 $"telemetry '{settings.Name}' has the class '{settings.Classes[Array.IndexOf(classes, -1)]}'; "
-                    + $"the job's classes are {string.Join(", ", description.Classes)}. Use the same list in the settings of all devices."
+                    + $"the job's classes are {string.Join(", ", description.Classes)}. Use the same list in the settings of all gateways."
             );
         }
 

@@ -246,7 +246,7 @@ internal sealed class TelemetryIntake
             Lose(
                 DropReason.TooMany,
                 string.Empty,
-                $"more than {_settings.MaximumRate} messages a second have come; raise 'maximumRate' where the device can keep up"
+                $"more than {_settings.MaximumRate} messages a second have come; raise 'maximumRate' where the gateway can keep up"
             );
             return;
         }

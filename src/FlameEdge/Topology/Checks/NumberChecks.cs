@@ -81,7 +81,7 @@ internal static class NumberChecks
                 when (job.Privacy is not null || job.SecureAggregation is not null)
                     && job.Evaluation is null
                     && source.Numbers.FirstOrDefault(label => label.Mean is null) is { } open =>
-                $"{(job.Privacy is null ? "secureAggregation" : "privacy")} keeps the devices' sums secret: "
+                $"{(job.Privacy is null ? "secureAggregation" : "privacy")} keeps the gateways' sums secret: "
                     + $"give 'mean' and 'deviation' of the label '{open.Column}', or name a dataset as 'evaluation'",
             _ => null,
         };

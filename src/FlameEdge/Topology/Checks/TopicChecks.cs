@@ -45,7 +45,7 @@ internal static class TopicChecks
                 graph.Problems.Add(
                     at,
                     $"channel '{channel.Name}': its longest topic has {bytes} bytes, above {TopicLength.Limit}; "
-                        + "shorten the names of the job, channel, group, roles or devices"
+                        + "shorten the names of the job, channel, group, roles or gateways"
                 );
             }
         }

@@ -46,7 +46,7 @@ internal static class TreeChecks
         // The traits exclude fedper, and the checks of live data report a live site.
         if (graph.Job.Personal is { Kind: not PersonalSpec.FedPer })
         {
-            yield return (root["personal"] ?? root, "personal: all devices share the same trees; remove personal");
+            yield return (root["personal"] ?? root, "personal: all gateways share the same trees; remove personal");
         }
 
         var hasSites = root["canoe"] is not null || graph.Roles.Any(role => graph.TagsOf(role).Contains(FunctionTags.Exchange));

@@ -33,7 +33,7 @@ internal static class TreeDefaults
         if ((graph.Job.Root as SpecMapping)?["secureAggregation"] is { } secure && graph.Job.SecureAggregation is not null)
         {
             graph.Problems.Note(
-                $"{secure.Position}: secureAggregation: devices send no sums for the pooled scale of trees, so it needs all files "
+                $"{secure.Position}: secureAggregation: gateways send no sums for the pooled scale of trees, so it needs all files "
                     + "in one place. On a fleet, write standardize: { mean: …, deviation: … } in the datasets"
             );
         }

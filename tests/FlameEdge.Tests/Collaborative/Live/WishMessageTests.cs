@@ -39,14 +39,14 @@ public class WishMessageTests
         }
 
         Assert.Throws<PayloadException>(() => WishMessage.Read([.. bytes, 0], 3));
-        Assert.Contains("conditions of 3 features, the rows here have 4", Refusal(bytes, 4), StringComparison.Ordinal);
+        Assert.Contains("conditions describe 3 features, but this site's rows have 4", Refusal(bytes, 4), StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData(0, 2, "version 2 is unknown")]
     [InlineData(8, 0xBF, "")] // The distance is below 0,
     [InlineData(8, 0x7F, "")] // or endless,
-    [InlineData(9, 0xFF, "conditions of 255 features")]
+    [InlineData(9, 0xFF, "conditions describe 255 features")]
     [InlineData(10, 0xFF, "features")]
     public void A_changed_byte_that_makes_no_sense_is_refused(int place, byte value, string why)
     {

@@ -63,7 +63,7 @@ public sealed class ModelMemoryTests
 
         // 49,084,002 values of 4 bytes, four times.
         Assert.Contains(
-            "aggregator_0: memory: the model needs at least 785.3 MB (make it smaller, or take a device with more), has 600 MB on a, b",
+            "aggregator_0: memory: the model needs at least 785.3 MB (make it smaller, or use a gateway with more), has 600 MB on a, b",
             fleet.Status().Reason,
             StringComparison.Ordinal
         );
@@ -85,7 +85,7 @@ public sealed class ModelMemoryTests
         fleet.Wish("pair", ScriptedFleet.Job("pair", more: Wide));
         fleet.Review();
         Assert.Equal(
-            "aggregator_0: memory: the model needs at least 785.3 MB (make it smaller, or take a device with more), has 214.7 MB on a, b",
+            "aggregator_0: memory: the model needs at least 785.3 MB (make it smaller, or use a gateway with more), has 214.7 MB on a, b",
             fleet.Status("pair").Reason
         );
     }

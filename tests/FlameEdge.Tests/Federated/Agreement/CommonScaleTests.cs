@@ -173,7 +173,7 @@ public sealed class CommonScaleTests : TemporaryFiles
         var error = await Assert.ThrowsAsync<DatasetException>(() => RunApartAsync(plan, worker => new OwnFile(worker.Dataset)));
 
         Assert.EndsWith(
-            "devices report no sums of their rows: give mean and deviation, or use standardize: local.",
+            "gateways report no sums of their rows: give mean and deviation, or use standardize: local.",
             error.Message,
             StringComparison.Ordinal
         );

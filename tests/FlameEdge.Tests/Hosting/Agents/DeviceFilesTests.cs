@@ -41,7 +41,7 @@ public sealed class DeviceFilesTests : IAsyncLifetime
     )]
     [InlineData(
         """{ "name": "d", "path": "link.csv", "label": "y" }""",
-        "link.csv: it is outside the device's data folder, or a link leads out of it",
+        "link.csv: it is outside the gateway's data folder, or a link leads out of it",
         false
     )]
     [InlineData("\"own\"", "own.csv:2: column 'x': '…' is not a finite number", true)]
@@ -104,12 +104,12 @@ public sealed class DeviceFilesTests : IAsyncLifetime
 
         var log = _bench.Log.CreateLogger("agent");
         Assert.Equal(
-            "the model file 'other.onnx' cannot be used in this job; the log of the device says why",
+            "the model file 'other.onnx' cannot be used in this job; the log of the gateway says why",
             new DataFaults(access, "/var/data/other.onnx", log).ReasonOf(fault)
         );
         Assert.Equal(fault.Message, new DataFaults(access, "/var/jobs/study/files/0a1b2c.onnx", log).ReasonOf(fault));
         Assert.Equal(
-            "KeyNotFoundException; the log of the device has the details",
+            "KeyNotFoundException; the log of the gateway has the details",
             new DataFaults(access, null, log).ReasonOf(new KeyNotFoundException(Secret))
         );
     }

@@ -40,12 +40,14 @@ public sealed class PooledScaleTests : TemporaryFiles
     [InlineData(
         "pooled",
         "none",
-        "a.csv has standardize: pooled, b.csv none: there is no common scale. Write the same for all; next to 'onBoard', the setting applies to every device."
+        "a.csv has standardize: pooled, b.csv none: there is no common scale. "
+            + "Write the same for all; next to 'onBoard', the setting applies to every gateway."
     )]
     [InlineData(
         "local",
         "pooled",
-        "b.csv has standardize: pooled, a.csv local: there is no common scale. Write the same for all; next to 'onBoard', the setting applies to every device."
+        "b.csv has standardize: pooled, a.csv local: there is no common scale. "
+            + "Write the same for all; next to 'onBoard', the setting applies to every gateway."
     )]
     [InlineData("local", "none", null)]
     public void Devices_that_ask_for_a_common_scale_which_others_do_not_are_named(string first, string second, string? expected)

@@ -63,7 +63,7 @@ internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITra
     /// <inheritdoc/>
     /// <exception cref="NotSupportedException">Always: trees grow on the aggregator, from <see cref="Sum"/>.</exception>
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken) =>
-        throw new NotSupportedException("trees grow from the sums of all devices and cannot be trained on one. Use model: { kind: mlp }");
+        throw new NotSupportedException("trees grow from the sums of all gateways and cannot be trained on one. Use model: { kind: mlp }");
 
     /// <summary>Writes the update for the loaded model: the sums of the rows, divided by their number. Without rows it is zero.</summary>
     /// <param name="rows">Standardized rows.</param>
