@@ -122,7 +122,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
             var length = Math.Min(PieceLength, held.Length - start);
             ParameterMath.Delta(held.Slice(start, length), model.Slice(start, length), change.AsSpan(0, length));
             var written = WritePiece(change.AsSpan(0, length), output);
-            RequireFinite(format.AddTo(written, held.Slice(start, length), change));
+            TileDecoder.RequireFinite(format.AddTo(written, held.Slice(start, length), change));
         }
 
         ArrayPool<float>.Shared.Return(change);
@@ -143,7 +143,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         for (var start = 0; start < tiles.Length; start += tiles.TileLength)
         {
             var values = buffer.AsSpan(0, Math.Min(tiles.TileLength, tiles.Length - start));
-            DecodeRange(tiles, start, values, isAdded: false);
+            TileDecoder.DecodeRange(tiles, start, values, isAdded: false);
             hash.AppendData(MemoryMarshal.AsBytes(values));
         }
 
@@ -183,11 +183,11 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         if (indices is not null)
         {
             values.Clear();
-            Scatter(indices, ReadAll(tiles), values, isAdded: false);
+            Scatter(indices, TileDecoder.ReadAll(tiles), values, isAdded: false);
             return;
         }
 
-        DecodeTiles(tiles, values, isAdded: false);
+        TileDecoder.DecodeTiles(tiles, values, isAdded: false);
     }
 
     /// <summary>Adds one set of values to <paramref name="values"/>, each sum rounded once.</summary>
@@ -199,11 +199,11 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         var (indices, tiles) = Open(input, layout);
         if (indices is not null)
         {
-            Scatter(indices, ReadAll(tiles), values, isAdded: true);
+            Scatter(indices, TileDecoder.ReadAll(tiles), values, isAdded: true);
             return;
         }
 
-        DecodeTiles(tiles, values, isAdded: true);
+        TileDecoder.DecodeTiles(tiles, values, isAdded: true);
     }
 
     /// <summary>Adds weight · values to a sum, directly from the payload. It adds all values or none.</summary>
@@ -214,14 +214,14 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         var (indices, tiles) = Open(input, layout);
         if (indices is not null)
         {
-            return sum.Add(weight, indices, ReadAll(tiles));
+            return sum.Add(weight, indices, TileDecoder.ReadAll(tiles));
         }
 
         var refusal = sum.Add(weight, tiles);
         if (refusal == SumRefusal.ValueOutOfRange)
         {
             // Throws for values that are not finite, which separates divergence from values that are only too large.
-            ReadAll(tiles);
+            TileDecoder.ReadAll(tiles);
         }
 
         return refusal;
@@ -378,72 +378,6 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         }
     }
 
-    private static void DecodeTiles(EncodedTiles tiles, Span<float> values, bool isAdded)
-    {
-        PayloadException? fault = null;
-        unsafe
-        {
-            fixed (float* target = values)
-            {
-                var to = (nint)target;
-                Ranges.Run(
-                    tiles.Length,
-                    (_, start, count) =>
-                    {
-                        try
-                        {
-                            DecodeRange(tiles, start, new((float*)to + start, count), isAdded);
-                        }
-                        catch (PayloadException error)
-                        {
-                            fault = error;
-                        }
-                    },
-                    Ranges.Length / tiles.TileLength * tiles.TileLength
-                );
-            }
-        }
-
-        if (fault is not null)
-        {
-            throw fault;
-        }
-    }
-
-    private static void DecodeRange(EncodedTiles tiles, int start, Span<float> values, bool isAdded)
-    {
-        var buffer = isAdded ? ArrayPool<float>.Shared.Rent(tiles.TileLength) : [];
-        for (var at = 0; at < values.Length; at += tiles.TileLength)
-        {
-            var target = values.Slice(at, Math.Min(tiles.TileLength, values.Length - at));
-            if (isAdded)
-            {
-                RequireFinite(tiles.AddTo(start + at, target, buffer));
-                continue;
-            }
-
-            var read = tiles.Read(start + at, target);
-            if (read != target)
-            {
-                read.CopyTo(target);
-            }
-
-            RequireFinite(ParameterMath.LargestMagnitude(target));
-        }
-
-        if (isAdded)
-        {
-            ArrayPool<float>.Shared.Return(buffer);
-        }
-    }
-
-    private static float[] ReadAll(EncodedTiles tiles)
-    {
-        var values = new float[tiles.Length];
-        DecodeTiles(tiles, values, isAdded: false);
-        return values;
-    }
-
     private static void Scatter(int[] indices, float[] sent, Span<float> values, bool isAdded)
     {
         for (var i = 0; i < indices.Length; i++)
@@ -461,13 +395,5 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         }
 
         return gathered;
-    }
-
-    private static void RequireFinite(float largest)
-    {
-        if (!float.IsFinite(largest))
-        {
-            throw new PayloadException("the payload holds values that are not finite");
-        }
     }
 }
