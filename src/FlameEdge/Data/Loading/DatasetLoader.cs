@@ -1,10 +1,7 @@
 using FlameEdge.Data;
-using FlameEdge.Data.Csv.Times;
 using FlameEdge.Data.Csv.Windows;
 using FlameEdge.Data.Loading;
-using FlameEdge.Data.Vibration;
 using FlameEdge.Diagnostics;
-using FlameEdge.Files;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
@@ -27,20 +24,14 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     // A retry happens only if another worker that reads the same file is stopped.
     private const int MaxAttempts = 16;
 
-    private static readonly string[] s_formats = ["csv", "idx", "vibration"];
-
     private static readonly string[] s_standardizeKinds = ["none", "local", "pooled", "given"];
 
-    private readonly SharedCache _cache = new(cacheBytes);
+    private readonly SourceTables _sources = new(new SharedCache(cacheBytes));
 
-    // Rows that were fetched before this call began. They are held here, because the cache may evict them at any time.
-    private readonly (string Key, RowTable Rows)? _fetched;
-
-    private DatasetLoader(SharedCache cache, string key, RowTable rows)
+    private DatasetLoader(SourceTables sources)
         : this(0)
     {
-        _cache = cache;
-        _fetched = (key, rows);
+        _sources = sources;
     }
 
     /// <summary>Reads a dataset's source and reports what it holds: names and counts, never rows.</summary>
@@ -144,7 +135,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             ? Load(dataset) // Version 6f28c15 did not know 'window' and 'ignore'.
             : Cut(
                 dataset,
-                OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column)
+                _sources.OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column)
             );
 
     /// <summary>Loads a dataset from rows that are already in memory. The dataset's source is ignored.</summary>
@@ -167,9 +158,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         var loader = this;
         if (dataset.Source is { Own: { Create: Func<CancellationToken, Task<Dataset>> } kind } source)
         {
-            var key = KeyOf(kind, source);
-            var rows = _cache.Find<RowTable>(key) ?? await OwnRows.FetchAsync(kind, source, cancellationToken);
-            loader = new(_cache, key, _cache.Get(key, () => rows, BytesOf));
+            loader = new(await _sources.FetchAsync(kind, source, cancellationToken));
         }
 
         // A custom format may never return. Its worker must still be able to stop.
@@ -198,23 +187,10 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         }
     }
 
-    // A cached value counts against this call's budget too, even if another call has read it.
-    private T Cached<T>(string key, string path, Func<T> read, Func<T, long> bytes, string what = "table")
-        where T : class
-    {
-        var value = _cache.Get(key, read, bytes);
-        ReadingBudget.Current.Hold(path, what, bytes(value));
-        return value;
-    }
-
-    private static string KeyOf(OwnKind kind, SourceSpec source) => $"own {kind} {SourceKey.Of(source)}";
-
-    private static long BytesOf(RowTable rows) => rows.Count * ((rows.FeatureCount * 4L) + 8);
-
     private ChosenRows Open(DatasetSpec dataset)
     {
         var source = dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source");
-        return ChosenRows.Of(dataset, Open(source with { HasFormerRules = dataset.HasFormerRules }, SignalCuts.Of(dataset.Part)));
+        return ChosenRows.Of(dataset, _sources.Open(source with { HasFormerRules = dataset.HasFormerRules }, SignalCuts.Of(dataset.Part)));
     }
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
@@ -263,93 +239,6 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
                 labels is null ? table.Measured : table.Measured! with { Labels = [.. labels.Select(static label => label.Scaled)] }
             )?.Of(rows), // A table whose labels are described has their values.
         };
-
-    private RowTable Open(SourceSpec source, SignalCuts cuts)
-    {
-        if (source.Format != "csv")
-        {
-            return OpenReleased(source, cuts.Column);
-        }
-
-        var rows = Data.Csv.CsvRows.Open(
-            Checked(source),
-            cuts.Column,
-            (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec),
-            (timed, table) => Order(timed, table, cuts.Column)
-        );
-        return source.Window is { } window ? WindowTable.Of(Windows(source, window, rows, cuts), source.Scale) : rows;
-    }
-
-    // The parts of a file share its windows. The windows keep the tables in memory, so the cache counts both.
-    private SourceWindows Windows(SourceSpec source, WindowSpec window, Data.Csv.CsvRows rows, SignalCuts cuts)
-    {
-        var readings = string.Join(' ', rows.Tables.Select(static table => table.Reading));
-        var labels = string.Join(' ', source.Numbers);
-        var windows = _cache.Get(
-            $"windows {readings} {cuts} {labels} {SourceKey.Of(source, static path => path)}",
-            () => new SourceWindows(source, window, rows, cuts),
-            made => made.Bytes + ((long)rows.Count * ReadingBudget.RowBytes) + rows.Tables.Sum(static table => table.Bytes)
-        );
-        ReadingBudget.Current.Hold(rows.Name, "windows", windows.Bytes);
-        return windows;
-    }
-
-    // The parts of a file share its sorted rows. The key identifies the table, because the file may have changed since it was read.
-    private TimedFile Order(SourceSpec source, Data.Csv.CsvTable table, string? partColumn)
-    {
-        ReadingBudget.Current.Hold(table.Path, "order", (long)table.Count * (sizeof(long) + ReadingBudget.RowBytes));
-        var key = $"order {table.Reading} {partColumn} {SourceKey.Of(source with { Paths = [] })}";
-        return Cached(key, table.Path, () => TimedFile.Of(source, table, partColumn), static file => file.Bytes, "order");
-    }
-
-    private RowTable OpenReleased(SourceSpec source, string? partColumn) =>
-        Checked(source).Format switch
-        {
-            "csv" => Data.Released.CsvRows.Open(source, partColumn, (path, columns) => ReadReleasedCsv(source.Folder, path, columns)),
-            "idx" => IdxRows.Open(source, path => ReadIdx(source.Folder, path)),
-            "vibration" => VibrationRows.Open(source, GenerateSite),
-            _ when source.Own is { } own => _fetched is var (key, rows) && key == KeyOf(own, source) ? rows : ReadOwn(own, source),
-            _ => throw new DatasetException(
-                $"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, s_formats)}"
-            ),
-        };
-
-    private static SourceSpec Checked(SourceSpec source) =>
-        double.IsFinite(source.Scale) ? source : throw new DatasetException($"the scale {source.Scale} is not valid; give a finite number");
-
-    private Data.Csv.CsvTable ReadCsv(DataFolder folder, string path, Data.Csv.CsvColumns columns, CsvSpec spec) =>
-        Cached(
-            $"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}",
-            path,
-            () => Data.Csv.CsvTable.Read(folder, path, columns, spec),
-            table => table.Bytes
-        );
-
-    private Data.Released.CsvTable ReadReleasedCsv(DataFolder folder, string path, Data.Released.CsvColumns columns) =>
-        Cached(
-            $"csv {columns.Key} {SourceFile.Stamp(folder, path)}",
-            path,
-            () => Data.Released.CsvTable.Read(folder, path, columns),
-            table => table.Bytes
-        );
-
-    private IdxFile ReadIdx(DataFolder folder, string path) =>
-        Cached($"idx {SourceFile.Stamp(folder, path)}", path, () => IdxFile.Read(folder, path), file => file.Bytes.Length);
-
-    // Parts of one dataset share one reading. A folder is read each time, because a change of a file in it cannot be detected.
-    private RowTable ReadOwn(OwnKind kind, SourceSpec source) =>
-        source.Paths.Append(source.LabelsPath).OfType<string>().All(File.Exists)
-            ? _cache.Get(KeyOf(kind, source), () => OwnRows.Open(kind, source), BytesOf)
-            : OwnRows.Open(kind, source);
-
-    // Cached by site, so that the pooled rows and a site's own rows are generated only once.
-    private VibrationSample[] GenerateSite(VibrationSettings settings, int site) =>
-        Cached(
-            $"vibration {settings with { Site = site, Sites = 0 }}",
-            $"vibration of site {site}",
-            () => VibrationGenerator.OfSite(settings, site),
-            samples => samples.Length * 8L * (VibrationFeatures.Count + 4)
-        );
 
     private FeatureStatistics? StatisticsOf(DatasetSpec dataset, RowTable table, int[] rows) =>
         dataset.Standardize.Kind switch
@@ -409,19 +298,19 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         var features = description is null ? "released" : DescriptionText.HashOf(DescriptionText.Write(description with { Rows = 0 }));
         var key = $"pooled {features} {partColumn} {string.Concat(pool.Select(SourceKey.Of))}";
         var cuts = new SignalCuts(partColumn);
-        return _cache.Get(
+        return _sources.Cache.Get(
             key,
             () =>
                 description is null
                     ? Pool(pool, partColumn)
-                    : Pool([.. pool.Select(source => Open(source with { HasFormerRules = isFormer }, cuts).By(description))]),
+                    : Pool([.. pool.Select(source => _sources.Open(source with { HasFormerRules = isFormer }, cuts).By(description))]),
             statistics => 16L * statistics.Mean.Length
         );
     }
 
     private FeatureStatistics Pool(IReadOnlyList<SourceSpec> pool, string? partColumn)
     {
-        var tables = pool.Select(source => OpenReleased(source, partColumn)).ToList();
+        var tables = pool.Select(source => _sources.OpenReleased(source, partColumn)).ToList();
         return tables.Find(other => other.FeatureCount != tables[0].FeatureCount) is { } odd
             ? throw SourceFile.Fault(
                 odd.Name,

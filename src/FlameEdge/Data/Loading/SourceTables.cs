@@ -1,0 +1,129 @@
+using FlameEdge.Data.Csv.Times;
+using FlameEdge.Data.Csv.Windows;
+using FlameEdge.Data.Vibration;
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Data.Loading;
+
+/// <summary>Opens a source of any format as a table of rows. It caches what it reads or generates. Thread-safe.</summary>
+/// <param name="fetched">Rows that were fetched before a call began. They are held here, because the cache may evict them.</param>
+internal sealed class SourceTables(SharedCache cache, (string Key, RowTable Rows)? fetched = null)
+{
+    private static readonly string[] s_formats = ["csv", "idx", "vibration"];
+
+    /// <summary>The cache of the sources. Figures that are computed from them share its memory.</summary>
+    public SharedCache Cache => cache;
+
+    /// <summary>Awaits the rows that a program's code fetches. Returns an instance that holds them and shares this cache.</summary>
+    public async Task<SourceTables> FetchAsync(OwnKind kind, SourceSpec source, CancellationToken cancellationToken)
+    {
+        var key = KeyOf(kind, source);
+        var rows = cache.Find<RowTable>(key) ?? await OwnRows.FetchAsync(kind, source, cancellationToken);
+        return new SourceTables(cache, (key, cache.Get(key, () => rows, BytesOf)));
+    }
+
+    /// <summary>Opens a source, and cuts it into windows if it asks for them.</summary>
+    public RowTable Open(SourceSpec source, SignalCuts cuts)
+    {
+        if (source.Format != "csv")
+        {
+            return OpenReleased(source, cuts.Column);
+        }
+
+        var rows = Data.Csv.CsvRows.Open(
+            Checked(source),
+            cuts.Column,
+            (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec),
+            (timed, table) => Order(timed, table, cuts.Column)
+        );
+        return source.Window is { } window ? WindowTable.Of(Windows(source, window, rows, cuts), source.Scale) : rows;
+    }
+
+    /// <summary>Opens a source by the rules of version 6f28c15. Only CSV files have other rules in <see cref="Open"/>.</summary>
+    public RowTable OpenReleased(SourceSpec source, string? partColumn) =>
+        Checked(source).Format switch
+        {
+            "csv" => Data.Released.CsvRows.Open(source, partColumn, (path, columns) => ReadReleasedCsv(source.Folder, path, columns)),
+            "idx" => IdxRows.Open(source, path => ReadIdx(source.Folder, path)),
+            "vibration" => VibrationRows.Open(source, GenerateSite),
+            _ when source.Own is { } own => fetched is var (key, rows) && key == KeyOf(own, source) ? rows : ReadOwn(own, source),
+            _ => throw new DatasetException(
+                $"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, s_formats)}"
+            ),
+        };
+
+    // The parts of a file share its windows. The windows keep the tables in memory, so the cache counts both.
+    private SourceWindows Windows(SourceSpec source, WindowSpec window, Data.Csv.CsvRows rows, SignalCuts cuts)
+    {
+        var readings = string.Join(' ', rows.Tables.Select(static table => table.Reading));
+        var labels = string.Join(' ', source.Numbers);
+        var windows = cache.Get(
+            $"windows {readings} {cuts} {labels} {SourceKey.Of(source, static path => path)}",
+            () => new SourceWindows(source, window, rows, cuts),
+            made => made.Bytes + ((long)rows.Count * ReadingBudget.RowBytes) + rows.Tables.Sum(static table => table.Bytes)
+        );
+        ReadingBudget.Current.Hold(rows.Name, "windows", windows.Bytes);
+        return windows;
+    }
+
+    // The parts of a file share its sorted rows. The key identifies the table, because the file may have changed since it was read.
+    private TimedFile Order(SourceSpec source, Data.Csv.CsvTable table, string? partColumn)
+    {
+        ReadingBudget.Current.Hold(table.Path, "order", (long)table.Count * (sizeof(long) + ReadingBudget.RowBytes));
+        var key = $"order {table.Reading} {partColumn} {SourceKey.Of(source with { Paths = [] })}";
+        return Cached(key, table.Path, () => TimedFile.Of(source, table, partColumn), static file => file.Bytes, "order");
+    }
+
+    private static SourceSpec Checked(SourceSpec source) =>
+        double.IsFinite(source.Scale) ? source : throw new DatasetException($"the scale {source.Scale} is not valid; give a finite number");
+
+    private Data.Csv.CsvTable ReadCsv(DataFolder folder, string path, Data.Csv.CsvColumns columns, CsvSpec spec) =>
+        Cached(
+            $"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}",
+            path,
+            () => Data.Csv.CsvTable.Read(folder, path, columns, spec),
+            table => table.Bytes
+        );
+
+    private Data.Released.CsvTable ReadReleasedCsv(DataFolder folder, string path, Data.Released.CsvColumns columns) =>
+        Cached(
+            $"csv {columns.Key} {SourceFile.Stamp(folder, path)}",
+            path,
+            () => Data.Released.CsvTable.Read(folder, path, columns),
+            table => table.Bytes
+        );
+
+    private IdxFile ReadIdx(DataFolder folder, string path) =>
+        Cached($"idx {SourceFile.Stamp(folder, path)}", path, () => IdxFile.Read(folder, path), file => file.Bytes.Length);
+
+    // Parts of one dataset share one reading. A folder is read each time, because a change of a file in it cannot be detected.
+    private RowTable ReadOwn(OwnKind kind, SourceSpec source) =>
+        source.Paths.Append(source.LabelsPath).OfType<string>().All(File.Exists)
+            ? cache.Get(KeyOf(kind, source), () => OwnRows.Open(kind, source), BytesOf)
+            : OwnRows.Open(kind, source);
+
+    // Cached by site, so that the pooled rows and a site's own rows are generated only once.
+    private VibrationSample[] GenerateSite(VibrationSettings settings, int site) =>
+        Cached(
+            $"vibration {settings with { Site = site, Sites = 0 }}",
+            $"vibration of site {site}",
+            () => VibrationGenerator.OfSite(settings, site),
+            samples => samples.Length * 8L * (VibrationFeatures.Count + 4)
+        );
+
+    // A cached value counts against this call's budget too, even if another call has read it.
+    private T Cached<T>(string key, string path, Func<T> read, Func<T, long> bytes, string what = "table")
+        where T : class
+    {
+        var value = cache.Get(key, read, bytes);
+        ReadingBudget.Current.Hold(path, what, bytes(value));
+        return value;
+    }
+
+    private static string KeyOf(OwnKind kind, SourceSpec source) => $"own {kind} {SourceKey.Of(source)}";
+
+    private static long BytesOf(RowTable rows) => rows.Count * ((rows.FeatureCount * 4L) + 8);
+}
