@@ -14,7 +14,7 @@ namespace FlameEdge.Channels.Transfer;
 /// Thread-safe. It uses only its port and time provider, so tests need no network or real clock. The caller reports arrivals and
 /// departures. Sends that are awaited one after the other keep their order; concurrent sends may not.
 /// </remarks>
-public sealed partial class Exchange : IAsyncDisposable
+public sealed class Exchange : IAsyncDisposable
 {
     private static readonly TimeSpan s_tickPeriod = TimeSpan.FromMilliseconds(50);
 
@@ -28,15 +28,13 @@ public sealed partial class Exchange : IAsyncDisposable
     private readonly IPacketPort _port;
     private readonly TransferOptions _options;
     private readonly TimeProvider _time;
-    private readonly ILogger _logger;
     private readonly Func<ulong> _nextMessageId;
     private readonly Mailbox _mailbox;
     private readonly OutgoingTransfers _outbox;
     private readonly Inbox _inbox;
     private readonly PacketPump _pump;
     private readonly ITimer _timer;
-    private readonly HashSet<string> _loggedReasons = [];
-    private ChannelDrops _drops;
+    private readonly DropCounter _drops;
     private uint _answerCount;
     private long _sent;
     private long _received;
@@ -65,7 +63,7 @@ public sealed partial class Exchange : IAsyncDisposable
         _options = options;
         _nextMessageId = nextMessageId;
         _time = time;
-        _logger = logger;
+        _drops = new DropCounter(endpoint, _gate, logger);
         _mailbox = new Mailbox(options.MailboxCapacity, OnTaken);
         _outbox = new OutgoingTransfers(endpoint, options, time, Post, Wake);
         _inbox = new Inbox(
@@ -122,7 +120,7 @@ public sealed partial class Exchange : IAsyncDisposable
         {
             lock (_gate)
             {
-                return _drops;
+                return _drops.Counts;
             }
         }
     }
@@ -263,8 +261,7 @@ public sealed partial class Exchange : IAsyncDisposable
                 return;
             }
 
-            FlameEdgeMeter.Drop("unknown sender");
-            CountDrop(drops => drops with { Strangers = drops.Strangers + 1 }, from, $"the plan does not put it on device {agent}");
+            _drops.CountStranger(from, agent);
             return;
         }
 
@@ -284,8 +281,7 @@ public sealed partial class Exchange : IAsyncDisposable
         }
         catch (PayloadException exception)
         {
-            FlameEdgeMeter.Drop("malformed");
-            CountDrop(drops => drops with { Malformed = drops.Malformed + 1 }, from, exception.Message);
+            _drops.CountMalformed(from, exception.Message);
         }
     }
 
@@ -402,15 +398,13 @@ public sealed partial class Exchange : IAsyncDisposable
     {
         if (header.ToIncarnation != 0 && header.ToIncarnation != Endpoint.Incarnation)
         {
-            _drops = _drops with { Stale = _drops.Stale + 1 };
-            FlameEdgeMeter.Drop("stale");
+            _drops.CountStale();
             return false;
         }
 
         if (!_peers.TryGetValue(from, out var peer) || header.Incarnation > peer.Incarnation)
         {
-            _drops = _drops with { Early = _drops.Early + 1 };
-            FlameEdgeMeter.Drop("early");
+            _drops.CountEarly();
             Unseen?.Invoke();
             UnseenRun?.Invoke(from, header.Incarnation);
             return false;
@@ -418,8 +412,7 @@ public sealed partial class Exchange : IAsyncDisposable
 
         if (header.Incarnation < peer.Incarnation)
         {
-            _drops = _drops with { Stale = _drops.Stale + 1 };
-            FlameEdgeMeter.Drop("stale");
+            _drops.CountStale();
             return false;
         }
 
@@ -502,25 +495,4 @@ public sealed partial class Exchange : IAsyncDisposable
             _timer.Change(s_tickPeriod, s_tickPeriod);
         }
     }
-
-    private void CountDrop(Func<ChannelDrops, ChannelDrops> count, WorkerId from, string why)
-    {
-        bool isNews;
-        lock (_gate)
-        {
-            _drops = count(_drops);
-            isNews = _loggedReasons.Count < 64 && _loggedReasons.Add(why);
-        }
-
-        if (isNews)
-        {
-            LogDisbelief(from, Endpoint.Channel, Endpoint.Self, why);
-        }
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{Self} dropped a packet on {Channel} that names {From} as its sender: {Why}. Further packets of this kind are only counted."
-    )]
-    private partial void LogDisbelief(WorkerId from, ChannelName channel, WorkerId self, string why);
 }
