@@ -25,14 +25,12 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private const int MaxOverruns = 3;
     private static readonly TimeSpan s_soon = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan s_diskPatience = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan s_longestBrokerPause = TimeSpan.FromMinutes(5);
     private readonly AgentCore _core;
     private readonly AgentJob _job;
     private readonly WorkJudge _judge;
     private readonly IStateStore _state;
     private readonly ILogger _logger;
-    private (TimeSpan Pause, long EndedAt)? _brokerWait;
+    private readonly WorkerOutages _outages;
     private readonly CancellationTokenSource _stopping = new();
     private readonly Signal _pulse = new();
     private readonly Task _running;
@@ -41,7 +39,6 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private volatile CheckpointHandover? _handover;
     private DataFaults? _faults;
     private int _overruns;
-    private (long First, long Last)? _diskFaults;
 
     public AgentWorker(AgentCore core, AgentJob job, IStateStore state, WorkerId id, int attempt, WorkOrder order)
     {
@@ -53,6 +50,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         Attempt = attempt;
         _judge = new WorkJudge(core, id, () => job.LeaseOf(id));
         _logger = core.Setup.Loggers.CreateLogger<AgentWorker>();
+        _outages = new WorkerOutages(core.Setup.Time);
         _report = new WorkReport
         {
             Job = job.Key.Job.Value,
@@ -208,7 +206,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         catch (StateException exception) when (MayWaitForDisk(plan))
         {
             // The worker's data exist only here, so it waits until the disk has room.
-            if (_diskFaults?.First == _diskFaults?.Last)
+            if (_outages.IsFirstDiskFault)
             {
                 LogWaits(Id.Value, exception.Message);
             }
@@ -227,35 +225,25 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
-    // The pauses double: 1, 2, 4 … 300 s. After a long run, they start at 1 s again.
     private async Task WaitForBrokerAsync(string refusal)
     {
-        var time = _core.Setup.Time;
-        var pause = _brokerWait is var (last, endedAt) && time.GetElapsedTime(endedAt) < s_soon ? last * 2 : s_checkInterval;
-        if (!(pause < s_longestBrokerPause))
-        {
-            pause = s_longestBrokerPause;
-        }
-
-        if (pause == s_checkInterval)
+        var pause = _outages.NextBrokerPause();
+        if (pause == WorkerOutages.FirstBrokerPause)
         {
             LogWaits(Id.Value, refusal);
         }
 
         var changed = _pulse.Next;
         SetReport(WorkPhase.Waiting, refusal);
-        await Signal.AnyAsync(pause, time, _stopping.Token, changed);
-        _brokerWait = (pause, time.GetTimestamp());
+        await Signal.AnyAsync(pause, _core.Setup.Time, _stopping.Token, changed);
+        _outages.NoteBrokerPause(pause);
     }
 
     // A worker without data of its own is moved to another agent when it has failed.
     private bool MayWaitForDisk(JobPlan plan)
     {
-        var now = _core.Setup.Time.GetTimestamp();
-        _diskFaults =
-            _diskFaults is var (first, last) && _core.Setup.Time.GetElapsedTime(last, now) < s_diskPatience ? (first, now) : (now, now);
-        return !_stopping.IsCancellationRequested
-            && (plan.Find(Id)?.Dataset is not null || _core.Setup.Time.GetElapsedTime(_diskFaults.Value.First, now) < s_diskPatience);
+        var isRecent = _outages.NoteDiskFault();
+        return !_stopping.IsCancellationRequested && (plan.Find(Id)?.Dataset is not null || isRecent);
     }
 
     // Stops the run when it may not continue, and passes new placements to it.
