@@ -178,7 +178,7 @@ public abstract class TopAggregator : IRole
             );
         }
 
-        _trainer = await OpenModelAsync(cancellationToken);
+        (_trainer, _evaluation) = await TopModel.OpenAsync(_context, cancellationToken);
         _channel = _context.ChannelOf(FunctionTags.Distribute);
         _scores = HeldScores.For(_context, _channel);
         _inbox = new ChannelInbox(_channel, _context.Time, _scores);
@@ -224,23 +224,9 @@ public abstract class TopAggregator : IRole
         _run = Guid.NewGuid().ToString("n");
 
         // If no stored round had a quorum, the stored model is still the one that the run began with.
-        _model = stored is null ? FirstModel(_trainer) : _step.Resume(stored.Model);
+        _model = stored is null ? TopModel.First(_context, _trainer, _step.Travel) : _step.Resume(stored.Model);
         _modelHash = _model.ContentHash();
         await SaveAsync(null, stored is null ? [] : _checkpoints.Replace(stored.Checkpoint.Round, []), cancellationToken);
-    }
-
-    private ParameterSet FirstModel(ITrainer opened)
-    {
-        var first = new ParameterSet(Server.Travel);
-        var values = first.Values[..opened.Layout.Length];
-        opened.Initialize(_context.Job.Seed);
-        opened.Save(values);
-        if (_context.Start?.CopyTo(_context.Job, opened.Layout, values) is { } why)
-        {
-            _context.Observer.Say(_context.Worker.Id, $"the model of the last run cannot be used, so this run starts from the seed: {why}");
-        }
-
-        return first;
     }
 
     private static bool HasOnlyFailedRounds(List<RoundResult> rounds) =>
@@ -249,24 +235,6 @@ public abstract class TopAggregator : IRole
     // A resumed job that used up its rounds without any quorum starts again, because there is no model to lose. This excludes jobs with
     // privacy, whose spent budget stays spent.
     private bool MustBeginAnew(List<RoundResult> former) => _budget is null && former.Count >= Rounds.Count && HasOnlyFailedRounds(former);
-
-    private async Task<ITrainer> OpenModelAsync(CancellationToken cancellationToken)
-    {
-        var spec = _context.Job.Model
-            ?? throw new TopologyException(
-                $"job '{_context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}"
-            );
-        _evaluation = await EvaluationData.LoadAsync(_context, cancellationToken);
-        var shape = spec.Input ?? _evaluation?.SampleShape ?? _context.Description?.SampleShape;
-        var classes = spec.Classes ?? _evaluation?.ClassCount ?? _context.Description?.Count;
-        return shape is not null && classes is not null
-            ? Features.OpenModel(_context, spec, shape, classes.Value, _context.Training)
-            : throw new TopologyException(
-                $"{_context.Worker.Id} does not know the model's shape: "
-                    + $"{(HeldScores.IsSecret(_context.Job) ? "" : "write holdOut: 20% in a dataset, ")}name an 'evaluation' dataset, "
-                    + $"or give model.input{(spec.Classes is null ? " and model.classes" : "")}"
-            );
-    }
 
     private async Task GatherAsync(CancellationToken cancellationToken)
     {
