@@ -51,7 +51,11 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
     private async Task OpenAsync(CancellationToken cancellationToken)
     {
-        _expectedWorkers = new ExpectedWorkers(() => context.CohortOf(_metadata).Select(worker => worker.Id), context.Time, Patience);
+        // Before sites join the directory they agree on their data, and may wait for an absent site for the whole patience.
+        _expectedWorkers = new ExpectedWorkers(() => context.CohortOf(_metadata).Select(worker => worker.Id), context.Time, Patience)
+        {
+            TimeToStart = Patience,
+        };
         _directory = new HelperDirectory(context.Worker.Role.Value, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, site =>
             _expectedWorkers.IsHere(new WorkerId(site))
         );

@@ -11,6 +11,9 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
     private readonly Dictionary<WorkerId, long> _absent = [];
     private readonly long _start = time.GetTimestamp();
 
+    /// <summary>Extra time for a worker that has never been present.</summary>
+    public TimeSpan TimeToStart { get; init; }
+
     /// <summary>True while a worker is present.</summary>
     public bool IsHere(WorkerId worker) => _here.Contains(worker);
 
@@ -18,12 +21,7 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
     public bool IsComplete => planned().All(_here.Contains);
 
     /// <summary>True if every planned worker has finished, or has been absent for longer than the patience.</summary>
-    public bool IsOver =>
-        planned()
-            .All(worker =>
-                _done.Contains(worker)
-                || (!_here.Contains(worker) && time.GetElapsedTime(_absent.GetValueOrDefault(worker, _start)) > patience)
-            );
+    public bool IsOver => planned().All(worker => _done.Contains(worker) || (!_here.Contains(worker) && AwayFor(worker) > patience));
 
     /// <summary>The planned workers that have not reported the end of their stream.</summary>
     public IEnumerable<WorkerId> Unfinished => planned().Where(worker => !_done.Contains(worker));
@@ -51,4 +49,7 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
             _absent[item.Worker] = time.GetTimestamp();
         }
     }
+
+    private TimeSpan AwayFor(WorkerId worker) =>
+        _absent.TryGetValue(worker, out var since) ? time.GetElapsedTime(since) : time.GetElapsedTime(_start) - TimeToStart;
 }

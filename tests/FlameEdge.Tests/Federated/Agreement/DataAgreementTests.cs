@@ -66,6 +66,29 @@ public class DataAgreementTests
     }
 
     [Fact]
+    public async Task A_directory_stays_for_sites_that_wait_for_an_absent_one()
+    {
+        var text = CanoeJobs.OfCorners("presses", "memory", """ "d-0", "d-1", "d-2" """, """ "batches": 2, """);
+        var plan = Expansion.Expand(JobTexts.Sound(text));
+        var files = Files(["ok", "worn"], ["hot", "ok"]);
+        var hub = new MemoryHub();
+
+        var directory = StartAsync("directory_0", TimeSpan.Zero);
+        var later = TimeSpan.FromSeconds(5);
+        await _clock.RunAsync(Task.WhenAll(directory, StartAsync("site_0", later), StartAsync("site_1", later)));
+
+        var line = Assert.Single((await directory).Lines, static line => line.Contains("ends without", StringComparison.Ordinal));
+        Assert.Contains("ends without site_2", line, StringComparison.Ordinal);
+
+        async Task<RecordingObserver> StartAsync(string name, TimeSpan delay)
+        {
+            await Task.Delay(delay, _clock, TestContext.Current.CancellationToken);
+            var worker = plan.Workers.Single(worker => worker.Id.Value == name);
+            return await Process(plan, hub, files, worker).RunAsync(TestContext.Current.CancellationToken);
+        }
+    }
+
+    [Fact]
     public async Task Classes_that_a_job_of_sites_names_number_texts_in_their_order()
     {
         var job = JobTexts.Sound(CanoeJobs.OfCorners("presses", "memory", """ "d-0", "d-1" """, """ "batches": 2, """));
