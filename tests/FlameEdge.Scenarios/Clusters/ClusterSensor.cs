@@ -77,8 +77,12 @@ internal sealed class ClusterSensor : IAsyncDisposable
     /// <summary>Sends the command <c>test</c>, and waits for its alarm.</summary>
     public async Task TestAsync()
     {
-        await _person.CommandAsync(await DeviceAsync(static _ => true), "test");
-        await DeviceAsync(static device => device.Alarm?.Kind == "test");
+        var device = await DeviceAsync(static _ => true);
+
+        // The watch begins before the command, because the alarm is soon over.
+        var alarm = DeviceAsync(static device => device.Alarm?.Kind == "test");
+        await _person.CommandAsync(device, "test");
+        await alarm;
     }
 
     public async ValueTask DisposeAsync()
