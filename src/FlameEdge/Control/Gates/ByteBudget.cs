@@ -72,13 +72,16 @@ public sealed class ByteBudget
             }
 
             now = (_day, _spent);
-            _saved = _spent;
         }
 
         await _state.CommitAsync(
             [new StateChange(Collection, Key, System.Text.Encoding.ASCII.GetBytes($$"""{"day":"{{now.Day}}","bytes":{{now.Spent}}}"""))],
             cancellationToken
         );
+        lock (_gate)
+        {
+            _saved = now.Spent;
+        }
     }
 
     private static string Today(TimeProvider time) => time.GetLocalNow().ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);

@@ -1,6 +1,7 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Gates;
 using FlameEdge.Diagnostics;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Control.Gates;
 
@@ -129,6 +130,21 @@ public sealed class MomentGateTests : GateBench
         Assert.Equal(new WorkHold("bytes a day: the limit of 3 MB is used up; continues tomorrow", IsForGood: false), Judge(gate));
         clock.Advance(TimeSpan.FromHours(3));
         Assert.Null(Judge(gate));
+    }
+
+    [Fact]
+    public async Task A_count_that_could_not_be_saved_is_saved_next_time()
+    {
+        var token = TestContext.Current.CancellationToken;
+        await using var disk = new FullDiskStore { RefusesCommits = true };
+        var budget = await ByteBudget.OpenAsync(disk, clock, () => bytes, token);
+        bytes = 100;
+        await Assert.ThrowsAsync<StateException>(() => budget.SaveAsync(token));
+
+        disk.RefusesCommits = false;
+        await budget.SaveAsync(token);
+
+        Assert.Equal(100, (await ByteBudget.OpenAsync(disk, clock, () => bytes, token)).BytesToday);
     }
 
     [Fact]
