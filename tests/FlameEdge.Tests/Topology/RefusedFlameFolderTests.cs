@@ -171,6 +171,17 @@ public sealed class RefusedFlameFolderTests : IDisposable
         Assert.Equal(6, FlameEdge.Topology.Expansion.Expand(job).Workers.Count);
     }
 
+    [Fact]
+    public void An_optimizer_without_momentum_keeps_its_zeros()
+    {
+        Write("modelSpec.json", """{ "optimizer": { "sort": "fedadam", "kwargs": { "beta_1": 0, "beta_2": 0 } } }""");
+
+        var job = FlameFolder.Read(_folder, [], null, new());
+
+        Assert.NotNull(job);
+        Assert.Equal((0d, 0d), (job.Optimizer.Beta1, job.Optimizer.Beta2));
+    }
+
     [Theory]
     [InlineData("schema.json")]
     [InlineData("job.json")]

@@ -33,8 +33,8 @@ internal sealed class FlameModelSpec
             Kind = Optimizer?.Value ?? OptimizerSpec.Kind,
             Mu = Kwarg(spec, "mu"),
             Alpha = Kwarg(spec, "alpha"),
-            Beta1 = Kwarg(spec, "beta_1"),
-            Beta2 = Kwarg(spec, "beta_2"),
+            Beta1 = Number(spec, "beta_1", "optimizer"),
+            Beta2 = Number(spec, "beta_2", "optimizer"),
             Tau = Kwarg(spec, "tau"),
             Rate = Kwarg(spec, "eta"),
         };
@@ -90,10 +90,13 @@ internal sealed class FlameModelSpec
         };
 
     private static double? Kwarg(Fields spec, string key, string choice = "optimizer") =>
+        Number(spec, key, choice) is { } value and > 0 ? value : null;
+
+    private static double? Number(Fields spec, string key, string choice) =>
         spec.Mapping(choice)?["kwargs"] is SpecMapping kwargs
         && kwargs[key] is SpecScalar scalar
         && Fields.TryNumber(scalar, out var value)
-        && value > 0
+        && value >= 0
             ? value
             : null;
 
