@@ -1,4 +1,4 @@
-# Ten devices learn handwritten digits together, 6000 images each: in the order of the file, or only about two digits each.
+# Ten gateways learn handwritten digits together, 6000 images each: in the order of the file, or only about two digits each.
 job: federated-mnist
 parameters: { data: data, partition: blocks }
 seed: 0
@@ -17,7 +17,7 @@ datasets:
     labelsPath: ${data}/train-labels-idx1-ubyte.gz
     scale: 0.00392156862745098 # 1/255
     partition:
-      kind: ${partition} # blocks: every device sees every digit; shards: two runs of the images sorted by digit
+      kind: ${partition} # blocks: every gateway sees every digit; shards: two runs of the images sorted by digit
       parts: 10
   - name: test
     format: idx

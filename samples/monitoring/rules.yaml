@@ -42,4 +42,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The processor of {{ $labels.flameedge_agent_name }} has {{ $value }} °C
-          description: Cool the device, or set limits.temperatureLimitCelsius in its configuration.
+          description: Cool the gateway, or set limits.temperatureLimitCelsius in its configuration.

@@ -136,8 +136,8 @@ public sealed class ConfigurationTests : IDisposable
     }
 
     [Theory]
-    [InlineData("""{ "name": "other", "labels": { "a": "b" } }""", "name", "only the device itself")]
-    [InlineData("""{ "broker": { "url": "mqtt://evil" }, "labels": { "a": "b" } }""", "broker.url", "only the device itself")]
+    [InlineData("""{ "name": "other", "labels": { "a": "b" } }""", "name", "only the gateway itself")]
+    [InlineData("""{ "broker": { "url": "mqtt://evil" }, "labels": { "a": "b" } }""", "broker.url", "only the gateway itself")]
     [InlineData("""{ "limits": { "threads": 0 }, "labels": { "a": "b" } }""", "limits.threads", "must be a whole number")]
     [InlineData("""{ "logLevel": "debug", "labels": { "a": "b" } }""", "logLevel", "policy")]
     [InlineData("""{ "nonsense": 1, "labels": { "a": "b" } }""", "nonsense", "there is no key")]
@@ -198,7 +198,7 @@ public sealed class ConfigurationTests : IDisposable
         Assert.Equal(1, RowsOf(Assert.Single(allowed.Configuration.Settings.Datasets).Value));
         var refused = Assert.Single(report.Refused);
         Assert.Equal("datasets", refused.Key);
-        Assert.Contains("outside the device's data folder", refused.Why, StringComparison.Ordinal);
+        Assert.Contains("outside the gateway's data folder", refused.Why, StringComparison.Ordinal);
         Assert.Equal("b", configuration.Settings.Labels["a"]);
         Assert.Equal(
             ("own", 2),

@@ -46,7 +46,7 @@ internal static class TopicsPage
         ("revoked", "A model is no longer trusted.", "`source`, `peer`"),
         ("refused", "Messages of a worker were refused: the 1st, 10th, 100th and so on.", "`peer`, `reason`, `count`"),
         ("restored", "The site has started again.", "`classes`"),
-        ("outOfStep", "The site has waited in vain for an answer in `lockstep`.", "`reason`"),
+        ("outOfStep", "The site timed out while waiting for an answer in `lockstep`.", "`reason`"),
         ("warm", "The warm-up is over. Only in `events.jsonl`.", string.Empty),
         (
             "score",

@@ -1,4 +1,4 @@
-# Two aggregators share the devices: a coordinator says, from what rounds took, who works with whom.
+# Two aggregators share the gateways. A coordinator assigns them by the time that their rounds took.
 job: federated-mnist
 parameters: { data: data, partition: blocks }
 seed: 0
@@ -23,7 +23,7 @@ datasets:
     labelsPath: ${data}/train-labels-idx1-ubyte.gz
     scale: 0.00392156862745098 # 1/255
     partition:
-      kind: ${partition} # blocks: every device sees every digit; shards: two runs of the images sorted by digit
+      kind: ${partition} # blocks: every gateway sees every digit; shards: two runs of the images sorted by digit
       parts: 10
   - name: test
     format: idx

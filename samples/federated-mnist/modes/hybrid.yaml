@@ -1,4 +1,4 @@
-# Two groups of five devices sum their changes around a ring each; one device of each speaks with the aggregator.
+# Two groups of five gateways sum their changes around a ring each; one gateway of each sends the sum to the aggregator.
 job: federated-mnist
 parameters: { data: data, partition: blocks }
 seed: 0
@@ -22,7 +22,7 @@ datasets:
     labelsPath: ${data}/train-labels-idx1-ubyte.gz
     scale: 0.00392156862745098 # 1/255
     partition:
-      kind: ${partition} # blocks: every device sees every digit; shards: two runs of the images sorted by digit
+      kind: ${partition} # blocks: every gateway sees every digit; shards: two runs of the images sorted by digit
       parts: 10
   - name: test
     format: idx

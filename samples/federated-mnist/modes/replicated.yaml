@@ -1,4 +1,4 @@
-# Two replicas of an aggregator share the devices, who choose by themselves; when one dies, the other has them all.
+# Two replicas of an aggregator share the gateways, which choose a replica themselves. When one fails, the other takes all.
 job: federated-mnist
 parameters: { data: data, partition: blocks }
 seed: 0
@@ -19,7 +19,7 @@ datasets:
     labelsPath: ${data}/train-labels-idx1-ubyte.gz
     scale: 0.00392156862745098 # 1/255
     partition:
-      kind: ${partition} # blocks: every device sees every digit; shards: two runs of the images sorted by digit
+      kind: ${partition} # blocks: every gateway sees every digit; shards: two runs of the images sorted by digit
       parts: 10
   - name: test
     format: idx

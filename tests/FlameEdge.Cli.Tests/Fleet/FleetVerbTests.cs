@@ -263,7 +263,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 
     [Theory]
     [InlineData("there is no such key (did you mean 'limits.workers'?)", "edge-1", "--set", "limits.worker=2")]
-    [InlineData("only the device itself sets this key", "edge-1", "--set", "name=x")]
+    [InlineData("only the gateway itself sets this key", "edge-1", "--set", "name=x")]
     [InlineData("is not key=value", "edge-1", "--set", "labels.room")]
     [InlineData("must be a whole number from 1 to 1024", "edge-1", "--set", "limits.threads=many")]
     [InlineData("telemetry[0].fields", "edge-1", "--set", """telemetry=[{"name":"a"}]""")]

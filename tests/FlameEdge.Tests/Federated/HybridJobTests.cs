@@ -165,7 +165,7 @@ public class HybridJobTests
     [Fact]
     public Task An_update_counts_only_with_a_report_that_accounts_for_it_by_its_own_group() =>
         LeadersAsync(
-            (1, [(1, 40), (0, 40)], "accounts for its 80 samples"),
+            (1, [(1, 40), (0, 40)], "has 80 samples, but no report"),
             (3, [(1, 40), (3, 40)], "\"counted\""),
             (0, [(0, 40), (2, 40)], "\"counted\"")
         );
@@ -186,7 +186,7 @@ public class HybridJobTests
 
         Assert.Contains("\"counted\"", await AnswerAsync(first, [(0, 40), (2, 40)], lostReports: 1), StringComparison.Ordinal);
         Assert.Contains(
-            "accounts for its 80 samples",
+            "has 80 samples, but no report",
             await AnswerAsync(second, [(1, 40), (3, 40)], lostReports: int.MaxValue),
             StringComparison.Ordinal
         );

@@ -432,8 +432,8 @@ public sealed class FleetAgentTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("""{ "name": "d", "path": "/etc/passwd", "label": "y" }""", WorkPhase.Refused, "outside this device's data folder")]
-    [InlineData("""{ "name": "d", "path": "../secret.csv", "label": "y" }""", WorkPhase.Refused, "outside this device's data folder")]
+    [InlineData("""{ "name": "d", "path": "/etc/passwd", "label": "y" }""", WorkPhase.Refused, "outside this gateway's data folder")]
+    [InlineData("""{ "name": "d", "path": "../secret.csv", "label": "y" }""", WorkPhase.Refused, "outside this gateway's data folder")]
     [InlineData("\"d\"", WorkPhase.Waiting, "waiting for data")]
     public async Task A_job_reads_only_what_the_device_lets_it_read(string dataset, WorkPhase phase, string says)
     {
