@@ -15,8 +15,8 @@ public class PlainWordsTests
           "job": "words", "seed": 7, "backend": "memory", "optimizer": { "kind": "fedavgm", "nesterov": true, "momentum": 0.9 }, "robust": "median",
           "topology": {
             "roles": [ { "name": "t", "isDataConsumer": true, "needs": { "power": "mains" } }, { "name": "a" } ],
-            "channels": [ { "name": "c", "pair": [ "t", "a" ], "backend": "memory",
-              "selector": { "kind": "random", "count": 2 }, "codec": { "up": "top-k 1% + int8" } } ]
+            "channels": [ { "name": "c", "pair": [ "t", "a" ], "backend": "memory", "selector": { "kind": "random", "count": 2 },
+              "codec": { "up": "top-k 1% + int8" } } ]
           },
           "datasets": [ { "name": "d", "path": "x.csv", "partition": { "kind": "iid", "parts": 3 } } ],
           "model": { "kind": "mlp", "hidden": [ 4 ], "activation": "tanh" },
