@@ -314,7 +314,15 @@ internal sealed class MqttConnection : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        _client.Dispose();
+        try
+        {
+            _client.Dispose();
+        }
+        catch (ObjectDisposedException)
+        {
+            // The library's cleanup is not thread-safe, and a failed request may run it at the same time as the reconnect loop.
+        }
+
         await _lost.CancelAsync();
         await _tasks.DisposeAsync();
     }
