@@ -95,14 +95,17 @@ public class TestClock(DateTimeOffset? start = null) : FakeTimeProvider(start ??
             if (dueTime == Timeout.InfiniteTimeSpan)
             {
                 _clock._timers.TryRemove(this, out _);
-            }
-            else
-            {
-                _clock._timers[this] = new(_clock.GetUtcNow() + dueTime, dueTime, period);
-                _clock._timerSet.Release();
+                return _inner.Change(dueTime, period);
             }
 
-            return _inner.Change(dueTime, period);
+            var setting = new Setting(_clock.GetUtcNow() + dueTime, dueTime, period);
+            _clock._timers[this] = setting;
+            _clock._timerSet.Release();
+            var isChanged = _inner.Change(dueTime, period);
+
+            // A test may have advanced the clock meanwhile. The timer is then due later, and a skip to the earlier time would not fire it.
+            _clock._timers.TryUpdate(this, setting with { Due = _clock.GetUtcNow() + dueTime }, setting);
+            return isChanged;
         }
 
         public void Dispose()
