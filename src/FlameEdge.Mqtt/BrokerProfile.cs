@@ -67,7 +67,7 @@ public sealed record BrokerProfile
             );
         }
 
-        throw new StateException($"{file} is no broker profile; write one with 'flame-edge broker probe URL --out {file}'");
+        throw new StateException($"{file} is not a broker profile; write one with 'flame-edge broker probe URL --out {file}'");
     }
 }
 

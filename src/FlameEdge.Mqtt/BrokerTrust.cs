@@ -76,7 +76,7 @@ internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttO
 
         return all.HasFlag(X509ChainStatusFlags.NotTimeValid)
             ? $"its certificate is valid from {certificate.NotBefore.ToUniversalTime():u} to "
-                + $"{certificate.NotAfter.ToUniversalTime():u}, which is not now: have a new one issued, or check the clock of this gateway"
+                + $"{certificate.NotAfter.ToUniversalTime():u} only: have a new one issued, or check the clock of this gateway"
             : $"its certificate ({certificate.Subject}) cannot be used for a server ({all}): have one issued for a server";
     }
 }

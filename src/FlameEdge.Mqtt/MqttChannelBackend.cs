@@ -24,7 +24,7 @@ public sealed class MqttChannelBackend(MqttSession session, bool isDirect = fals
         if (endpoint.Agent != session.Agent)
         {
             throw new ArgumentException(
-                $"worker {endpoint.Self} runs on {endpoint.Agent}, this session is {session.Agent}'s",
+                $"worker {endpoint.Self} runs on {endpoint.Agent}, but this session belongs to {session.Agent}",
                 nameof(endpoint)
             );
         }

@@ -225,7 +225,7 @@ internal sealed class WireAdapter(
     private static bool Require(ArraySegment<byte> body, int bytes) =>
         body.Count >= bytes
             ? true
-            : throw new MqttProtocolViolationException($"the broker sends a message of {body.Count} bytes that ends within its head");
+            : throw new MqttProtocolViolationException($"the broker sends a message of {body.Count} bytes whose header is incomplete");
 
     private void Note(ReadOnlySpan<byte> identifier)
     {

@@ -100,7 +100,7 @@ public sealed class MarkedFileTests : IDisposable
     {
         var error = Assert.Throws<TopologyException>(() => SensorProfile.Read(Save("utf-8", """{ "kind": "sensor", "name": "esp32" }""")));
 
-        Assert.Contains("no firmware profile: it lacks 'hardware', 'telemetry'", error.Message, StringComparison.Ordinal);
+        Assert.Contains("not a firmware profile: it lacks 'hardware', 'telemetry'", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

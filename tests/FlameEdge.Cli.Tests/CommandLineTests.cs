@@ -23,7 +23,7 @@ public class CommandLineTests : Tool
 
         Assert.Equal((ExitCode.BadJob, ""), (exit, output));
         Assert.StartsWith(says, error, StringComparison.Ordinal);
-        Assert.Matches(@"\(\S+( \w+)* --help shows what can be written\)$", Assert.Single(error.TrimEnd().Split('\n')).TrimEnd());
+        Assert.Matches(@"\(\S+( \w+)* --help lists the options\)$", Assert.Single(error.TrimEnd().Split('\n')).TrimEnd());
     }
 
     [Theory]

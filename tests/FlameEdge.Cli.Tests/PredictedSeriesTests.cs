@@ -26,7 +26,7 @@ public class PredictedSeriesTests
         Assert.Equal(own.SelectMany(value => new[] { "null", value, "null" }), all);
         Assert.Equal(ownScore, score);
         Assert.Equal(
-            "long.csv: 80 of 120 rows are of other series and get no prediction. "
+            "long.csv: 80 of 120 rows belong to other series and get no prediction. "
                 + $"The model has learned only from rows whose 'tag' is \"b\".{Environment.NewLine}{ownError}",
             error
         );
@@ -57,7 +57,7 @@ public class PredictedSeriesTests
         var (all, _, error) = await PredictAsync(bench, "b.csv");
 
         Assert.Equal(Steps, all.Count(value => value != "null"));
-        Assert.Contains("b.csv: all rows are of other series, and are predicted all the same.", error, StringComparison.Ordinal);
+        Assert.Contains("b.csv: all rows belong to other series, but they get predictions anyway.", error, StringComparison.Ordinal);
     }
 
     private static string Cells(int step, int series) => $"2026-03-02 08:{step:00},{(1000 * series) + (step * 7 % 11)}";

@@ -84,7 +84,7 @@ public class ValidateTests
         Assert.Equal(ExitCode.Ok, outcome.Code);
         Assert.StartsWith("not checked: ", outcome.Error, StringComparison.Ordinal);
         Assert.Contains(
-            $"{named}; the gateways that learn from it need it",
+            $"{named}; the file must be on the gateways that learn from it",
             Assert.Single(outcome.Error.TrimEnd().Split('\n')),
             StringComparison.Ordinal
         );

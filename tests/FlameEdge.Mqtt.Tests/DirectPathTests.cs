@@ -178,7 +178,7 @@ public sealed class DirectPathTests : IAsyncLifetime
 
         await KnockAsync(aggregator, trainer, SelfSigned("somebody"), "somebody");
 
-        await _log.UntilAsync(line => line.Contains("it is not on a channel of this agent", StringComparison.Ordinal));
+        await _log.UntilAsync(line => line.Contains("it shares no channel with this agent", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -31,9 +31,9 @@ public class ExternalDataTests
         ["an offset that is no number"] = (tensor => Set(tensor, "offset", "0x10"), "its place in"),
         ["another length"] = (tensor => Set(tensor, "length", "4"), "claims [4, 5], 80 bytes"),
         ["a terabyte"] = (Enlarge, "too few for 'tensor'"),
-        ["more than any number"] = (tensor => tensor.Dims.Add([long.MaxValue, long.MaxValue]), "more than any file holds"),
+        ["more than any number"] = (tensor => tensor.Dims.Add([long.MaxValue, long.MaxValue]), "too large for any file"),
         ["a dimension below zero"] = (tensor => tensor.Dims[0] = -4, "has the dimension -4"),
-        ["values in both files"] = (tensor => tensor.DataLocation = TensorProto.Types.DataLocation.Default, "lie in another file"),
+        ["values in both files"] = (tensor => tensor.DataLocation = TensorProto.Types.DataLocation.Default, "are in another file"),
     };
 
     public static TheoryData<string> Faults => [.. s_faults.Keys];

@@ -92,7 +92,7 @@ public class RefusalTests
             writer.Op("Gemm", x, ModelBytes.Weight(writer, 4, 3), writer.Op("Constant", [], Attributes.Of("value", constant)))
         );
 
-        AssertRefused(model, "the values of 'hidden' lie in another file");
+        AssertRefused(model, "the values of 'hidden' are in another file");
     }
 
     [Fact]

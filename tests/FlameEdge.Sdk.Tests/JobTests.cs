@@ -47,7 +47,7 @@ public sealed class JobTests : IDisposable
 
         using var result = await FlameEdgeJob.RunAsync(_folder["job.yaml"], cancellationToken: token);
 
-        Assert.Equal(["the score is of only 20 rows and may be chance: score at least 30"], result.Doubts);
+        Assert.Equal(["the score rests on only 20 rows and may be chance: score at least 30"], result.Doubts);
         Assert.Equal(new FeatureShare("repair", 1), result.Importance[0]);
     }
 

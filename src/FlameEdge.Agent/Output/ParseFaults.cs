@@ -45,7 +45,7 @@ internal static class ParseFaults
             words.Insert(0, command is RootCommand ? RootCommand.ExecutableName : command.Name);
         }
 
-        return $"{string.Join(' ', words)} --help shows what can be written";
+        return $"{string.Join(' ', words)} --help lists the options";
     }
 
     /// <summary>Finds unknown options, including those that the parser took for an argument.</summary>

@@ -41,7 +41,9 @@ internal static class SettingsFile
             return !found.IsEmpty
                 ? throw new TopologyException(found.All[0].ToString())
                 : root as SpecMapping
-                    ?? throw new TopologyException($"{path}: settings are a mapping; write {{ \"broker\": \"mqtts://host:8883\" }}");
+                    ?? throw new TopologyException(
+                        $"{path}: the settings must be a JSON object; write {{ \"broker\": \"mqtts://host:8883\" }}"
+                    );
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

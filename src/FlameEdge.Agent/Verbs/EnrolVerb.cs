@@ -14,7 +14,7 @@ internal static class EnrolVerb
         var name = new Argument<string>("NAME") { Description = "name of the agent" };
         var keyFile = new Option<string>("--key-file")
         {
-            Description = "file for the private key; a key that is there is used",
+            Description = "file for the private key; if the file exists, its key is used",
             Required = true,
             HelpName = "FILE",
         };

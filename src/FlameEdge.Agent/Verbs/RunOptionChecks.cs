@@ -69,7 +69,7 @@ internal static class RunOptionChecks
     {
         if (Text(option) is { } text && int.TryParse(text, out var port) && port is < 0 or > ushort.MaxValue)
         {
-            option.AddError($"--port {text} is no port: write a number up to {ushort.MaxValue}, or 0 for a free one");
+            option.AddError($"--port {text} is not a port: write a number up to {ushort.MaxValue}, or 0 for a free one");
         }
     }
 
@@ -110,7 +110,7 @@ internal static class RunOptionChecks
         var login = text.Contains('@', StringComparison.Ordinal)
             ? "; give the user with --user and a file that holds the password with --password-file"
             : string.Empty;
-        return $"--broker {BrokerAddress.Shown(text)} is no broker address: write {form}{login}";
+        return $"--broker {BrokerAddress.Shown(text)} is not a broker address: write {form}{login}";
     }
 
     private static string? Text(OptionResult option) => option.Tokens is [var token, ..] ? token.Value : null;

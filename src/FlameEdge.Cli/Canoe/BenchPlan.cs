@@ -60,7 +60,7 @@ internal sealed record BenchPlan
             if (!there.Contains(name))
             {
                 throw new TopologyException(
-                    $"there is no dataset '{name}'{(Streams is null ? "" : $" in {Streams}")}: known are {string.Join(", ", there)}"
+                    $"there is no dataset '{name}'{(Streams is null ? "" : $" in {Streams}")}; use one of {string.Join(", ", there)}"
                 );
             }
 

@@ -32,7 +32,7 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
         {
             Found.Note(
                 $"not checked: {first}{(elsewhere.Count > 1 ? $" and {elsewhere.Count - 1} more" : string.Empty)}; "
-                    + "the gateways that learn from it need it"
+                    + "the file must be on the gateways that learn from it"
             );
         }
 

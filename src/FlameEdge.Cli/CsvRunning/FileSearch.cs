@@ -60,7 +60,7 @@ internal static partial class FileSearch
                 Directory.Exists(path)
                     ? $"{path}: this folder contains no {string.Join(", ", s_data)} or such .gz file. "
                         + $"Name the files, or a pattern such as {Path.Combine(path, "*", "*.csv")}"
-                    : $"{path}: this is no CSV file. Name the files with your rows"
+                    : $"{path}: this is not a CSV file. Name the files with your rows"
             );
 
     private static string[] Expand(string word, bool isFirst)

@@ -41,7 +41,7 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
     {
         if (!label.IsNumeric)
         {
-            throw Refusal(label, "holds no numbers, or too few. Leave out --predict number, or name another column");
+            throw Refusal(label, "has too few numbers. Leave out --predict number, or name another column");
         }
 
         if (label.Least == label.Most)

@@ -44,7 +44,7 @@ internal static class CertificateFindings
 
         var now = session.Time.GetUtcNow();
         var members = board.Members.Where(member => names.Contains(member.Name)).ToList();
-        var first = members is [var one, ..] ? $"; the first ends at {one.Life.Until.UtcDateTime:u}, that of {one.Name}" : string.Empty;
+        var first = members is [var one, ..] ? $"; that of {one.Name} expires first, at {one.Life.Until.UtcDateTime:u}" : string.Empty;
         return
         [
             Of(session.Agent.Value, own, now),
@@ -63,7 +63,7 @@ internal static class CertificateFindings
     {
         var end = $"{member.Life.Until.UtcDateTime:u}";
         var text =
-            member.Life.Until < now ? $"ended at {end}; give it a new one with `flame-edge identity rotate {member.Name}`"
+            member.Life.Until < now ? $"expired at {end}; give it a new one with `flame-edge identity rotate {member.Name}`"
             : member.Problem is { } problem ? $"ends at {end}, and is not renewed: {problem}"
             : member.IsAsking ? $"ends at {end}, and its request waits; {Renew}"
             : $"ends at {end}, and it has not asked for a new one; start it before then";

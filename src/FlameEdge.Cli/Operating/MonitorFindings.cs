@@ -23,7 +23,7 @@ internal static class MonitorFindings
         ];
         return blind.Count <= MaxLines
             ? blind
-            : [.. blind[..MaxLines], Bad("monitors", $"{blind.Count - MaxLines} more cannot see some of their devices")];
+            : [.. blind[..MaxLines], Bad("monitors", $"{blind.Count - MaxLines} more monitors cannot see some of their devices")];
     }
 
     private static Finding Bad(string what, string text) => new(false, what, $"{text}; {Remedy}", ExitCode.BadData);

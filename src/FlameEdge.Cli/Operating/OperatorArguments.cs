@@ -29,7 +29,7 @@ internal sealed class OperatorArguments
 
     private readonly Option<string?> _policy = new("--policy")
     {
-        Description = "the fleet's policy file; what a controller posts counts only if the file lists it",
+        Description = "the fleet's policy file; messages of controllers that it does not list are ignored",
         HelpName = "FILE",
     };
     private readonly Option<double> _timeout = new("--timeout")

@@ -47,12 +47,16 @@ internal sealed class ReplayArguments
         "TIME",
         "compare alarms with faults from this time on; by default from the second day"
     );
-    private readonly Option<string?> _slack = One("--slack", "TIME", "for so long after a known fault an alarm is not false, such as 3d");
+    private readonly Option<string?> _slack = One(
+        "--slack",
+        "TIME",
+        "time after a known fault in which an alarm does not count as false, such as 3d"
+    );
     private readonly Option<string?> _scores = One("--scores", "FILE", "a CSV file for the score of each window, where 1 is the limit");
     private readonly Option<string[]> _keep = Several(
         "--keep",
         "DEVICE",
-        "give a stopped agent what was learned of this device; needs --telemetry"
+        "store what is usual for this device in a stopped agent's state; needs --telemetry"
     );
     private readonly Option<string?> _state = One(
         "--state",
@@ -159,13 +163,13 @@ internal sealed class ReplayArguments
     private static TimeSpan SlackOf(string text) =>
         Durations.TryParse(text, out var slack) && slack.TotalDays <= 366
             ? slack
-            : throw new TopologyException($"--slack '{text}' is no time of up to a year; write one like 30m, 8h or 3d");
+            : throw new TopologyException($"--slack '{text}' must be a time of up to a year, such as 30m, 8h or 3d");
 
     private void RequirePartners(ParseResult parsed)
     {
         (Option Given, Option[] Needed, string Why)[] rules =
         [
-            (_keep, [_telemetry], "the agent's fields and window must be those that are learned"),
+            (_keep, [_telemetry], "the replay must use the agent's own fields and window"),
             (_state, [_keep], "only that option writes to an agent's state"),
             (_from, [_faults, _label], "it changes how known faults are scored"),
             (_slack, [_faults, _label], "it changes how known faults are scored"),

@@ -85,7 +85,9 @@ internal sealed class ReplayKeeper : IAsyncDisposable
             var recorded = RecordedAs(name, outcome.Setup);
             if (await new KeptKnowledge(replay, _state).StoreAsync(recorded, _hasDevices ? name : string.Empty, now, cancellationToken))
             {
-                outcome.Setup.Notes.Add($"The agent in {_folder} knew {name} before. What was usual for it and its history are replaced.");
+                outcome.Setup.Notes.Add(
+                    $"The agent in {_folder} already knew {name}. The recording replaces its history and what was usual for it."
+                );
             }
 
             if (outcome.Unusual.Any(alarm => alarm.Device == recorded && alarm.IsOpen))

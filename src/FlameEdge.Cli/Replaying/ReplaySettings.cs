@@ -63,7 +63,7 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
         var value = ItemKey.ValueOf(text, $"--set {path}", problems);
         if (value is null || !problems.IsEmpty)
         {
-            throw new TopologyException($"--set {path}: '{text}' is no valid JSON; write a list like '[\"a\", \"b\"]', with the quotes");
+            throw new TopologyException($"--set {path}: '{text}' is not valid JSON; write a list like '[\"a\", \"b\"]', with the quotes");
         }
 
         if (key.Inner.Count == 0 && value is SpecSequence { Items: [var only] })

@@ -41,7 +41,7 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         if (outcome.Kept.Count > 0)
         {
             output.WriteLine(
-                $"The agent has what was learned of {RecordingRemarks.ListOf(outcome.Kept)}, and raises alarms from its start on."
+                $"The agent has stored what is usual for {RecordingRemarks.ListOf(outcome.Kept)}, and can raise alarms as soon as it starts."
             );
         }
 

@@ -62,7 +62,7 @@ internal sealed class SearchArguments
     public TimeSpan Listening(ParseResult parsed) =>
         Durations.TryParse($"{parsed.GetValue(_listen)}", out var time) && time <= s_longest
             ? time
-            : throw new TopologyException($"--listen '{parsed.GetValue(_listen)}' is no time of up to a day; write one like 30s or 10m");
+            : throw new TopologyException($"--listen '{parsed.GetValue(_listen)}' must be a time of up to a day, such as 30s or 10m");
 
     private static string? ProblemOf(string filter) =>
         filter switch

@@ -23,7 +23,7 @@ internal static class RightsFinding
             false => new(
                 false,
                 What,
-                $"the broker delivers a message on {topic}: it has no rights in force, or this user may write everything. "
+                $"the broker delivers a message on {topic}: it does not check rights, or this user may write everything. "
                     + "Look for an error about the rights file in the broker's log, and write the rights with `flame-edge topology acl`",
                 ExitCode.BrokerUnreachable
             ),

@@ -45,7 +45,7 @@ internal static class ControllerVerb
         });
         var policy = new Option<string?>("--policy")
         {
-            Description = "the fleet's policy file, which lists its controllers and operators; without it, every sender counts",
+            Description = "the fleet's policy file, which lists its controllers and operators; without it, every sender is accepted",
             HelpName = "FILE",
         };
         var authority = new Option<string?>("--authority")
@@ -55,7 +55,7 @@ internal static class ControllerVerb
         };
         var notify = new Option<string?>("--notify-file")
         {
-            Description = "file with the address of a webhook; the controller reports agents there that are lost for five minutes",
+            Description = "file with the address of a webhook; it gets a message when an agent has been lost for five minutes",
             HelpName = "FILE",
         };
         var standby = new Option<bool>("--standby")

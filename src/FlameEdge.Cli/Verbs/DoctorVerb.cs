@@ -153,7 +153,7 @@ internal static class DoctorVerb
                     : new(true, "controller", $"'{session.Controller}' with epoch {controller.Epoch}"),
                 .. StandbyFindings.Of([.. notices.Values]),
                 new(true, "agents", $"{agents.Count} have announced themselves"),
-                new(true, "clocks", "need not be the same: each side measures leases with its own clock"),
+                new(true, "clocks", "may differ, because each program measures leases with its own clock"),
                 .. await CertificateFindings.ReadAsync(session.Session, notices.Values, asking.Timeout(parsed), cancellationToken),
                 .. LostStateFindings.Of(agents.Select(agent => agent.Birth)),
                 .. AlertFindings.Of(agents.Where(agent => agent.IsUp)),

@@ -140,7 +140,7 @@ internal static class FleetForgetVerb
         }
 
         await parsed.InvocationConfiguration.Output.WriteLineAsync(
-            refusals.Count == 0 ? $"the broker gives {agent} no more rights" : $"the broker has not taken the rights of {agent} away"
+            refusals.Count == 0 ? $"the broker has removed the rights of {agent}" : $"the broker has not removed the rights of {agent}"
         );
         return refusals.Count == 0 ? ExitCode.Ok : ExitCode.BrokerUnreachable;
     }
@@ -166,7 +166,7 @@ internal static class FleetForgetVerb
     private static string RetireOrRestoreCertificate(PrivateAuthority authority, string agent, bool isBack) =>
         isBack
             ? authority.TakeBack(agent)
-                ? $"the certificate of {agent} counts again; replace it with 'flame-edge identity rotate {agent}'"
+                ? $"the certificate of {agent} is accepted again; replace it with 'flame-edge identity rotate {agent}'"
                 : $"{agent} has no certificate that was set aside"
             : authority.Retire(agent) is { } until
                 ? $"{agent} gets no new certificate before its old one expires, at {until.UtcDateTime:u}"

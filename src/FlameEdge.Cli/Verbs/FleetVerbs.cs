@@ -85,7 +85,7 @@ internal static class FleetVerbs
                 if (Terminal.IsInteractive(output))
                 {
                     await AnsiConsole
-                        .Live(new Text("waiting for news of the fleet"))
+                        .Live(new Text("waiting for the agents' messages"))
                         .StartAsync(live => FollowAsync(session, (fleet, _) => live.UpdateTarget(Table(fleet)), cancellationToken));
                 }
                 else
@@ -101,7 +101,7 @@ internal static class FleetVerbs
 
     private static Command Drain()
     {
-        var verb = new Command("drain", "Take the work of an agent away, and give it no new work.");
+        var verb = new Command("drain", "Move an agent's work to other agents, and give it no new work.");
         var name = Name();
         var undo = new Option<bool>("--undo") { Description = "give the agent work again" };
         verb.Add(name);

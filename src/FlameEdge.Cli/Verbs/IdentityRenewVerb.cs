@@ -56,7 +56,9 @@ internal static class IdentityRenewVerb
     {
         var members = board.Members;
         var waiting = members.Where(member => member.IsAsking).ToList();
-        await output.WriteLineAsync($"members that report their certificate: {members.Count}; that ask for a new one: {waiting.Count}");
+        await output.WriteLineAsync(
+            $"members that report their certificate: {members.Count}; members that ask for a new one: {waiting.Count}"
+        );
         if (waiting.Count == 0)
         {
             return;

@@ -24,7 +24,7 @@ internal static class JobShowVerb
         var name = JobControlVerbs.Name();
         var folder = new Option<string?>("--out")
         {
-            Description = "folder for model.parameters, model.onnx, predictor.onnx, and importance.png of trees",
+            Description = "folder for model.parameters, model.onnx, predictor.onnx, and, for trees, importance.png",
             HelpName = "DIR",
         };
         verb.Add(name);

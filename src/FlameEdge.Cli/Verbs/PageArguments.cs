@@ -10,7 +10,7 @@ internal sealed class PageArguments
     {
         Description =
             "address at which browsers reach the page; 0.0.0.0 for all of this machine. "
-            + "Others than 127.0.0.1 and ::1 need a password and TLS",
+            + "Any address except 127.0.0.1 and ::1 needs a password and TLS",
         DefaultValueFactory = _ => "127.0.0.1",
         HelpName = "IP",
     };

@@ -182,7 +182,7 @@ public static class AccessRules
         var filter = written.Replace("%u", name, StringComparison.Ordinal);
         return Topology.TopicFilter.Problem(filter, prefix) is { } problem
             ? throw new TopologyException(
-                $"'{written}' is no filter for sensors: {problem}. Name the topics of sensors, such as plant/+/data or plant/%u/#"
+                $"'{written}' is not a valid filter for sensors: {problem}. Name the topics of sensors, such as plant/+/data or plant/%u/#"
             )
             : filter;
     }

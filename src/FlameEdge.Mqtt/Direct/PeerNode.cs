@@ -207,7 +207,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
             var channels = _session.DirectChannels.Where(channel => channel.Places(agent)).ToList();
             if (channels.Count == 0)
             {
-                return "it is not on a channel of this agent";
+                return "it shares no channel with this agent";
             }
 
             if (channels.SelectMany(channel => channel.NotesOf(agent)).FirstOrDefault(note => note.Session == run) is { } note)

@@ -53,7 +53,7 @@ internal sealed class PeerTrust : IDisposable
         if (_own is not null)
         {
             return announced is null
-                    ? "it sent a certificate of an authority, but this agent has no file of authorities to check it with: "
+                    ? "its certificate was issued by an authority, but this agent has no file of authorities to check it with: "
                         + "give it broker.caFile, certificateFile and keyFile"
                 : announced.Equals(FingerprintOf(shown), StringComparison.OrdinalIgnoreCase) ? null
                 : "its certificate is not the one that it announced";

@@ -126,7 +126,7 @@ internal sealed class IdentityFolder(string path)
 
     /// <summary>The certificate in a file.</summary>
     public static X509Certificate2 Load(string file) =>
-        FleetCertificates.TryLoad(file) ?? throw new StateException($"{file} is no certificate, or cannot be read; move it away");
+        FleetCertificates.TryLoad(file) ?? throw new StateException($"{file} is not a certificate, or cannot be read; move it away");
 
     public static void Delete(string file)
     {

@@ -62,7 +62,7 @@ public sealed record IdentityRequest(string Name)
             }
             else
             {
-                throw new TopologyException($"'{host}' is no host: write a name such as broker.plant.local, or an address");
+                throw new TopologyException($"'{host}' is not a host: write a name such as broker.plant.local, or an address");
             }
         }
 

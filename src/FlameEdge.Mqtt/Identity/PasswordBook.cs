@@ -101,7 +101,7 @@ public sealed class PasswordBook(string path)
                     name.Length > 0 && Entry.Read(line[(name.Length + 1)..]) is { } entry
                         ? entry
                         : throw new StateException(
-                            $"{path}:{number} is no NAME:$7$ITERATIONS$SALT$HASH; write it with 'flame-edge identity password NAME'"
+                            $"{path}:{number} does not have the form NAME:$7$ITERATIONS$SALT$HASH; write it with 'flame-edge identity password NAME'"
                         );
             }
 

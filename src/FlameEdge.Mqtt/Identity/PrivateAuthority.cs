@@ -177,7 +177,9 @@ public sealed class PrivateAuthority
 
         if (_folder.Find(wanted.Name) is { } present && (present.IsServer || (!isReplacing && present.Expires > _time.GetUtcNow())))
         {
-            var remedy = present.IsServer ? "it is a broker's, so choose another name" : "add --replace if this gateway takes its place";
+            var remedy = present.IsServer
+                ? "it belongs to a broker, so choose another name"
+                : "add --replace if this gateway takes its place";
             throw new StateException($"{wanted.Name} has a certificate until {present.Expires.UtcDateTime:u}; {remedy}");
         }
 
@@ -244,7 +246,7 @@ public sealed class PrivateAuthority
         if (now < first || now >= last)
         {
             throw new StateException(
-                $"the authority is valid from {first.UtcDateTime:u} to {last.UtcDateTime:u}, which is not now: "
+                $"the authority is valid from {first.UtcDateTime:u} to {last.UtcDateTime:u} only: "
                     + "check this machine's clock, or make a new authority in another folder"
             );
         }

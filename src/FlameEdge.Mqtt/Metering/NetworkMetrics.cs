@@ -14,7 +14,7 @@ internal static class NetworkMetrics
     private static readonly Counter<long> s_connections = FlameEdgeMeter.Meter.CreateCounter<long>(
         "flameedge.connections",
         "{connection}",
-        "Connections to the broker, by what became of them."
+        "Connections to the broker, by outcome."
     );
 
     /// <summary>Counts a sent message, or a packet of one.</summary>

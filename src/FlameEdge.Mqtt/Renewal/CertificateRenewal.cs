@@ -98,7 +98,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
             using var present = credentials.Certificate()!; // Only members with a certificate renew.
             if (!NoticeSigner.CanSign(present))
             {
-                Report("its key is no ECDSA key on the curve P-256, so it cannot sign a request; replace the files by hand");
+                Report("its key is not an ECDSA key on the curve P-256, so it cannot sign a request; replace the files by hand");
                 return false;
             }
 

@@ -56,7 +56,8 @@ internal sealed class PendingRenewal : IDisposable
     private string? Fault(X509Certificate2 certificate, X509Certificate2Collection authorities, TimeProvider time) =>
         SigningRequest.FingerprintOf(certificate.PublicKey) != Key ? "is for another key"
         : certificate.Subject != _subject ? "is for another name"
-        : !FleetCertificates.IsIssued(certificate, authorities, time) ? "is of another authority, or not valid by this gateway's clock"
+        : !FleetCertificates.IsIssued(certificate, authorities, time)
+            ? "was issued by another authority, or is not valid by this gateway's clock"
         : CertificateLife.Of(certificate).Until <= _until ? "ends no later than the present one"
         : null;
 }

@@ -51,7 +51,7 @@ internal sealed class RenewalAuthority
 
         if (signer != member || !request.IsFor(member))
         {
-            return answer with { Refusal = $"'{signer}' asks for another name than its own" };
+            return answer with { Refusal = $"'{signer}' asks for a certificate with a different name" };
         }
 
         try
@@ -97,7 +97,7 @@ internal sealed class RenewalAuthority
 
         if (life.Until >= CertificateLife.Of(_trusted[0]).Until)
         {
-            return answer with { Refusal = "the authority itself ends with this certificate; make a new one" };
+            return answer with { Refusal = "the authority expires together with this certificate; create a new authority" };
         }
 
         var wanted = new IdentityRequest(member) { Hosts = FleetCertificates.HostsIn(present), Lifetime = life.Length };

@@ -119,7 +119,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
         {
             if (signature.Protected != SignedText.Protected || signature.Header is not { Number: >= 0, X5c: [{ } text] })
             {
-                return "its signature has another form than ES256 with one certificate";
+                return "its signature must be ES256, with exactly one certificate";
             }
 
             using var certificate = X509CertificateLoader.LoadCertificate(Convert.FromBase64String(text));

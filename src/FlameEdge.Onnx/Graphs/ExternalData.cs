@@ -49,7 +49,7 @@ internal static class ExternalData
         if (location is "" or "." or ".." || location.AsSpan().ContainsAny('/', '\\', '\0'))
         {
             throw new ModelMismatchException(
-                $"{where}: the values of '{tensor.Name}' lie in '{location}'; "
+                $"{where}: the values of '{tensor.Name}' are in '{location}'; "
                     + "only files in the model's own folder are read: export it again with its data beside it"
             );
         }
@@ -58,7 +58,7 @@ internal static class ExternalData
         return File.Exists(path)
             ? path
             : throw new ModelMismatchException(
-                $"{where}: the values of '{tensor.Name}' lie in '{location}', which is not in the model's folder; copy both files together"
+                $"{where}: the values of '{tensor.Name}' are in '{location}', which is not in the model's folder; copy both files together"
             );
     }
 

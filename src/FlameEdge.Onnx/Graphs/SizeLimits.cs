@@ -123,7 +123,7 @@ internal static class SizeLimits
         if (open > (isConstant ? 0 : 1))
         {
             throw new ModelMismatchException(
-                $"{forward.Name}: the size of what {node.OpType} '{node.Name}' makes is only known when it runs; export the model for samples of a fixed size"
+                $"{forward.Name}: the output size of {node.OpType} '{node.Name}' is only known when it runs; export the model for samples of a fixed size"
             );
         }
     }

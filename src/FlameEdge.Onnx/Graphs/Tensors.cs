@@ -47,7 +47,7 @@ internal static class Tensors
         if (tensor.DataLocation == TensorProto.Types.DataLocation.External || tensor.ExternalData.Count > 0)
         {
             throw new ModelMismatchException(
-                $"{where}: the values of '{tensor.Name}' lie in another file; export the model with its values inside"
+                $"{where}: the values of '{tensor.Name}' are in another file; export the model with its values inside"
             );
         }
 
@@ -66,7 +66,7 @@ internal static class Tensors
             ? (long)bytes
             : throw ModelFile.Damaged(
                 where,
-                $"'{tensor.Name}' claims [{string.Join(", ", tensor.Dims)}], which is more than any file holds"
+                $"'{tensor.Name}' has the shape [{string.Join(", ", tensor.Dims)}], which is too large for any file"
             );
 
     /// <summary>The values of a float32 tensor.</summary>

@@ -69,7 +69,7 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
             )
         {
             throw new ModelMismatchException(
-                $"{name} is not a FlameEdge predictor, or it is damaged ({error.Message.TrimEnd('.')}). Give the predictor.onnx that a run leaves.",
+                $"{name} is not a FlameEdge predictor, or it is damaged ({error.Message.TrimEnd('.')}). Use the predictor.onnx from the results of a run.",
                 error
             );
         }
@@ -79,7 +79,7 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
     {
         if (model.MetadataProps.FirstOrDefault(property => property.Key == ModelMetadata.Rows) is not { } rows)
         {
-            throw new ModelMismatchException($"{name} does not say which rows it takes. Give the predictor.onnx that a run leaves.");
+            throw new ModelMismatchException($"{name} does not describe its input rows. Use the predictor.onnx from the results of a run.");
         }
 
         if (rows.Value != ModelMetadata.Measured)

@@ -30,7 +30,7 @@ internal static class Sessions
         catch (OnnxRuntimeException exception)
         {
             throw new ModelMismatchException(
-                $"{name}: ONNX Runtime does not take the model: {exception.Message.TrimEnd('.', '\n', ' ')}; export it again with operator set 18",
+                $"{name}: ONNX Runtime cannot load the model: {exception.Message.TrimEnd('.', '\n', ' ')}; export it again with operator set 18",
                 exception
             );
         }

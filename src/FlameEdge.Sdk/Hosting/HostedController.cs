@@ -59,7 +59,7 @@ internal sealed partial class HostedController : BackgroundService
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The controller {Controller} runs jobs and keeps them in {Folder}.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "The controller '{Controller}' runs jobs and keeps them in {Folder}.")]
     private partial void LogStarted(string controller, string folder);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Why}")]

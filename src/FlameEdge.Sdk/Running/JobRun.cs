@@ -173,7 +173,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         if (result.Job == plan.Job.Name.Value && result.Runtime != Runtime())
         {
             output.WriteLine(
-                $"--replay {path}: it was made by {result.Runtime}, this is {Runtime()}: the same workers are counted, the bits may differ"
+                $"--replay {path}: it was made by {result.Runtime}, this is {Runtime()}: the same workers are counted, but the model's bits may differ"
             );
         }
 

@@ -39,7 +39,7 @@ internal static partial class TorchRuntime
     {
         if (!OperatingSystem.IsLinux() || RuntimeInformation.ProcessArchitecture != Architecture.X64)
         {
-            return $"libtorch is on board for linux-x64 only, and this is {RuntimeInformation.RuntimeIdentifier}; train with the onnx runtime here";
+            return $"libtorch is included for linux-x64 only, and this is {RuntimeInformation.RuntimeIdentifier}; train with the onnx runtime here";
         }
 
         // Threads that spin at a barrier starve other work on the core (measured: 10 to 170 times slower). libgomp reads these variables
@@ -67,7 +67,7 @@ internal static partial class TorchRuntime
             }
 
             Notice =
-                "oneDNN computes wrong convolutions on this processor; it is switched off, and libtorch computes them by itself: right, but slower";
+                "oneDNN computes wrong convolutions on this processor; it is switched off, and libtorch computes them correctly but more slowly";
             return null;
         }
         finally

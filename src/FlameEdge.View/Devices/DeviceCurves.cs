@@ -23,7 +23,11 @@ internal sealed class DeviceCurves(DeviceBoard board, FlameEdgeClient client, Pa
 
         return _fresh.Find(id, device.State, () => ReadAsync(device)) is { } curve
             ? requests.DoAsync(context, token => SendAsync(context, curve.Value, token))
-            : Refusal.SendAsync(context, StatusCodes.Status429TooManyRequests, "Too many curves are asked for. Try again in a moment.");
+            : Refusal.SendAsync(
+                context,
+                StatusCodes.Status429TooManyRequests,
+                "There are too many requests for curves. Try again in a moment."
+            );
     }
 
     private static async Task SendAsync(HttpContext context, Task<HistoryReply> curve, CancellationToken cancellationToken)

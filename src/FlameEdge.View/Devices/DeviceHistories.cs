@@ -37,7 +37,7 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
             { Id: LiveTopic.All } device when HasOthers(device) => Refusal.SendAsync(
                 context,
                 StatusCodes.Status400BadRequest,
-                "All devices together have no history. Choose one of them."
+                "Only single devices have a history. Choose one device."
             ),
             var device => requests.DoAsync(context, token => SendAsync(context, device, span, until, token)),
         };

@@ -57,7 +57,7 @@ public sealed class Intake(
         var content = PacketWriter.ContentHash(bytes);
         if (PacketReader.Read(bytes).Knowledge is not { } packet)
         {
-            throw new PayloadException($"{setup.Name} was sent a whole model by {helper} where specialists were asked for");
+            throw new PayloadException($"{setup.Name} asked {helper} for specialists, but received a whole model");
         }
 
         foreach (var knowledge in packet.Classes)

@@ -65,7 +65,7 @@ internal static class Partition
             throw Fault(
                 table,
                 $"{part.Parts} dirichlet parts with alpha {part.Alpha:shown} cannot be cut from {table.Count} rows; "
-                    + $"alpha lies in 1e-6..1e6 and every part needs a row"
+                    + $"alpha must be from 1e-6 to 1e6, and every part needs a row"
             );
         }
     }
@@ -102,7 +102,7 @@ internal static class Partition
         }
 
         return table.RowsWith(part.Column, part.Value)
-            ?? throw Fault(table, DataText.Of("the source has no columns to be cut by; choose another partition"));
+            ?? throw Fault(table, DataText.Of("the source has no columns, so it cannot be split by one; choose another partition"));
     }
 
     private static DataText Empty(PartSpec part, RowTable table) =>

@@ -126,6 +126,6 @@ internal abstract class RowTable
             ? this
             : throw SourceFile.Fault(
                 Name,
-                $"its rows have {FeatureCount} values, those of the job {description.Width}; use files of one form"
+                $"its rows have {FeatureCount} values, but the job's rows have {description.Width}; use files of the same shape"
             );
 }

@@ -48,7 +48,7 @@ internal static class UnknownClasses
         int[] known = [.. rows.Where(IsKnown)];
         return known.Length > 0
             ? known
-            : throw SourceFile.Fault(own.Name, $"no row is of the job's classes ({classes:shown}); correct 'label' or 'classes'");
+            : throw SourceFile.Fault(own.Name, $"no row has one of the job's classes ({classes:shown}); correct 'label' or 'classes'");
 
         bool IsKnown(int row) => (uint)described.Labels[row] < (uint)count;
 

@@ -12,7 +12,7 @@ internal static class LiveMetrics
     private static readonly Counter<long> s_windows = FlameEdgeMeter.Meter.CreateCounter<long>(
         "flameedge.live.windows",
         "{window}",
-        "Windows of live data that monitors have looked at."
+        "Windows of live data that monitors have checked."
     );
     private static readonly ConcurrentDictionary<string, Func<IEnumerable<KeyValuePair<string, int>>?>> s_here = new(
         StringComparer.Ordinal

@@ -34,7 +34,7 @@ internal static class OutcomeMetrics
     private static readonly Counter<long> s_updates = FlameEdgeMeter.Meter.CreateCounter<long>(
         "flameedge.updates",
         "{update}",
-        "What became of the workers' updates."
+        "The workers' updates, by outcome."
     );
 
     /// <summary>Records the end of a round.</summary>

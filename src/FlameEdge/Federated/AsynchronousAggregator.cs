@@ -51,7 +51,9 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
     {
         if (Context.Replay is not null)
         {
-            throw new TopologyException("an asynchronous job cannot be replayed: its bits follow from the order in which updates came");
+            throw new TopologyException(
+                "an asynchronous job cannot be replayed, because its model depends on the order in which the updates arrived"
+            );
         }
 
         _inbox = inbox;

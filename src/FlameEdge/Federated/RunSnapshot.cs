@@ -55,7 +55,7 @@ public static class RunSnapshot
             || (!held.IsEmpty && await state.BlobsOf(worker).PutAsync(new(held), cancellationToken) != checkpoint.Held)
         )
         {
-            throw new PayloadException($"the checkpoint for {worker} names another model than it contains");
+            throw new PayloadException($"the checkpoint for {worker} contains a model that does not match its hash");
         }
 
         List<StateChange> changes =

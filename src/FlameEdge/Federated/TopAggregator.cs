@@ -173,7 +173,7 @@ public abstract class TopAggregator : IRole
         if (_budget?.LargestReleases == 0)
         {
             throw new TopologyException(
-                $"privacy: not one round fits into epsilon {_context.Job.Privacy!.Epsilon}, "
+                $"privacy: no round fits into epsilon {_context.Job.Privacy!.Epsilon}, "
                     + $"because the first round spends {_budget.EpsilonOf(1):0.###}; raise noise or epsilon"
             );
         }

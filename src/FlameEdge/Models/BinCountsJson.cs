@@ -18,7 +18,7 @@ internal sealed class BinCountsJson : JsonConverter<ConfusionMatrix>
         var json = JsonElement.ParseValue(ref reader);
         if (json.ValueKind != JsonValueKind.Array || json.GetArrayLength() > 2 * Places || json.GetArrayLength() % 2 != 0)
         {
-            throw new JsonException("counts are no pairs of place and count.");
+            throw new JsonException("the counts must be pairs of a position and a count.");
         }
 
         var counts = new long[Places];

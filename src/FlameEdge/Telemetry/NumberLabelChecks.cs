@@ -46,14 +46,14 @@ internal static class NumberLabelChecks
         yield return (
             "label.mean",
             (label.Mean is null) == (label.Deviation is null) && (label.Mean is null || label.Field is not null),
-            "the scale of a 'field' has two figures: give both 'mean' and 'deviation', or neither"
+            "for the scale of a 'field', give both 'mean' and 'deviation', or neither"
         );
         yield return ("label.mean", double.IsFinite(label.Mean ?? 0), "it must be a number");
         yield return ("label.deviation", label.Deviation is null or (> 0 and < double.PositiveInfinity), "it must be above 0");
         yield return (
             "reservoir.balanced",
             !settings.Reservoir.Balanced,
-            "it gives each class its share, and measured values have none; remove it"
+            "it balances classes, but this dataset has measured values; remove it"
         );
         yield return (
             "ahead",
@@ -123,7 +123,7 @@ internal static class NumberLabelChecks
                 yield return (
                     key,
                     Text(
-                        $"windows are {seconds} s apart, so there is none {time.TotalSeconds} s away; write a longer time, or make windows shorter"
+                        $"windows are {seconds} s apart, so no two windows are {time.TotalSeconds} s apart; write a longer time, or make windows shorter"
                     )
                 );
             }
@@ -132,7 +132,7 @@ internal static class NumberLabelChecks
                 yield return (
                     key,
                     Text(
-                        $"{time.TotalSeconds} s are {Math.Ceiling(windows)} windows, and the agent remembers {WaitingWindows.MaxPerDevice} of a device; "
+                        $"{time.TotalSeconds} s span {Math.Ceiling(windows)} windows, but the limit is {WaitingWindows.MaxPerDevice} for each device; "
                     ) + "write a shorter time, or make windows longer"
                 );
             }

@@ -96,11 +96,15 @@ internal static class TelemetryChecks
             $"name 1 to {MaximumFields} different fields"
         );
         var hasColumns = settings.Format == "csv" ? settings.Columns.Count is > 0 and <= MaximumFields : settings.Columns.Count == 0;
-        yield return ("columns", hasColumns, "only a csv has columns, and names them in order");
+        yield return (
+            "columns",
+            hasColumns,
+            "the format csv needs the names of its columns in order, and other formats must not have this key"
+        );
         yield return (
             "fields",
             settings.Format != "csv" || Read(settings).All(settings.Columns.Contains),
-            "every field, time, label and rule of a csv is one of its columns"
+            "with the format csv, 'columns' must list every field, the time, the label and the fields of the rules"
         );
         yield return (
             "timeField",
@@ -149,7 +153,11 @@ internal static class TelemetryChecks
         var fields = settings.DeviceFields;
         var filters = settings.Topics.Values.Append(settings.Filter).Where(static filter => filter.Length > 0);
         var count = filters.Select(static filter => filter.EndsWith('#') ? int.MaxValue : filter.Split('/').Length).DefaultIfEmpty().Min();
-        yield return ("deviceLevel", levels.TrueForAll(level => level >= 0 && level < count), "it counts the levels of the topics from 0");
+        yield return (
+            "deviceLevel",
+            levels.TrueForAll(level => level >= 0 && level < count),
+            "it must be a level that the topics have; the first level is 0"
+        );
         yield return ("deviceLevel", AreFew(levels), $"name at most {MaxNameParts} different levels");
         yield return ("deviceField", AreFew(fields) && fields.TrueForAll(IsName), $"name at most {MaxNameParts} different fields");
         yield return ("deviceField", settings.Format != "csv" || fields.TrueForAll(settings.Columns.Contains), "name one of the columns");
@@ -201,7 +209,7 @@ internal static class TelemetryChecks
                     && double.IsFinite(rule.Below ?? 0)
                     && settings.Classes.Contains(rule.Class)
                 ),
-            "a rule has field, above or below, and one of the classes, and nothing else"
+            "each rule needs 'field', 'above' or 'below', and a 'class' from 'classes', and takes no other key"
         );
         yield return (
             "label.otherwise",
@@ -222,7 +230,7 @@ internal static class TelemetryChecks
         yield return (
             "reservoir.capacity",
             !reservoir.Balanced || reservoir.Capacity >= settings.Classes.Count,
-            "a balanced reservoir has at least one row per class"
+            "a balanced reservoir needs room for at least one row of each class"
         );
         yield return (
             "reservoir.least",

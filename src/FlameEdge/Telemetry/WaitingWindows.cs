@@ -115,7 +115,7 @@ internal sealed class WaitingWindows
         if (_devices.Remove(name, out var device))
         {
             _bytes -= (long)device.Line.Count * _valueBytes;
-            DropWaiting(device, "a device has lost its place, so its last windows get no later value");
+            DropWaiting(device, "a device was forgotten, so its last windows get no label");
         }
     }
 
@@ -130,7 +130,7 @@ internal sealed class WaitingWindows
         }
         else if (!line.Add(seconds, values, most))
         {
-            DropWaiting(device, "the time stamps of a device went back, so the windows before get no later value");
+            DropWaiting(device, "the time stamps of a device went back, so its earlier windows get no label");
         }
 
         _bytes += (long)(line.Count - count) * _valueBytes;
@@ -167,8 +167,8 @@ internal sealed class WaitingWindows
 
     private string WithoutLabel(TimeSpan ahead, ValueLine line) =>
         _terms.Hold is { } hold
-            ? $"a window has no label, for the last value before its time was older than 'hold', {Durations.Text(hold)}"
-            : $"a window has no label, for no other one came {Durations.Text(ahead)} later, give or take {line.Tolerance:0.###} s: "
+            ? $"a window has no label, because the last value before its time was older than 'hold', {Durations.Text(hold)}"
+            : $"a window has no label, because no window came {Durations.Text(ahead)} later, give or take {line.Tolerance:0.###} s: "
                 + "messages were missing then, or 'ahead' is shorter than a window";
 
     // Rows with a missing older value are dropped. Otherwise the mean would replace it in every row after a gap.

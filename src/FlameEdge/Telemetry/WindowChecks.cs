@@ -85,7 +85,7 @@ internal static class WindowChecks
                 && bands[0] >= 0
                 && bands[^1] <= settings.RateHz / 2
                 && bands.Zip(bands.Skip(1)).All(static pair => pair.First < pair.Second),
-            "two or more rising limits in Hz, at most half of rateHz, which must be given"
+            "give rateHz, and two or more rising limits in Hz up to half of rateHz"
         );
     }
 

@@ -76,7 +76,7 @@ public sealed class CanoeBenchTests : IDisposable
     [InlineData(ExitCode.BadJob, "W1", "--seeds 0", "--seeds must be from 1 to 1000, not 0")]
     [InlineData(ExitCode.BadJob, "W1", "--jobs 9999", "--jobs must be from 1 to")]
     [InlineData(ExitCode.BadJob, "W1", "--dataset digits", "give their folder with --data")]
-    [InlineData(ExitCode.BadJob, "W1", "--dataset iris", "there is no dataset 'iris': known are digits")]
+    [InlineData(ExitCode.BadJob, "W1", "--dataset iris", "there is no dataset 'iris'; use one of digits")]
     [InlineData(ExitCode.BadJob, "W1", "--methods magic", "magic")]
     [InlineData(ExitCode.BadJob, "W1", "--streams /nowhere/streams", "--streams: there is no folder /nowhere/streams")]
     [InlineData(ExitCode.BadJob, "W1", "--isolated-rate -1", "--isolated-rate is '-1', but must be a number from 0.0001 to 10")]

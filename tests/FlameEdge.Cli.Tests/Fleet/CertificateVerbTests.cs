@@ -81,7 +81,7 @@ public sealed class CertificateVerbTests : Tool
             output => output.Contains("press-1: renewed", StringComparison.Ordinal)
         );
         await Eventually.HoldsAsync(() => File.Exists(Of("press-1/state/certificates/renewed.pem")));
-        await DoctorAsync($"the first ends at {_past.List().First(identity => identity.Name == "press-1").Expires.UtcDateTime:u}");
+        await DoctorAsync($"expires first, at {_past.List().First(identity => identity.Name == "press-1").Expires.UtcDateTime:u}");
 
         await InitAsync();
         Assert.Equal(5, DaysLeft("press-1"));

@@ -22,7 +22,7 @@ public sealed class MonitorFindingTests
         var findings = MonitorFindings.Of(births).ToList();
 
         Assert.Equal(21, findings.Count);
-        Assert.StartsWith("5 more cannot see", findings[^1].Text, StringComparison.Ordinal);
+        Assert.StartsWith("5 more monitors cannot see", findings[^1].Text, StringComparison.Ordinal);
     }
 
     private static AgentBirth Birth(string agent, string? blind) =>

@@ -85,8 +85,8 @@ public sealed class RenewalAuthorityTests : IDisposable
         using var other = NewMember(new("press-2"));
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
 
-        IsRefused(_member.Ask(SigningRequest.Write("press-2", key)), "'press-1' asks for another name");
-        IsRefused(other.Ask(SigningRequest.Write(Name, key), topicOf: Name), "'press-2' asks for another name");
+        IsRefused(_member.Ask(SigningRequest.Write("press-2", key)), "'press-1' asks for a certificate with a different name");
+        IsRefused(other.Ask(SigningRequest.Write(Name, key), topicOf: Name), "'press-2' asks for a certificate with a different name");
         IsRefused(other.Ask(SigningRequest.Write(Name, key)), "another text or topic");
     }
 

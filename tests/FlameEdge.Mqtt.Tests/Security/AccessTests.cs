@@ -261,7 +261,7 @@ public sealed class EmbeddedPasswordTests : AccessContract
             EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { PasswordFile = Identities["bad"] })
         );
 
-        Assert.Contains($"{Identities["bad"]}:1 is no NAME:", failure.Message, StringComparison.Ordinal);
+        Assert.Contains($"{Identities["bad"]}:1 does not have the form NAME:", failure.Message, StringComparison.Ordinal);
     }
 
     private protected override async Task<int> StartAsync()

@@ -118,7 +118,7 @@ public sealed class TlsTests : IAsyncLifetime
             .Issue(new IdentityRequest("old-broker") { IsServer = true, Hosts = ["localhost"] });
         await using var old = await Mosquitto.StartAsync(new MosquittoSetup { Tls = _identities.FilesOf("old-broker") });
 
-        await IsRefused(_identities.OptionsOf("alpha", old.Port), "which is not now: have a new one issued");
+        await IsRefused(_identities.OptionsOf("alpha", old.Port), " only: have a new one issued");
     }
 
     [Fact]

@@ -221,7 +221,7 @@ public class PredictorFileTests
         File.WriteAllText(model.PathOf("rows.csv"), "a,b\n1,2\n");
 
         Refused("model.onnx", "prepared already", "predictor.onnx");
-        Refused("bare.onnx", "does not say which rows", "predictor.onnx");
+        Refused("bare.onnx", "does not describe its input rows", "predictor.onnx");
         Refused("rows.csv", "predictor.onnx");
         Refused("none.onnx", "does not exist");
 

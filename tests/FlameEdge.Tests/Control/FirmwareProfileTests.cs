@@ -265,13 +265,13 @@ public sealed class FirmwareProfileTests : IDisposable
     {
         Assert.Contains("memoryBytes", Refusal(sound => sound.Remove("memoryBytes")), StringComparison.Ordinal);
         Assert.Contains(
-            "none.json is no firmware profile",
+            "none.json is not a firmware profile",
             Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["none.json"])).Message,
             StringComparison.Ordinal
         );
         File.WriteAllText(_folder["half.json"], "{ \"name\":");
         Assert.Contains(
-            "half.json is no firmware profile",
+            "half.json is not a firmware profile",
             Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["half.json"])).Message,
             StringComparison.Ordinal
         );

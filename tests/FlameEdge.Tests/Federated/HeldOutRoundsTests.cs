@@ -74,7 +74,7 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
 
         // Each device holds back 1 of 17 worn rows, and 3 of the other 33.
         Assert.Equal("completed", observer.End!.State);
-        Assert.Equal("the score is of only 16 rows and may be chance: score at least 30", observer.End.Doubts[0]);
+        Assert.Equal("the score rests on only 16 rows and may be chance: score at least 30", observer.End.Doubts[0]);
         Assert.Equal(string.Join("; ", observer.End.Doubts), observer.End.Reason);
     }
 

@@ -18,7 +18,7 @@ public sealed class ModelDoubtsTests
     [InlineData(96, 0, 0, 4, "too few rows were scored to judge 'worn' (4 rows)")]
     [InlineData(99, 1, 0, 0, "too few rows were scored to judge 'worn' (0 rows)")]
     [InlineData(15, 0, 0, 15, "")]
-    [InlineData(28, 0, 0, 1, "the score is of only 29 rows and may be chance: score at least 30")]
+    [InlineData(28, 0, 0, 1, "the score rests on only 29 rows and may be chance: score at least 30")]
     public void Two_classes_are_judged_at_their_bounds(long ok, long okAsWorn, long wornAsOk, long worn, string doubts) =>
         Assert.Equal(doubts, Of(ConfusionMatrix.Of([ok, okAsWorn, wornAsOk, worn], ["ok", "worn"])));
 
@@ -72,7 +72,7 @@ public sealed class ModelDoubtsTests
     [Fact]
     public void A_number_on_a_handful_of_rows_is_doubted_too() =>
         Assert.Equal(
-            ["power: error 6.00 kW, no better than the mean (5.00)", "the score is of only 1 row and may be chance: score at least 30"],
+            ["power: error 6.00 kW, no better than the mean (5.00)", "the score rests on only 1 row and may be chance: score at least 30"],
             ModelDoubts.Of(1, null, [new("power", "kW", 1, 6, 6, null) { Mean = new(5, 5) }])
         );
 

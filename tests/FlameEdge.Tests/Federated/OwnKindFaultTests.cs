@@ -24,7 +24,7 @@ public class OwnKindFaultTests
         {
             { "throws", "the selector 'odd' failed with InvalidOperationException: tired. Correct the program" },
             { "null", "the selector 'odd' failed with" },
-            { "nobody", "the selector 'odd' wants none of those present" },
+            { "nobody", "the selector 'odd' accepts none of the workers that are online" },
             { "twice", "the selector 'odd' chose trainer_0 twice" },
             { "stranger", "the selector 'odd' chose trainer_77, who is not among the candidates" },
         };

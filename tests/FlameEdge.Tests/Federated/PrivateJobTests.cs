@@ -157,7 +157,7 @@ public class PrivateJobTests
             )
         );
 
-        Assert.Contains("not one round fits into epsilon 1", error.Message);
+        Assert.Contains("no round fits into epsilon 1", error.Message);
     }
 
     [Fact]

@@ -124,7 +124,7 @@ public class SecureJobTests
 
         var error = Assert.Throws<PayloadException>(() => new SecureSession(begin, 1, new WorkerId("trainer_3"), new()));
 
-        Assert.Contains("a threshold of 2, where the job asks for 5", error.Message);
+        Assert.Contains("the threshold 2, but the job requires 5", error.Message);
         using var session = new SecureSession(begin with { Threshold = 5 }, 1, new WorkerId("trainer_3"), new());
     }
 

@@ -71,7 +71,7 @@ public sealed class MeasuredTelemetryTests
 
         settings.Label.Unit = "W";
         await using var collector = await StartAsync(settings);
-        Assert.Contains("25 rows of other settings were deleted", _told[^1], StringComparison.Ordinal);
+        Assert.Contains("25 rows were deleted, because they were collected with other settings", _told[^1], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -307,7 +307,11 @@ public sealed class TelemetryCollectorTests
 
         await using var collector = await StartAsync(settings);
 
-        Assert.Contains("3 rows of other settings were deleted", Assert.Single(_told), StringComparison.Ordinal);
+        Assert.Contains(
+            "3 rows were deleted, because they were collected with other settings",
+            Assert.Single(_told),
+            StringComparison.Ordinal
+        );
         Assert.Empty(await _state.ListAsync("telemetry", TestContext.Current.CancellationToken));
     }
 
@@ -370,7 +374,11 @@ public sealed class TelemetryCollectorTests
         settings.Classes = ["worn", "bad"];
         await using (var collector = await StartAsync(settings))
         {
-            Assert.Contains("1 rows of other settings were deleted; 2 are kept", Assert.Single(_told), StringComparison.Ordinal);
+            Assert.Contains(
+                "1 rows were deleted, because they were collected with other settings; 2 are kept",
+                Assert.Single(_told),
+                StringComparison.Ordinal
+            );
             Say("plant/a/label", "worn");
             Measure("a", 4, 4);
             await collector.UntilAsync(status => status.Rows == 3);
@@ -393,7 +401,11 @@ public sealed class TelemetryCollectorTests
 
         await using var collector = await StartAsync(settings);
 
-        Assert.Contains("3 rows of other settings were deleted; it starts afresh", Assert.Single(_told), StringComparison.Ordinal);
+        Assert.Contains(
+            "3 rows were deleted, because they were collected with other settings; it starts afresh",
+            Assert.Single(_told),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

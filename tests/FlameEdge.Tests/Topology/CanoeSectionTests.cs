@@ -16,9 +16,9 @@ public class CanoeSectionTests
         "\"revoked\": [\"abc\"]",
         "canoe: revoked is 'abc', but must be model hashes of 16 hexadecimal digits, as events call them 'source'"
     )]
-    [InlineData("\"classes\": [\"a\", \"a\"]", "canoe: classes is a list, but must be names of which each occurs once")]
+    [InlineData("\"classes\": [\"a\", \"a\"]", "canoe: classes is a list, but must be a list of different names")]
     [InlineData("\"lockstep\": {}", "canoe: lockstep keeps the sites of a stored stream in step; name one with stream, or remove it")]
-    [InlineData("\"offers\": \"50\"", "canoe: offers are of a stored stream that is played in step; add lockstep, or remove it")]
+    [InlineData("\"offers\": \"50\"", "canoe: offers needs a stored stream with lockstep; add lockstep, or remove offers")]
     [InlineData("\"value\": { \"deviation\": 0 }", "value: deviation is '0', but must be a number above 0")]
     [InlineData("\"batchPerSecond\": 3", "canoe: unknown key 'batchPerSecond'; known are preset")]
     public void A_bad_value_is_told_in_one_line_that_names_the_place(string setting, string line)

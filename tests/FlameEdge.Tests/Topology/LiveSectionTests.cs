@@ -6,13 +6,13 @@ namespace FlameEdge.Tests.Topology;
 public class LiveSectionTests
 {
     [Theory]
-    [InlineData("\"warmUp\": 5", "canoe: warmUp is for stored rows; remove it, or remove live: true")]
-    [InlineData("\"batches\": 5", "canoe: batches is for stored rows; remove it, or remove live: true")]
-    [InlineData("\"batchesPerSecond\": 5", "canoe: batchesPerSecond is for stored rows; remove it, or remove live: true")]
-    [InlineData("\"scoreEvery\": 5", "canoe: scoreEvery is for stored rows; remove it, or remove live: true")]
+    [InlineData("\"warmUp\": 5", "canoe: warmUp cannot be used with live: true; remove one of them")]
+    [InlineData("\"batches\": 5", "canoe: batches cannot be used with live: true; remove one of them")]
+    [InlineData("\"batchesPerSecond\": 5", "canoe: batchesPerSecond cannot be used with live: true; remove one of them")]
+    [InlineData("\"scoreEvery\": 5", "canoe: scoreEvery cannot be used with live: true; remove one of them")]
     [InlineData(
         "\"value\": { \"name\": \"load\", \"center\": 1, \"deviation\": 2 }",
-        "canoe: value is for stored rows; remove it, or remove live: true"
+        "canoe: value cannot be used with live: true; remove one of them"
     )]
     public void A_key_for_stored_rows_is_refused_by_name(string setting, string line) =>
         Assert.Contains(line, Refusals(JobOf(canoe: setting + ",")), StringComparer.Ordinal);
@@ -25,13 +25,13 @@ public class LiveSectionTests
     {
         var stored = JobOf(canoe: """ "stream": "W1-s0.json.gz", "lockstep": {}, "offers": "50", """);
 
-        Assert.Contains($"canoe: {key} is for stored rows; remove it, or remove live: true", Refusals(stored), StringComparer.Ordinal);
+        Assert.Contains($"canoe: {key} cannot be used with live: true; remove one of them", Refusals(stored), StringComparer.Ordinal);
     }
 
     [Theory]
     [InlineData(
         "{ \"name\": \"rows-0\", \"standardize\": \"local\" }",
-        "dataset 'rows-0': with standardize: local a site would not understand its neighbours' models; remove it, for live sites share one scale"
+        "dataset 'rows-0': with standardize: local a site would not understand its neighbours' models; remove it, because live sites share one scale"
     )]
     [InlineData(
         "{ \"name\": \"rows-0\", \"path\": \"rows.csv\" }",

@@ -123,7 +123,7 @@ public class RefusedJobTests
             {
                 "\"groupBy\": \"default\"",
                 "\"codec\": { \"up\": [ §\"delta\", \"int8\" ] }",
-                "channel 'global': codec 'delta' cannot go up",
+                "channel 'global': codec 'delta' cannot be used for 'up'",
                 "remove it"
             },
             {
@@ -596,7 +596,7 @@ public class RefusedJobTests
         var (_, found) = JobTexts.Read(text);
 
         Assert.Contains(
-            $"channel '{name}': its longest topic has 257 bytes, above 256; shorten the names",
+            $"channel '{name}': its longest topic has 257 bytes, and the limit is 256; shorten the names",
             Assert.Single(found.All).Message,
             StringComparison.Ordinal
         );

@@ -56,7 +56,7 @@ public class ReplicatedTopologyTests
         "\"replica\": 2 }, { \"name\": \"a\" } ]",
         "\"groupAssociation\": [ { \"param\": \"default\", \"global\": \"x\" }, { \"param\": \"default\", \"global\": \"y\" } ] }, { "
             + "\"name\": \"a\", \"groupAssociation\": [ { \"global\": \"x\" }, { \"global\": \"y\" } ] } ]",
-        "role 'm': workers that share group 'default' of channel 'param' replace each other, but are in different groups of channel 'global'"
+        "role 'm': the workers in group 'default' of channel 'param' are replicas, so they must also be in the same group of channel 'global'"
     )]
     [InlineData(
         "{ \"name\": \"a\" } ], \"channels\": [",

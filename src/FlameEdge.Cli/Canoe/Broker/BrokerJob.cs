@@ -49,7 +49,7 @@ internal static class BrokerJob
             throw new JobFailedException(
                 string.Create(
                     CultureInfo.InvariantCulture,
-                    $"{job} was not over after {s_longest.TotalMinutes:0} minutes; look at {folder}"
+                    $"{job} did not end within {s_longest.TotalMinutes:0} minutes; look at {folder}"
                 )
             )
             {

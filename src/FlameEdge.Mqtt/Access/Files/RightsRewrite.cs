@@ -39,7 +39,7 @@ internal sealed record RightsRewrite(string Text, IReadOnlyList<string> Notes, I
         }
         catch (FormatException error)
         {
-            return new(fresh, [], [$"all of the former text, which is no rights file of {writer.Product}: {error.Message}"]);
+            return new(fresh, [], [$"all of the former text, which is not a rights file of {writer.Product}: {error.Message}"]);
         }
 
         var listed = list.Users.Select(static user => user.User).ToHashSet(StringComparer.Ordinal);

@@ -134,7 +134,7 @@ internal static class ConfigKeys
             IsRemote = true,
             NeedsRestart = true,
         },
-        new("limits.windowBytes", "none", "most bytes of a transfer that are on their way at the same time", (_, node, to) =>
+        new("limits.windowBytes", "none", "upper limit for the unconfirmed bytes of a transfer", (_, node, to) =>
             Whole(node, 4096, 1 << 30, value => to.Limits = to.Limits with { WindowBytes = (int)value })
         )
         {
@@ -187,7 +187,7 @@ internal static class ConfigKeys
         {
             IsRemote = true,
         },
-        new("limits.workers", "none", "most workers at the same time", (_, node, to) =>
+        new("limits.workers", "none", "maximum number of workers at the same time", (_, node, to) =>
             Whole(node, 1, 100_000, value => to.Limits = to.Limits with { Workers = (int)value })
         )
         {
@@ -223,7 +223,7 @@ internal static class ConfigKeys
             IsTree = true,
         },
         new(NotifyKey.Name, "none", "webhooks that get a message when an alarm begins or ends", NotifyKey.Apply) { IsTree = true },
-        new("logLevel", "information", "least important messages in the log", (_, node, to) =>
+        new("logLevel", "information", "lowest level of the messages in the log", (_, node, to) =>
             Word(node, ["debug", "information", "warning", "error"], value => to.LogLevel = Enum.Parse<LogLevel>(value, ignoreCase: true))
         )
         {

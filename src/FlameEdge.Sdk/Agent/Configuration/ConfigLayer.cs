@@ -48,7 +48,7 @@ internal sealed class ConfigLayer
         }
         else if (root is not null)
         {
-            layer._problems.Add(new("", $"{place}: a configuration is a mapping, but this is {root.Kind}"));
+            layer._problems.Add(new("", $"{place}: a configuration must be a mapping, but this is {root.Kind}"));
         }
 
         return layer;

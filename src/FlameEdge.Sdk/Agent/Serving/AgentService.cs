@@ -346,7 +346,7 @@ internal sealed partial class AgentService(
             + $"{state.Work.Count} workers{(state.Reason is { } reason ? $"; {reason}" : string.Empty)}";
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Agent} has joined the fleet at {Broker} as its run {Incarnation}.")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Agent} has joined the fleet at {Broker} (start number {Incarnation}).")]
     private partial void LogReady(string agent, Uri broker, long incarnation);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Why}; the agent keeps trying.")]

@@ -45,7 +45,7 @@ internal static class StateOwner
 
             return aside is null
                 ? null
-                : $"the state folder is a copy of that of '{owner[0]}' on another machine: its content was moved to {aside}";
+                : $"the state folder was copied from the agent '{owner[0]}' on another machine, so its content was moved to {aside}";
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

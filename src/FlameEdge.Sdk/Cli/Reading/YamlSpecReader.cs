@@ -21,7 +21,10 @@ public static class YamlSpecReader
     {
         if (text.Length > MaxLength)
         {
-            problems.Add(new SpecPosition(file), $"the file has {text.Length} characters, above {MaxLength}; write it as JSON");
+            problems.Add(
+                new SpecPosition(file),
+                $"the file has {text.Length} characters, and the limit for YAML is {MaxLength}; write it as JSON"
+            );
             return null;
         }
 
@@ -145,7 +148,7 @@ public static class YamlSpecReader
 
             if (depth == JsonSpecReader.MaxDepth)
             {
-                return Refuse(next, $"this is nested deeper than {JsonSpecReader.MaxDepth} levels; no job needs that");
+                return Refuse(next, $"this is nested deeper than {JsonSpecReader.MaxDepth} levels; use fewer levels");
             }
 
             return next switch

@@ -36,7 +36,7 @@ internal sealed class RowMaker
             Array.TrueForAll(found, static place => place < 0)
                 ? $"its windows have none of the job's values {string.Join(", ", _description.Features.Take(5).Select(static feature => feature.Column))}"
             : _description.Window is { } window && form.Sampling != RowForm.SamplingOf(window.RateHz, window.Samples)
-                ? "its windows are cut in another way than when the job began"
+                ? "its window settings have changed since the job began"
             : null;
         _places = Fault is null ? found : null;
     }

@@ -31,7 +31,9 @@ public sealed class TrainerModel : ISiteModel
     {
         if (trainer is not IGradientSource source)
         {
-            throw new ModelMismatchException("a site's network needs a trainer whose passes can be called apart (IGradientSource)");
+            throw new ModelMismatchException(
+                "a site's network needs a trainer with separate forward and backward passes (IGradientSource)"
+            );
         }
 
         _trainer = trainer;

@@ -41,7 +41,7 @@ internal sealed class RegionIntake(
     {
         if (PacketReader.Read(bytes).Knowledge is not { } packet || packet.Classes.Any(knowledge => knowledge.Value is null))
         {
-            throw new PayloadException($"{setup.Name} was sent knowledge of classes by {helper} where regions of a value were asked for");
+            throw new PayloadException($"{setup.Name} asked {helper} for regions of a value, but received classes");
         }
 
         var kept = bytes.ToArray();

@@ -106,7 +106,7 @@ internal sealed class KnowledgeRequester(
         var packet = System.Buffers.BuffersExtensions.ToArray(message.Body);
         if (!Pending.Answer(number, helper.Value, packet))
         {
-            throw reader.Fault("it answers no open request to this helper");
+            throw reader.Fault("it does not match any open request to this helper");
         }
 
         if (packet.Length > 0)

@@ -88,7 +88,7 @@ internal sealed class LendingDuty(
         var (number, about) = WishMessage.Read(message.Head.Span, setup.RowSize);
         if (_asked is not { } open || open.Number != number || open.Helper != helper.Value)
         {
-            throw new PayloadException("no model was asked of it");
+            throw new PayloadException("this site has not asked it for a model");
         }
 
         _asked = null;

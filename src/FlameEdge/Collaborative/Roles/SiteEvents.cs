@@ -80,7 +80,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
                 Bytes = bytes,
                 Content = content,
             },
-            bytes == 0 ? null : $"lends {Agent(target)} the model that it had when its data looked alike, {bytes} bytes"
+            bytes == 0 ? null : $"lends {Agent(target)} an earlier model of {bytes} bytes, which it learned from similar data"
         );
 
     /// <summary>Reports whether a live site uses the models of a neighbour.</summary>

@@ -63,7 +63,7 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
         if (!holds)
         {
             throw new StateException(
-                $"the stored memory of a site does not fit this job: {what}. Start it in another folder, or with the job it was stored by"
+                $"the stored state of a site does not fit this job: {what}. Start it in another folder, or with the job that stored it"
             );
         }
     }

@@ -82,7 +82,7 @@ internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[]
             "beijing-air" or "beijing-air-bands" => AirRows.Load(folder, paths),
             "sensors" => SensorRows.Generate((ulong)seed),
             _ => throw DatasetException.Of(
-                $"streams of '{dataset}' cannot be read: known are digits, mnist, wisdm-har, beijing-air, beijing-air-bands and sensors"
+                $"streams of '{dataset}' cannot be read; use one of digits, mnist, wisdm-har, beijing-air, beijing-air-bands and sensors"
             ),
         };
     }

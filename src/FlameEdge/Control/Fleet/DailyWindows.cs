@@ -26,7 +26,7 @@ public sealed class DailyWindows
         foreach (var window in windows)
         {
             var (from, to) = Parse(window)
-                ?? throw new TopologyException($"'{window}' is no training window; write times of day such as 22:00-06:00");
+                ?? throw new TopologyException($"'{window}' is not a training window; write times of day such as 22:00-06:00");
             for (var minute = from; minute != to; minute = (minute + 1) % DayMinutes)
             {
                 _isOpen[minute] = true;

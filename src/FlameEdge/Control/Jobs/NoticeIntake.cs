@@ -17,7 +17,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
     private const string NoController = "it was sent as a controller, but the policy lists no controller of this name";
     private const string OtherName = "it was sent under another agent's name";
     private const string WasRetired = "this gateway was retired; `flame-edge fleet forget NAME --undo` takes it back";
-    private const string TooMany = "the fleet has more agents than a controller takes";
+    private const string TooMany = "the fleet has more agents than a controller supports";
     private readonly OperatorIntake _operators = new(core);
     private Bulletin? _heldConfig;
 

@@ -24,7 +24,7 @@ internal static class FirmwareProfileChecks
             Within("memoryBytes", profile.MemoryBytes, 64L << 20, 4L << 40),
             profile.MemoryLimitBytes is { } limit ? Within("memoryLimitBytes", limit, 64L << 20, 4L << 40) : null,
             profile.MemoryLimitBytes > profile.MemoryBytes
-                ? "memoryLimitBytes is above memoryBytes: the agent cannot have more than there is"
+                ? "memoryLimitBytes is above memoryBytes: the agent cannot use more memory than the gateway has"
                 : null,
             Within("storageBytes", profile.StorageBytes, 64L << 20, 1L << 50),
             Within("threads", profile.Threads, 1, 1024),

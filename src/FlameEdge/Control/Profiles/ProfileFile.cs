@@ -22,7 +22,7 @@ internal static class ProfileFile
         {
             if (new FileInfo(path) is { Exists: true, Length: > LargestBytes })
             {
-                throw new TopologyException($"{path} is no firmware profile: it is larger than {LargestBytes >> 10} KB");
+                throw new TopologyException($"{path} is not a firmware profile: it is larger than {LargestBytes >> 10} KB");
             }
 
             var text = JsonFile.ReadStrict(path);
@@ -33,7 +33,7 @@ internal static class ProfileFile
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
             throw new TopologyException(
-                $"{path} is no firmware profile: {error.Message.ReplaceLineEndings(" ")} {schema} lists its keys.",
+                $"{path} is not a firmware profile: {error.Message.ReplaceLineEndings(" ")} {schema} lists its keys.",
                 error
             );
         }
@@ -42,7 +42,7 @@ internal static class ProfileFile
         return problems.Length == 0
             ? profile! // A null profile counts as a problem, so it is not null here.
             : throw new TopologyException(
-                $"{path} is no firmware profile: {string.Join("; ", problems)}. {schema} lists what its keys may be."
+                $"{path} is not a firmware profile: {string.Join("; ", problems)}. {schema} lists what its keys may be."
             );
     }
 

@@ -202,7 +202,7 @@ internal sealed record CsvFeatures(
 
         return features.Count > 0 || (source.PredictsNumbers && source.Lags.Count > 0)
             ? new([.. features.Select(column => new DescribedFeature { Column = column })], leftOut, [.. PartlyText(leftOut, tables)])
-            : throw SourceFile.Fault(name, $"no column holds numbers only; name the features{LeftOutText(leftOut)}");
+            : throw SourceFile.Fault(name, $"no column contains only numbers; name the features{LeftOutText(leftOut)}");
     }
 
     private static string LeftOutText(Dictionary<string, string> leftOut)

@@ -48,7 +48,10 @@ internal static class FormFinder
             0 => Made(path, layout, [.. Enumerable.Range(1, layout.Width).Select(number => $"column{number}")], first - 1, spec),
             { } line => layout.Records.ToList().FindIndex(record => record.Line == line) is >= 0 and var at
                 ? Made(path, layout, layout.Records[at].Cells, at, spec)
-                : throw SourceFile.Fault($"{path}:{line}", "this line is no header: it is empty or too far down; correct 'csv.header'"),
+                : throw SourceFile.Fault(
+                    $"{path}:{line}",
+                    "this line cannot be the header, because it is empty or too far down; correct 'csv.header'"
+                ),
             _ => Made(path, layout, layout.Records[Math.Max(first, layout.Header)].Cells, Math.Max(first, layout.Header), spec),
         };
     }

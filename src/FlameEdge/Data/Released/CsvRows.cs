@@ -111,7 +111,7 @@ internal sealed class CsvRows : RowTable
             )
             .Select(column => new FeatureSpec { Column = column })
             .ToList();
-        return features.Count > 0 ? features : throw SourceFile.Fault(name, "no column holds numbers only; name the features");
+        return features.Count > 0 ? features : throw SourceFile.Fault(name, "no column contains only numbers; name the features");
     }
 
     private static List<RowAddress> Passing(SourceSpec source, CsvTable[] tables)

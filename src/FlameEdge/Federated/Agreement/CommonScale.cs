@@ -62,7 +62,7 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
         catch (DatasetException error)
         {
             throw new DatasetException(
-                $"{error.Message}. Dataset '{dataset.Id}' has a scale of its own, which takes all its files in one place; "
+                $"{error.Message}. Dataset '{dataset.Id}' has its own scale, which needs all its files in one place; "
                     + $"to share that of '{_first.Id}', use standardize: {{ like: … }} with the name of its entry.",
                 error
             );

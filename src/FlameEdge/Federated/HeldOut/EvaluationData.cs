@@ -65,7 +65,7 @@ internal static class EvaluationData
 
         return scored.HoldOut == 0 && learned.Exists(dataset => Shares(scored, dataset))
             ? $"the scores are of rows that were learned: '{scored.Id}' has the rows of a training dataset. "
-                + "They do not tell how good the model is on new rows; "
+                + "They do not show how good the model is on new rows; "
                 + "remove 'evaluation' and write holdOut: 20% in the dataset"
             : null;
     }

@@ -13,8 +13,7 @@ internal static class ModelDoubts
     private const string OnlyOnDevices =
         "the model has no score, because gateways send none with privacy or secureAggregation: see their logs, or name an 'evaluation'";
 
-    private const string NoneArrived =
-        "the last model has no score, because no held-back row was scored: add rows, or name an 'evaluation'";
+    private const string NoneArrived = "the last model has no score, because no held-out row was scored: add rows, or name an 'evaluation'";
 
     /// <summary>The warnings about the final model of a run.</summary>
     /// <param name="context">The worker that reports the end.</param>
@@ -56,7 +55,7 @@ internal static class ModelDoubts
         List<string?> doubts = [.. (numbers ?? []).Select(static number => number.Doubt)];
         if (rows < MinRows)
         {
-            doubts.Add($"the score is of only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {MinRows}");
+            doubts.Add($"the score rests on only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {MinRows}");
         }
         else if (matrix is not null)
         {

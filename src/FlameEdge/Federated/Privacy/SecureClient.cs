@@ -92,7 +92,7 @@ public sealed class SecureClient : IDisposable
     {
         if (from == _index || !_members.TryGetValue(from, out var member))
         {
-            throw new PayloadException($"shares came from {from}, which is no other member");
+            throw new PayloadException($"shares came from {from}, which is not one of the other members");
         }
 
         _shares[from] = SealedShares.Open(

@@ -47,7 +47,7 @@ public sealed class SecureSum
         if (!_partners.ContainsKey(index) || masked.Length != _sum.Length || !_counted.Add(index))
         {
             throw new PayloadException(
-                $"a masked update of {masked.Length} values from member {index}: no partner, counted already, or not of {_sum.Length} values"
+                $"member {index} sent {masked.Length} masked values, but it is not a partner, has already been counted, or must send {_sum.Length} values"
             );
         }
 

@@ -152,7 +152,7 @@ internal sealed class SecureAttempt
             case { Step: SecureMessage.Keys, Members: [var member] } when IsOpen:
                 if (member.Index != index)
                 {
-                    throw new PayloadException($"keys of member {member.Index} from member {index}");
+                    throw new PayloadException($"member {index} sent the keys of member {member.Index}");
                 }
 
                 _lost.Remove(from);
@@ -213,7 +213,7 @@ internal sealed class SecureAttempt
         {
             if (_failure is null && !HasEnoughReveals)
             {
-                _failure = $"{_reveals.Count} of {_threshold} members stayed to unmask the sum";
+                _failure = $"only {_reveals.Count} members stayed to unmask the sum, and {_threshold} are needed";
             }
 
             if (_failure is null)

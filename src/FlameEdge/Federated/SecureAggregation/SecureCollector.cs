@@ -33,7 +33,9 @@ internal sealed partial class SecureCollector(RoleContext context, ChannelInbox 
         var lower = context.Job.Graph.Roles.First(role => role.Name == inbox.Source.Endpoint.OtherRole);
         return context.Job.SecureAggregation is not { } spec || !lower.IsDataConsumer ? null
             : context.Replay is null ? new(context, inbox, plain, spec)
-            : throw new TopologyException("a job with secure aggregation cannot be replayed: which updates made a sum is not known");
+            : throw new TopologyException(
+                "a job with secure aggregation cannot be replayed, because the aggregator cannot see single updates"
+            );
     }
 
     /// <summary>Runs one round. No member is counted if too few stay until the end.</summary>

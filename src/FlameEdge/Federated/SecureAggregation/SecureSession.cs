@@ -29,7 +29,7 @@ internal sealed class SecureSession : IDisposable
         if (begin.Threshold < spec.ThresholdOf(places.Count))
         {
             throw new PayloadException(
-                $"a secure sum of {places.Count} with a threshold of {begin.Threshold}, where the job asks for {spec.ThresholdOf(places.Count)}"
+                $"the secure sum of {places.Count} members has the threshold {begin.Threshold}, but the job requires {spec.ThresholdOf(places.Count)}"
             );
         }
 

@@ -142,7 +142,7 @@ internal sealed class SelectedClients : Participation
             var cause = _spec.Own is null
                 ? $"the selector's {_spec.Bytes} bytes are not enough for any of its workers, "
                     + $"the cheapest of which needs {candidates.Min(candidate => candidate.Cost):0}. Raise bytes of the selector"
-                : $"the selector '{_spec.Kind}' wants none of those present. Correct its settings";
+                : $"the selector '{_spec.Kind}' accepts none of the workers that are online. Correct its settings";
             throw new JobFailedException($"{_context.Worker.Id} chose no worker for round {terms.Round}: {cause} and go on with --resume.");
         }
 

@@ -20,7 +20,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
         var mistakes = answers.Count(answer => answer.New != answer.Class);
         if (mistakes > former)
         {
-            return $"of {answers.Count} windows that people have judged it is wrong on {mistakes}, the one in use on {former}";
+            return $"it is wrong on {mistakes} of {answers.Count} windows that people have labelled, and the current model on {former}";
         }
 
         foreach (var one in answers.GroupBy(static answer => answer.Class, StringComparer.Ordinal))
@@ -49,7 +49,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
         {
             if (one.Count(static answer => answer.New == answer.Old) is var same && same * 3 < one.Count() * 2)
             {
-                return $"of the last {one.Count()} windows of '{one.Key}' it calls {one.Count() - same} something else";
+                return $"it gives another class to {one.Count() - same} of the last {one.Count()} windows of '{one.Key}'";
             }
         }
 

@@ -102,7 +102,7 @@ internal sealed class AlarmBook(NotifyLog log)
         {
             var isPartOfAll = isCovered || record.SettlesAt is not null;
             record.Skipped += isPartOfAll ? 0 : 1;
-            var why = isPartOfAll ? "the alarm of all devices includes it" : "it has ended while it waited; the next message counts it";
+            var why = isPartOfAll ? "the alarm of all devices includes it" : "it ended before it was sent; the next message counts it";
             log.LogSkipped(NotificationText.Plain(unreported.Text), why);
         }
 

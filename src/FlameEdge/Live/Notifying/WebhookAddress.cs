@@ -28,7 +28,7 @@ internal static class WebhookAddress
                 return true;
             }
 
-            fault = $"the first line of {path} is no address; write one that begins with https:// or http://";
+            fault = $"the first line of {path} is not an address; write one that begins with https:// or http://";
         }
         catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
         {

@@ -82,7 +82,7 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
         return string.Create(
             CultureInfo.InvariantCulture,
             $"its mean error in '{label.Column}' over {found.Count} windows is {found.Tried / found.Count:G4}{Unit(label.Unit)}, "
-                + $"that of the one in use {found.Current / found.Count:G4}{Unit(label.Unit)}"
+                + $"and that of the current model is {found.Current / found.Count:G4}{Unit(label.Unit)}"
         );
     }
 

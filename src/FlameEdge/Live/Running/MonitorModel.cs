@@ -168,7 +168,7 @@ internal sealed class MonitorModel
         {
             return tried is INumberModel next
                 ? await JudgeAsync(new NumberTrial(used, next), cancellationToken)
-                : "it names classes, and the one in use gives measured values";
+                : "it predicts classes, but the current model predicts measured values";
         }
 
         var judged = await _labelled.HeldAsideAsync(cancellationToken);

@@ -178,7 +178,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
             {
                 yield return (
                     key,
-                    $"'{text}' is no time; write one such as 30s, 5m, 8h or 7d{(mayBeNever ? $", or {MonitorSettings.Never}" : string.Empty)}"
+                    $"'{text}' is not a time; write one such as 30s, 5m, 8h or 7d{(mayBeNever ? $", or {MonitorSettings.Never}" : string.Empty)}"
                 );
             }
         }
@@ -200,7 +200,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
         {
             yield return (
                 "model",
-                $"'{model}' is no model; name a job, such as machines, one version of its model, such as machines@3fa1c0de, "
+                $"'{model}' is not a model; name a job, such as machines, one version of its model, such as machines@3fa1c0de, "
                     + "or an ONNX file in the data folder, such as predictor.onnx"
             );
         }

@@ -59,7 +59,7 @@ internal static class DescriptionLimits
         Names([.. report.Classes.Select(found => found.Name)], DescriptionText.MaxItems, "class");
         Require(
             report.Labels != LabelKind.Numbers || report.Classes.All(static found => IsNumber(found.Name)),
-            "its classes are numbered, but one of them is no number"
+            "its classes are numbered, but one of them is not a number"
         );
         Names(report.NamedClasses ?? [], DescriptionText.MaxItems, "class");
         Require(report.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems), $"{report.ClassCount} classes are not possible");
@@ -183,7 +183,7 @@ internal static class DescriptionLimits
         foreach (var one in chosen ?? [])
         {
             Name(one?.Value, "chosen series");
-            Require(columns?.Contains(one?.Column) == true, "it chooses a series by a column that is no series column");
+            Require(columns?.Contains(one?.Column) == true, "it chooses a series by a column that is not a series column");
         }
     }
 

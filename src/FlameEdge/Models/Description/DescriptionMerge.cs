@@ -27,7 +27,7 @@ internal static class DescriptionMerge
         {
             var leftOut = string.Join(", ", first.LeftOut.Take(8).Select(column => $"{Excerpt.Of(column.Key)}: {column.Value}"));
             throw new DatasetException(
-                $"{first.Source}: no column holds numbers that most files have; name the features"
+                $"{first.Source}: no column has numbers in most files; name the features"
                     + (leftOut.Length == 0 ? string.Empty : $" (left out: {leftOut})")
             );
         }
@@ -119,11 +119,12 @@ internal static class DescriptionMerge
 
     private static string Contradiction(DataReport report, DataReport other) =>
         report.Measured is not null && other.Measured is not null
-            ? $"{report.Source}: it learns {LabelMerge.Text(report)}, {other.Source} {LabelMerge.Text(other)}. Write the same label and unit for both."
+            ? $"{report.Source}: it learns {LabelMerge.Text(report)}, but {other.Source} learns {LabelMerge.Text(other)}. "
+                + "Write the same label and unit for both."
         : report.Shape is null && other.Shape is null
             ? $"{report.Source}: column '{report.Label}' holds {Holds(report)}, {other.Source} has {Holds(other)}. "
                 + "Write the same in both files, or correct 'label'."
-        : $"{report.Source}: its rows are {Form(report)}, those of {other.Source} are {Form(other)}. Use files of one form.";
+        : $"{report.Source}: its rows are {Form(report)}, but those of {other.Source} are {Form(other)}. Use files of the same shape.";
 
     private static string Holds(DataReport report)
     {

@@ -71,6 +71,6 @@ internal readonly record struct Dyadic
             // Without the leading 0, the first digit would be read as the sign.
             && BigInteger.TryParse($"0{digits[..end]}", NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var mantissa)
             ? Of(isNegative ? -mantissa : mantissa, exponent)
-            : throw new FormatException("a sum is no whole number times a power of two");
+            : throw new FormatException("a sum is not a whole number times a power of two");
     }
 }

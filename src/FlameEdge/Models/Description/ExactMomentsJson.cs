@@ -21,7 +21,7 @@ internal sealed class ExactMomentsJson : JsonConverter<ExactMoments>
             || reader.GetString()?.Split(' ') is not [var count, var sum, var squares]
         ) // GetString never returns null for a string token.
         {
-            throw new JsonException("moments are a text of three numbers.");
+            throw new JsonException("the moments must be a text of three numbers.");
         }
 
         try

@@ -24,7 +24,7 @@ internal static class Lookalikes
                 var files = alike
                     .GroupBy(use => use.File, StringComparer.Ordinal)
                     .Select(file => $"{file.Key} has {string.Join(" and ", file.Select(use => $"'{use.Name}'"))}");
-                yield return $"{string.Join(", ", files)}: they count as {alike.Count()} names of a {what}. Write one spelling if they mean the same.";
+                yield return $"{string.Join(", ", files)}: they count as {alike.Count()} different {what} names. Write one spelling if they mean the same.";
             }
         }
     }

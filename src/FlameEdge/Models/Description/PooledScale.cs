@@ -43,7 +43,7 @@ internal static class PooledScale
         && description.Features.All(feature => feature.Mean is null)
         && reports.FirstOrDefault(report => report is { IsScored: false, Standardize: "pooled" }) is { } pooled
         && reports.FirstOrDefault(report => report is { IsScored: false, Standardize: "none" or "local" }) is { } other
-            ? $"{pooled.Source} has standardize: pooled, {other.Source} {other.Standardize}: there is no common scale. "
+            ? $"{pooled.Source} has standardize: pooled, but {other.Source} has {other.Standardize}, so there is no common scale. "
                 + "Write the same for all; next to 'onBoard', the setting applies to every gateway."
             : null;
 

@@ -66,7 +66,7 @@ internal sealed class Spellings
     {
         found.Warnings.Add(
             $"{file} has {string.Join(" and ", spellings.Select(spelling => $"'{spelling}'"))}: "
-                + $"they count as {spellings.Length} names of a {what}. Write one spelling if they mean the same."
+                + $"they count as {spellings.Length} different {what} names. Write one spelling if they mean the same."
         );
         return true;
     }

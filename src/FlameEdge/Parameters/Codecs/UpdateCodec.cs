@@ -320,13 +320,13 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
 
         if (header.Count != (ulong)layout.Length)
         {
-            throw new PayloadException($"the payload is of a model of {header.Count} values, this one has {layout.Length}");
+            throw new PayloadException($"the payload is for a model with {header.Count} values, but this model has {layout.Length}");
         }
 
         var rest = input.Slice(PayloadHeader.Bytes);
         if (format.Block > 1 && ReadWord() is var block && block != format.Block)
         {
-            throw new PayloadException($"the payload's blocks have {block} values, this channel's {format.Block}");
+            throw new PayloadException($"the payload's blocks have {block} values, but this channel uses {format.Block}");
         }
 
         int[]? indices = null;
@@ -348,13 +348,15 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
             var size = ReadWord();
             if (kept != KeptOf(layout.Length))
             {
-                throw new PayloadException($"the payload carries {kept} values, {Name} of {layout.Length} are {KeptOf(layout.Length)}");
+                throw new PayloadException(
+                    $"the payload has {kept} values, but {Name} of {layout.Length} values gives {KeptOf(layout.Length)}"
+                );
             }
 
             if (size > rest.Length || rest.Length - size != format.BytesOf((int)kept))
             {
                 throw new PayloadException(
-                    $"the payload's {rest.Length} bytes of indices and values are not {size} and {format.BytesOf((int)kept)}"
+                    $"the payload has {rest.Length} bytes, but needs {size} for indices and {format.BytesOf((int)kept)} for values"
                 );
             }
 

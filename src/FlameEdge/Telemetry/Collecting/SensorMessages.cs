@@ -195,6 +195,6 @@ internal sealed class SensorMessages(
         drops.Add(
             DropReason.TooManyDevices,
             string.Empty,
-            $"more than {places.Capacity} devices send, and {ReceivedText.Quote(name)} has no place; raise 'maxDevices'"
+            $"more than {places.Capacity} devices send, so {ReceivedText.Quote(name)} is not read; raise 'maxDevices'"
         );
 }

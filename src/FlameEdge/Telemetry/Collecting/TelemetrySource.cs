@@ -127,7 +127,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         if (await source._store.LoadAsync(source._reservoir, source._intake.Taken, cancellationToken) is > 0 and var count)
         {
             var rest = source._reservoir.Count == 0 ? "it starts afresh" : $"{source._reservoir.Count} are kept";
-            report($"telemetry '{settings.Name}': {count} rows of other settings were deleted; {rest}");
+            report($"telemetry '{settings.Name}': {count} rows were deleted, because they were collected with other settings; {rest}");
         }
 
         await source._intakeStore.LoadAsync(source._reservoir.Seen.Sum(), cancellationToken);

@@ -144,7 +144,7 @@ internal sealed class DatasetProposal
 
         return own.Count == 0
             ? "the agent cannot read it"
-            : "no filter reads it without topics that are read already, or were not asked for";
+            : "every filter for it would also match topics that are already read, or that you did not name";
     }
 
     private bool IsWatched(TopicTrial topic)

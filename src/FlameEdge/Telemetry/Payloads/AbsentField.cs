@@ -28,7 +28,7 @@ internal static class AbsentField
         var usable = Usable(names).ToList();
         var near = usable.Find(other => other.Equals(name, StringComparison.OrdinalIgnoreCase));
         return $"a message has no field '{name}'{Hint(near)}; it has {List(name, usable)}. "
-            + "Earlier messages had the field, so this is no mistake if the sensor sends only changes";
+            + "Earlier messages had the field, so this is not a mistake if the sensor sends only changes";
     }
 
     /// <summary>The name that was most likely meant: a similar spelling, or the same name at another depth. Null for none.</summary>

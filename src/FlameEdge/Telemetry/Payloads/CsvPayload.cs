@@ -196,7 +196,7 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
 
             var why =
                 $"field '{settings.Columns[column]}' holds {ReceivedText.Quote(cell)} in line {number} of a message, "
-                + "which is no number; write a decimal point, and nothing for a missing value";
+                + "which is not a number; write a decimal point, and nothing for a missing value";
             row.Unreadable ??= [];
             row.Unreadable.Add((field, why));
         }

@@ -100,7 +100,7 @@ internal static class ChannelChecks
             {
                 graph.Problems.Add(
                     role.Node,
-                    $"{channel}: funcTags names '{role.Value}', which is not of its pair; "
+                    $"{channel}: funcTags names '{role.Value}', which is not in its pair; "
                         + $"name the roles of the pair{graph.Problems.Hint(role.Value, channel.Pair.Select(end => end.Value))}"
                 );
             }

@@ -43,7 +43,7 @@ public static class JobReader
     {
         if (root is not SpecMapping file)
         {
-            problems.Add(root, $"a job file is a mapping (key: value), but this is {root.Kind}");
+            problems.Add(root, $"a job file must be a mapping (key: value), but this is {root.Kind}");
             return null;
         }
 

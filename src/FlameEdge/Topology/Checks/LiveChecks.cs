@@ -32,12 +32,15 @@ internal static class LiveChecks
         foreach (var key in s_stored.Where(key => canoe[key] is not null))
         {
             // The loop takes only keys whose node is not null.
-            graph.Problems.Add(canoe[key]!, $"canoe: {key} is for stored rows; remove it, or remove live: true");
+            graph.Problems.Add(canoe[key]!, $"canoe: {key} cannot be used with live: true; remove one of them");
         }
 
         if (job.Evaluation is { } evaluation)
         {
-            graph.Problems.Add(evaluation.Node, "evaluation is for stored rows; live sites are judged by the labels that come. Remove it");
+            graph.Problems.Add(
+                evaluation.Node,
+                "evaluation cannot be used with live: true, because live sites are scored on their new labels; remove it"
+            );
         }
 
         if (job.Model is null or not { Kind: "mlp" or "softmax", Activation: "relu" } || job.Training.Runtime is not null)
@@ -61,7 +64,7 @@ internal static class LiveChecks
             {
                 graph.Problems.Add(
                     root["datasets"] ?? root,
-                    $"dataset '{id}': with standardize: local a site would not understand its neighbours' models; remove it, for live sites share one scale"
+                    $"dataset '{id}': with standardize: local a site would not understand its neighbours' models; remove it, because live sites share one scale"
                 );
             }
             else

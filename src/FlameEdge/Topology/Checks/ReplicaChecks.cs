@@ -82,7 +82,7 @@ internal static class ReplicaChecks
         {
             graph.Problems.Add(
                 split.First().Node,
-                $"{role}: workers that share group '{split.Key}' of {below} replace each other, but are in different groups of {above}; put them into one"
+                $"{role}: the workers in group '{split.Key}' of {below} are replicas, so they must also be in the same group of {above}"
             );
         }
     }

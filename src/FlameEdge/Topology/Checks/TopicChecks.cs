@@ -44,7 +44,7 @@ internal static class TopicChecks
                 var at = graph.Channel(channel.Name.Value)!.Name.Node;
                 graph.Problems.Add(
                     at,
-                    $"channel '{channel.Name}': its longest topic has {bytes} bytes, above {TopicLength.Limit}; "
+                    $"channel '{channel.Name}': its longest topic has {bytes} bytes, and the limit is {TopicLength.Limit}; "
                         + "shorten the names of the job, channel, group, roles or gateways"
                 );
             }

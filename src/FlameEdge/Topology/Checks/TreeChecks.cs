@@ -40,7 +40,7 @@ internal static class TreeChecks
 
         if (root["optimizer"] is { } optimizer)
         {
-            yield return (optimizer, "optimizer: the aggregator grows trees by a rule of their own; remove optimizer");
+            yield return (optimizer, "optimizer: trees do not use an optimizer; remove it");
         }
 
         // The traits exclude fedper, and the checks of live data report a live site.
@@ -83,7 +83,7 @@ internal static class TreeChecks
         from entry in (root["datasets"] as SpecSequence)?.Items ?? []
         let word = (entry as SpecMapping)?["standardize"] as SpecScalar
         where string.Equals(word?.Text, "none", StringComparison.OrdinalIgnoreCase)
-        select ((SpecNode)word, "standardize: trees sort standardized values into bins; remove standardize: none");
+        select ((SpecNode)word, "standardize: trees need standardized features; remove standardize: none");
 
     private static IEnumerable<(SpecNode At, string Fault)> OfCodecs(ChannelDraft channel, ModelSpec model)
     {
@@ -97,7 +97,7 @@ internal static class TreeChecks
         {
             yield return (
                 channel.Name.Node,
-                $"{channel}: trees must go down unchanged, and codec '{down}' changes values; name a codec for 'up' only, "
+                $"{channel}: the trainers must receive the trees unchanged, but codec '{down}' changes values; name a codec for 'up' only, "
                     + "such as codec: { up: bfloat16 }"
             );
         }

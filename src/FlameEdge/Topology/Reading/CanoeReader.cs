@@ -55,7 +55,7 @@ internal static class CanoeReader
 
         if (fields["offers"] is { } offers && fields["lockstep"] is null)
         {
-            problems.Add(offers, "canoe: offers are of a stored stream that is played in step; add lockstep, or remove it");
+            problems.Add(offers, "canoe: offers needs a stored stream with lockstep; add lockstep, or remove offers");
         }
 
         var isLive = fields.Flag("live");
@@ -163,7 +163,7 @@ internal static class CanoeReader
         string[] names = [.. fields.Scalars(key).Select(name => name.Text)];
         if (names.Length != names.Distinct(StringComparer.Ordinal).Count())
         {
-            fields.Wrong(fields[key]!, key, "names of which each occurs once"); // The node is not null, because it holds names.
+            fields.Wrong(fields[key]!, key, "a list of different names"); // The node is not null, because it holds names.
         }
 
         return names;

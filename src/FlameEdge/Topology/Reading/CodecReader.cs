@@ -81,7 +81,8 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
                 {
                     problems.Add(
                         scalar,
-                        $"{channel}: codec 'delta' cannot go up, where only the change is sent anyway; remove it, or write codec: {{ down: delta + ... }}"
+                        $"{channel}: codec 'delta' cannot be used for 'up', because updates are already changes; "
+                            + "remove it, or write codec: { down: delta + ... }"
                     );
                 }
 

@@ -104,10 +104,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
 
         if (mean is null != deviation is null)
         {
-            Add(
-                label["mean"] ?? label["deviation"] ?? item,
-                "the label's scale has two figures: give both 'mean' and 'deviation', or neither"
-            );
+            Add(label["mean"] ?? label["deviation"] ?? item, "for the label's scale, give both 'mean' and 'deviation', or neither");
         }
 
         return label.Required("column", "name the label's column")?.Text is { } name

@@ -14,7 +14,7 @@ public static class SpecFile
             var length = new FileInfo(path).Length;
             if (length > MaxBytes)
             {
-                problems.Add(new SpecPosition(path), $"the file has {length} bytes, above {MaxBytes}; split the job");
+                problems.Add(new SpecPosition(path), $"the file has {length} bytes, and the limit is {MaxBytes}; split the job");
                 return null;
             }
 

@@ -25,7 +25,7 @@ public class RowMakerTests
 
         maker.Begin(new(["a", "b", "c"], RowForm.SamplingOf(5, 40)));
 
-        Assert.Contains("cut in another way", maker.Fault, StringComparison.Ordinal);
+        Assert.Contains("window settings have changed", maker.Fault, StringComparison.Ordinal);
         Assert.Null(maker.Of([1, 2, 3]));
     }
 

@@ -115,7 +115,7 @@ public sealed class LendingDutyTests : IAsyncLifetime
     [Fact]
     public async Task An_answer_that_nobody_asked_for_is_refused()
     {
-        Assert.Contains("no model was asked of it", Refusal(s_neighbour, Loan(1, Model())), StringComparison.Ordinal);
+        Assert.Contains("this site has not asked it for a model", Refusal(s_neighbour, Loan(1, Model())), StringComparison.Ordinal);
 
         var number = await AskAsync();
         Refusal(s_neighbour, Loan(number + 1, Model()));

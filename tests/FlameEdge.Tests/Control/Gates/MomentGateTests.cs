@@ -54,7 +54,7 @@ public sealed class MomentGateTests : GateBench
     {
         Assert.False(DailyWindows.IsOne(text));
         Assert.Contains(
-            "is no training window",
+            "is not a training window",
             Assert.Throws<TopologyException>(() => new WindowGate([text], clock)).Message,
             StringComparison.Ordinal
         );

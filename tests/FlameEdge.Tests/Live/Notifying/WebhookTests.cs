@@ -126,7 +126,7 @@ public sealed class WebhookTests : IAsyncDisposable
         var outcome = await SendAsync(content);
 
         Assert.True(outcome.IsPassing);
-        Assert.Equal($"the first line of {_folder["url"]} is no address; write one that begins with https:// or http://", outcome.Text);
+        Assert.Equal($"the first line of {_folder["url"]} is not an address; write one that begins with https:// or http://", outcome.Text);
     }
 
     [Fact]

@@ -26,7 +26,7 @@ public sealed class NumberTrialTests
     [InlineData(10, null)] // The same errors.
     [InlineData(15, null)] // Expected 3, 3, 9: errors 0, 1, 0.
     // Expected 1, 1, 3: errors 2, 1, 6.
-    [InlineData(5, "its mean error in 'power' over 3 windows is 3 kW, that of the one in use 1.333 kW")]
+    [InlineData(5, "its mean error in 'power' over 3 windows is 3 kW, and that of the current model is 1.333 kW")]
     [InlineData(float.NaN, "it has no answer for 3 of the last 3 windows")]
     public void The_mean_absolute_error_decides(float factor, string? why) => Assert.Equal(why, FaultOf(new FactorModel(factor), s_rows));
 

@@ -31,7 +31,7 @@ public sealed class MonitorReadingTests
     [InlineData(
         """[{ "dataset": "presses", "silentAfter": "soon" }]""",
         "monitors[0].silentAfter",
-        "'soon' is no time; write one such as 30s, 5m, 8h or 7d, or never"
+        "'soon' is not a time; write one such as 30s, 5m, 8h or 7d, or never"
     )]
     [InlineData("""[{ "dataset": "presses", "alarm": { "raiseAfter": "never" } }]""", "monitors[0].alarm.raiseAfter", "is no time")]
     [InlineData(
@@ -40,7 +40,7 @@ public sealed class MonitorReadingTests
         "from 0.05 to 5"
     )]
     [InlineData("""[{ "dataset": "presses", "alarm": { "classes": [""] } }]""", "monitors[0].alarm.classes", "name classes")]
-    [InlineData("""[{ "dataset": "presses", "model": "machines.h5" }]""", "monitors[0].model", "'machines.h5' is no model; name a job")]
+    [InlineData("""[{ "dataset": "presses", "model": "machines.h5" }]""", "monitors[0].model", "'machines.h5' is not a model; name a job")]
     [InlineData("""[{ "dataset": "presses", "discovery": "hass/#" }]""", "monitors[0].discovery", "such as homeassistant")]
     [InlineData("""[{ "dataset": "presses", "discoveryId": "Hall 1" }]""", "monitors[0].discoveryId", "a name like an agent's")]
     [InlineData("""[{ "dataset": "presses", "silentAfter": 300 }]""", "monitors[0].silentAfter", "write \"300s\"")]

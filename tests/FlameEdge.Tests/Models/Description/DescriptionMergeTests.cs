@@ -73,7 +73,7 @@ public class DescriptionMergeTests
 
         Assert.Equal(3, merged.Description.Classes.Count);
         Assert.Equal(
-            $"a.csv has '{name}', b.csv has '{other}': they count as 2 names of a class. Write one spelling if they mean the same.",
+            $"a.csv has '{name}', b.csv has '{other}': they count as 2 different class names. Write one spelling if they mean the same.",
             Assert.Single(merged.Warnings)
         );
         Assert.Empty(Merge(Report("a.csv", ["1-2", "A-", "+"]), Report("b.csv", ["12", "A", "-"])).Warnings);

@@ -40,13 +40,13 @@ public sealed class PooledScaleTests : TemporaryFiles
     [InlineData(
         "pooled",
         "none",
-        "a.csv has standardize: pooled, b.csv none: there is no common scale. "
+        "a.csv has standardize: pooled, but b.csv has none, so there is no common scale. "
             + "Write the same for all; next to 'onBoard', the setting applies to every gateway."
     )]
     [InlineData(
         "local",
         "pooled",
-        "b.csv has standardize: pooled, a.csv local: there is no common scale. "
+        "b.csv has standardize: pooled, but a.csv has local, so there is no common scale. "
             + "Write the same for all; next to 'onBoard', the setting applies to every gateway."
     )]
     [InlineData("local", "none", null)]

@@ -158,7 +158,7 @@ public class CsvLoadingTests : TemporaryFiles
     [InlineData("a,label\n1,-1\n", ":2: label -1 is outside")]
     [InlineData("a,label\n1,70000\n", "class 70000 is not possible")]
     [InlineData("a,label\n", "label column 'label' holds nothing")]
-    [InlineData("a,label\nx,0\n", "no column holds numbers only")]
+    [InlineData("a,label\nx,0\n", "no column contains only numbers")]
     [InlineData("a,label\n,0\n1,0\n", ":2: column 'a' is empty; name it under 'require'")]
     [InlineData("a,label\n1e300,0\n", ":2: column 'a' does not fit a float")]
     public void A_broken_file_is_refused_with_its_place_and_a_remedy(string text, string expected) =>

@@ -34,7 +34,7 @@ public class DescribedLoadingTests : TemporaryFiles
         Assert.Equal([1, 2], loaded.Rows.Features.ToArray());
         Assert.Contains("part: 2 rows of 'cracked' left out; the job's classes are hot, ok, Worn.", loaded.Warnings);
         Assert.Contains(
-            "no row is of the job's classes",
+            "no row has one of the job's classes",
             Assert.Throws<DatasetException>(() => _loader.Load(Dataset("temperature,vibration,state\n3,4,cracked\n"), s_machines)).Message,
             StringComparison.Ordinal
         );

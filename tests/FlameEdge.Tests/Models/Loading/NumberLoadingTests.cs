@@ -224,7 +224,7 @@ public class NumberLoadingTests : TemporaryFiles
 
         Assert.Equal((4, Math.Sqrt(5)), (merged.Description.Measured![0].Mean, merged.Description.Measured[0].Deviation));
         Assert.Equal(
-            "c.csv: it learns 'power' in W, a.csv 'power' in kW. Write the same label and unit for both.",
+            "c.csv: it learns 'power' in W, but a.csv learns 'power' in kW. Write the same label and unit for both.",
             Assert.Single(merged.Refused).Value
         );
         Assert.Equal(merged.Description.Measured, DescriptionText.ReadDescription(DescriptionText.Write(merged.Description)).Measured);

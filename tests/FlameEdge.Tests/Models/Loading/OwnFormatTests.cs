@@ -68,7 +68,7 @@ public sealed class OwnFormatTests : IDisposable
         var part = Declared("""{ "kind": "column", "column": "site", "values": [1, 2] }""")[0];
 
         Assert.Contains(
-            "the source has no columns to be cut by; choose another partition",
+            "the source has no columns, so it cannot be split by one; choose another partition",
             Assert.Throws<DatasetException>(() => _loader.Load(part)).Message,
             StringComparison.Ordinal
         );

@@ -35,7 +35,7 @@ internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
 
         if (!offer.HasRoom || offer.TaskBytesLeft < TaskBytes)
         {
-            found.Add($"task: another worker does not fit its {BulletinTopic.MaximumRetainedBytes} bytes");
+            found.Add($"task: with another worker, the agent's task would exceed {BulletinTopic.MaximumRetainedBytes} bytes");
         }
 
         return found;

@@ -61,7 +61,7 @@ internal sealed class Placer
         return dataset switch
         {
             { Agent: { } agent } => new(null, $"its data '{id}' is on {agent}, which is offline"),
-            { Source: null } => new(null, $"its data '{id}' is on no agent that is online"),
+            { Source: null } => new(null, $"its data '{id}' is not on any online agent"),
             _ => Anywhere(judge, refused),
         };
     }

@@ -86,7 +86,7 @@ internal sealed class StateCopy(IStateStore state)
 
         if (list.Origin == _origin && (list.Epoch, list.Number).CompareTo((Epoch, _number)) < 0)
         {
-            throw new StateException("its list is older than this folder");
+            throw new StateException("its state is older than the copy in this folder");
         }
     }
 }

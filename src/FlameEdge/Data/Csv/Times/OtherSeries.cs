@@ -49,8 +49,8 @@ internal sealed class OtherSeries
         var count = Enumerable.Range(0, _table.Count).Count(Contains);
         var own = _conditions.Select(static one => $"'{FaultText.Short(one.Column.Name)}' is \"{FaultText.Short(one.Chosen.Value)}\"");
         var reason = $"The model has learned only from rows whose {string.Join(" and ", own)}.";
-        return _isOtherThroughout ? [$"{_table.Name}: all rows are of other series, and are predicted all the same. {reason}"]
+        return _isOtherThroughout ? [$"{_table.Name}: all rows belong to other series, but they get predictions anyway. {reason}"]
             : count == 0 ? []
-            : [$"{_table.Name}: {count} of {_table.Count} rows are of other series and get no prediction. {reason}"];
+            : [$"{_table.Name}: {count} of {_table.Count} rows belong to other series and get no prediction. {reason}"];
     }
 }

@@ -140,7 +140,9 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
         }
         else if (Doubled.Count == 0 && series is [var one, ..] && SeriesColumn.TakingTurns(rows, one) is { } column)
         {
-            Notes.Add($"{rows.Table.Name:shown}: the rows seem to be of several series, which 'ahead' and 'lags' mix.{AdviceOf(column)}");
+            Notes.Add(
+                $"{rows.Table.Name:shown}: the rows seem to belong to several series, and 'ahead' and 'lags' would mix them.{AdviceOf(column)}"
+            );
         }
     }
 

@@ -31,7 +31,7 @@ internal static class RecordingRemarks
 
         if (rows.Files.Where(static file => file.Times.AreSeconds).ToList() is [_, ..] counted)
         {
-            yield return $"{NamesOf(counted)}: the times are no dates. They count as seconds from 1970-01-01 on.";
+            yield return $"{NamesOf(counted)}: the times are not dates. They count as seconds since 1970-01-01.";
         }
 
         if (options.Zone is null && rows.Files.Where(static file => file.Times.IsLocal).ToList() is [_, ..] local)

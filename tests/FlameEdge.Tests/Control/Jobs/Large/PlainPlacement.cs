@@ -33,7 +33,7 @@ internal sealed class PlainPlacement(IReadOnlyList<AgentBirth> online, int large
             }
             else if (dataset.Source is null)
             {
-                return new(null, $"its data '{id}' is on no agent that is online");
+                return new(null, $"its data '{id}' is not on any online agent");
             }
         }
 
@@ -84,7 +84,7 @@ internal sealed class PlainPlacement(IReadOnlyList<AgentBirth> online, int large
         var jobs = here.DistinctBy(entry => entry.Job.Name).Count();
         if (160 + (420 * jobs) + here.Sum(entry => (2 * entry.Worker.Id.Length) + 24) > largestTask)
         {
-            found.Add("task: another worker does not fit its 4096 bytes");
+            found.Add("task: with another worker, the agent's task would exceed 4096 bytes");
         }
 
         return found;
