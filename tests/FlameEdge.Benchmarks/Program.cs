@@ -35,16 +35,16 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   crowd AGENTS [WORKER]                        what an agent costs in messages, bytes, processor time and memory (docs/large-fleets.md);
 //                                                WORKER is tests/FlameEdge.RoundWorker, published: then the agents are native code
 //   crowd BROKER FIRST COUNT FOLDER [paced]      many agents in one process (fleet-figures);
-// crowd-controller BROKER FOLDER: their controller
+//   crowd-controller BROKER FOLDER               their controller
 //   engines [REPEATS [SECONDS [STEPS]]]          the two engines side by side (engine-figures);
-// engine …: one of their processes (docs/performance.md)
+//   engine …                                     one of their processes (docs/performance.md)
 //   kernels [REPEATS]                            the parameter kernels beside the machine's memory (kernel-figures)
 //   line-hub BROKER, line-device BROKER BYTES    a model there and back (line-figures)
 //   detector DATA [SET…]                         faults that the detector of unusual behaviour finds (detector-figures)
 //   detector-speed                               what the detector costs for a window (detector-figures)
 //   live-answers BROKER COUNT                    the time until an agent says what a device shows (live-figures)
 //   live-exchanges COUNT                         answers and models that outlive kills (live-figures);
-// live-exchanging FOLDER TIME MODEL: the process that is killed
+//   live-exchanging FOLDER TIME MODEL            the process that is killed
 //   live-load BROKER PROCESS RATE SECONDS        messages that an agent with monitors reads (live-figures)
 //   live-spoiled                                 spoiled models that take over (live-figures)
 //   many-devices COUNT                           what a message and a device cost a monitor (docs/reports/scale.md)
@@ -52,7 +52,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   many-trainers COUNT [--simulate]             a round of flame-edge run (docs/reports/scale.md)
 //   numbers DATA                                 errors of learned numbers beside other models (number-figures)
 //   reading [ROWS [TURNS]]                       a csv file read by the loader and by the reader library alone (docs/performance.md);
-// reading loader|library FILE: one of their processes
+//   reading loader|library FILE                  one of their processes
 //   recorded-agents [COUNT…]                     what a controller alone takes for many agents (docs/reports/scale.md)
 //   rounds …, rounds-killed …                    whole rounds without training (round-figures)
 //   storm BROKER AGENTS                          the connections of many agents (line-figures)

@@ -56,7 +56,7 @@ internal static class JsonItem
     public static string LevelOf((string Key, string Text) name) =>
         name.Text.All(char.IsAsciiDigit) ? $"{name.Key}={name.Text}" : name.Text;
 
-    /// <summary>True for a key under which items have their value.</summary>
+    /// <summary>True if the key is a usual name for an item's value, such as <c>value</c> or <c>v</c>.</summary>
     public static bool IsValueKey(string key) => s_valueKeys.Contains(key);
 
     /// <summary>The value in an object; null if the object has no value.</summary>

@@ -11,7 +11,7 @@ internal sealed class TriedHelpers : IRemembered
     private const int Days = 30;
     private readonly Dictionary<string, int> _since = new(StringComparer.Ordinal);
 
-    /// <summary>Helpers that are to be forgotten today.</summary>
+    /// <summary>Returns the helpers whose rating expires today, and stops tracking them.</summary>
     /// <param name="tried">All helpers that the site has rated.</param>
     /// <param name="today">The day's number.</param>
     public string[] Due(IEnumerable<string> tried, int today)

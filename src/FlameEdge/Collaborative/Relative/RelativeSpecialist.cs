@@ -31,7 +31,7 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
         return float.IsNaN(score[0]) ? -Stage.Clip : score[0];
     }
 
-    /// <summary>Returns a score that almost none of these relative rows reaches. It is at least 0.</summary>
+    /// <summary>Returns a threshold above the scores of nearly all of these relative rows. It is at least 0.</summary>
     public float LimitAbove(IReadOnlyList<float[]> rows)
     {
         if (rows.Count == 0)

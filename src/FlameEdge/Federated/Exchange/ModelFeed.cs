@@ -8,7 +8,7 @@ namespace FlameEdge.Federated.Exchange;
 /// <summary>A request to work on a model. Dispose it to release the model's buffer.</summary>
 internal sealed record ModelRequest(WorkerId From, int Round, ModelHead Head, MessageArrived Arrived, long ArrivedAt) : IDisposable
 {
-    /// <summary>True for a request for the same update.</summary>
+    /// <summary>True if the other request asks for the same update.</summary>
     public bool Asks(ModelRequest other) =>
         Round == other.Round
         && Head.Run == other.Head.Run

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Trees;
 
-/// <summary>A trainer's part in boosted trees: it sums its rows in place of training.</summary>
+/// <summary>The trainer's side of boosted trees. It does not train a model, but sends the sums of its rows' gradients.</summary>
 internal sealed class TreePart(LocalModel local, TreeTrainer trainer) : TrainerPart
 {
     /// <summary>Opens a model of kind <c>trees</c>; null for other kinds.</summary>

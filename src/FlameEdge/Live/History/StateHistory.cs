@@ -115,7 +115,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
 
     private static long NumberOf(DateTimeOffset time) => time.ToUnixTimeSeconds() / (24 * 60 * 60);
 
-    // A day takes the place of the one eight days before it.
+    // The keys form a ring of eight days, so a new day overwrites the oldest one.
     private string KeyOf(string level, long number) => $"{dataset}.{level}.{number % Days}";
 
     private async Task<StatesOfDay?> ReadAsync(string level, long number, CancellationToken cancellationToken)

@@ -9,7 +9,7 @@ namespace FlameEdge.Live.Playing.Reading;
 /// <summary>One file of a recording. The meaning of its columns is inferred from a sample of rows from the whole file.</summary>
 internal sealed class RecordingFile
 {
-    // The cells in memory at a time.
+    // The maximum number of cells that are in memory at the same time.
     private const int CellsOfSample = 1 << 16;
     private const int CellsOfPart = 1 << 15;
     private const int FewestRows = 64;
