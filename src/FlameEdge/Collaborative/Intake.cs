@@ -26,7 +26,6 @@ public sealed class Intake(
     private const double EvictBelow = -3;
     private const int RedundantBatches = 30;
     private const int SettledBatches = 20;
-    private static readonly TimeSpan s_longestLife = TimeSpan.FromDays(7);
     private readonly PortableRandom _random = new(setup.Seed, 2);
     private readonly ulong[] _labelIds = setup.LabelIds;
     private readonly List<Arrival> _waiting = [];
@@ -332,13 +331,11 @@ public sealed class Intake(
 
     private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper)
     {
-        // Limit the lifetime, even if the sender's clock runs ahead or the sender asks for more.
-        var longest = clock.GetUtcNow() + s_longestLife;
         var origin = new PacketOrigin(
             helper,
             PacketWriter.ContentHash(bytes),
             knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash,
-            packet.Expires < longest ? packet.Expires : longest
+            packet.ExpiresAfter(clock.GetUtcNow())
         );
         return new(packet, knowledge, origin, bytes);
     }

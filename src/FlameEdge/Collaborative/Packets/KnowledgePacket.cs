@@ -35,4 +35,11 @@ public sealed record KnowledgePacket
 
     /// <summary>The time after which the packet must not be installed.</summary>
     public DateTimeOffset Expires => DateTimeOffset.FromUnixTimeMilliseconds(CreatedMilliseconds).AddSeconds(LifetimeSeconds);
+
+    /// <summary>The expiry at the receiver: at most a week after the arrival, whatever the sender's clock and lifetime are.</summary>
+    internal DateTimeOffset ExpiresAfter(DateTimeOffset arrival)
+    {
+        var latest = arrival.AddSeconds(7 * Day);
+        return Expires < latest ? Expires : latest;
+    }
 }

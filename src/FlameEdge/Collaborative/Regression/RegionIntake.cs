@@ -246,7 +246,7 @@ internal sealed class RegionIntake(
         return new RegionStage(region, network, origin) { Gain = reader.Number() };
     }
 
-    private static Arrival ReadArrival(SnapshotReader reader)
+    private Arrival ReadArrival(SnapshotReader reader)
     {
         var bytes = reader.Blob();
         var helper = reader.Text();
@@ -257,8 +257,11 @@ internal sealed class RegionIntake(
         return ArrivalOf(packet!, knowledge!, bytes, helper); // Require has checked both for null.
     }
 
-    private static Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper) =>
-        new(knowledge, packet, new PacketOrigin(helper, PacketWriter.ContentHash(bytes), packet.ModelHash, packet.Expires), bytes);
+    private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper)
+    {
+        var origin = new PacketOrigin(helper, PacketWriter.ContentHash(bytes), packet.ModelHash, packet.ExpiresAfter(clock.GetUtcNow()));
+        return new(knowledge, packet, origin, bytes);
+    }
 
     private sealed record Arrival(ClassKnowledge Knowledge, KnowledgePacket Packet, PacketOrigin Origin, byte[] Bytes);
 }

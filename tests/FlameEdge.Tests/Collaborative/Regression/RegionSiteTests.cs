@@ -6,6 +6,7 @@ using FlameEdge.Collaborative.Regression;
 using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
+using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Collaborative.Regression;
 
@@ -17,6 +18,7 @@ public class RegionSiteTests
 {
     private static readonly ValueRegions s_regions = new("load", [1]);
     private readonly PortableRandom _random = new(5);
+    private readonly FakeTimeProvider _clock = new(DateTimeOffset.UnixEpoch.AddYears(50));
 
     [Fact]
     public void Regions_begin_at_their_edges_and_are_named_alike_everywhere()
@@ -88,6 +90,20 @@ public class RegionSiteTests
         Assert.Empty(target.Ensemble.Stages);
         target.Deliver(packet, "helper");
         Assert.Equal(Refusal.Revoked, Assert.Single(Batch(target, isWhole: true).Verdicts).Refusal);
+    }
+
+    [Fact]
+    public void A_packet_from_the_future_or_for_ever_lasts_a_week_at_most()
+    {
+        var target = Learned("target", isWhole: false);
+        var helper = Learned("helper", isWhole: true);
+        var packet = PacketReader.Read(helper.Help(Batch(target, isWhole: true).Requests[0])!).Knowledge!; // It knows the region.
+
+        target.Deliver(PacketWriter.Write(packet with { CreatedMilliseconds = packet.CreatedMilliseconds * 3 }), "helper");
+        target.Deliver(PacketWriter.Write(packet with { LifetimeSeconds = int.MaxValue }), "other");
+        _clock.Advance(TimeSpan.FromDays(8));
+
+        Assert.Equal([Refusal.Expired, Refusal.Expired], Batch(target, isWhole: true).Verdicts.Select(verdict => verdict.Refusal));
     }
 
     [Fact]
@@ -182,7 +198,7 @@ public class RegionSiteTests
 
     private RegionSite Learned(string name, bool isWhole)
     {
-        var site = new RegionSite(Setup(name), s_regions, DenseNetwork.Drawn(1, [2, 24, 12, 1]), new CanoeSettings(), TimeProvider.System)
+        var site = new RegionSite(Setup(name), s_regions, DenseNetwork.Drawn(1, [2, 24, 12, 1]), new CanoeSettings(), _clock)
         {
             IsAsking = false,
         };
@@ -195,17 +211,11 @@ public class RegionSiteTests
         return site;
     }
 
-    private static RegionSite Copy(RegionSite site)
+    private RegionSite Copy(RegionSite site)
     {
         var writer = new SnapshotWriter();
         ((IRemembered)site).Write(writer);
-        var copy = new RegionSite(
-            Setup(site.Name),
-            s_regions,
-            DenseNetwork.Drawn(1, [2, 24, 12, 1]),
-            new CanoeSettings(),
-            TimeProvider.System
-        )
+        var copy = new RegionSite(Setup(site.Name), s_regions, DenseNetwork.Drawn(1, [2, 24, 12, 1]), new CanoeSettings(), _clock)
         {
             IsAsking = site.IsAsking,
         };
