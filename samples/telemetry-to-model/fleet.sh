@@ -10,7 +10,7 @@ until_written running "$out/broker.log"
 flame-edge controller --state "$out/controller" > "$out/controller.log" 2>&1 &
 flame-edge sensor simulate firmware-profiles/esp32 --device press-1 --device press-2 --device press-3 --seed 1 --speed 20 --dwell 2 --for 300 --broker "$FLAMEEDGE_BROKER" > "$out/sensors.log" 2>&1 &
 
-# One agent beside each press. What it collects stands in its configuration; the third press's rows are the test set.
+# One agent beside each press. Its configuration lists what it collects. The third press's rows are the test set.
 for press in 1 2 3; do
   name=press-$press
   [ "$press" -lt 3 ] || name=test

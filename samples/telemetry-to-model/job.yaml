@@ -1,4 +1,4 @@
-# Two presses learn from their own sensors to tell what is wrong; a third press, whose rows are never trained on, is the judge.
+# Two presses learn to recognise faults from their own sensors. The rows of a third press test the model, and are never learned.
 job: telemetry-to-model
 seed: 1
 
@@ -12,7 +12,7 @@ topology:
     - name: param
       pair: [trainer, aggregator]
 
-# Only named: the rows are collected where the agent's telemetry says (telemetry.json).
+# The job only names its datasets. The agent collects their rows as telemetry.json describes.
 # 'local' scores a little better here than 'pooled', but each caller of the model must then pass mean and deviation (docs/predict.md).
 datasets:
   - { name: press-1, standardize: local }

@@ -15,7 +15,7 @@ public sealed class RefusalTests : IDisposable
     [InlineData("{ \"job\": \"x\"", ExitCode.BadJob, "malformed JSON")]
     [InlineData("{ \"job\": \"x\", \"rouns\": 3 }", ExitCode.BadJob, "unknown key 'rouns'")]
     [InlineData("job: x", ExitCode.BadJob, "flame-edge job json")]
-    [InlineData("[1]", ExitCode.BadJob, "is a mapping")]
+    [InlineData("[1]", ExitCode.BadJob, "must be a mapping")]
     public async Task A_text_that_is_no_job(string text, int code, string says)
     {
         var path = _folder["job"];

@@ -16,7 +16,7 @@ public class CommandLineTests : Tool
     [InlineData("there is no option '--OUT' (did you mean '--out'?)", "run", "job.yaml", "--OUT=x")]
     [InlineData("--format is 'jsn', but must be one of json, table (did you mean 'json'?)", "run", "job.yaml", "--format", "jsn")]
     [InlineData("--port is 'x', but must be a whole number", "run", "job.yaml", "--port", "x")]
-    [InlineData("--port 99999 is no port", "run", "job.yaml", "--port", "99999")]
+    [InlineData("--port 99999 is not a port", "run", "job.yaml", "--port", "99999")]
     public async Task A_mistyped_word_is_named_with_the_nearest_right_one(string says, params string[] args)
     {
         var (exit, output, error) = await RunAsync(args);

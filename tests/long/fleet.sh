@@ -444,5 +444,5 @@ check_secured_fleet() {
   ! grep -i silent press-1.log || certificates_fail 'The monitor has lost its sensor.'
   grep -m1 'press-4 gets no new certificate: press-4 was retired' controller.log || certificates_fail 'press-4 was not refused.'
   ! openssl x509 -checkend 0 -in fleet/identity/issued/press-4.pem >/dev/null || certificates_fail 'press-4 has a valid certificate.'
-  grep -m1 "'sensor' asks for another name" controller.log || certificates_fail 'The request for another name was not refused.'
+  grep -m1 "'sensor' asks for a certificate with a different name" controller.log || certificates_fail 'The request for another name was not refused.'
 }

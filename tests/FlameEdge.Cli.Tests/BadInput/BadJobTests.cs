@@ -35,7 +35,7 @@ public class BadJobTests
         ),
         new("malformed YAML", bench => bench.Write("job.yaml", "job: [a\ntopology: }"), [], ExitCode.BadJob, "job.yaml:"),
         new("an empty file", bench => bench.Write("job.yaml", ""), [], ExitCode.BadJob, "job.yaml"),
-        new("a list", bench => bench.Write("job.yaml", "- a\n- b\n"), [], ExitCode.BadJob, "job.yaml:1:1", "a job file is a mapping"),
+        new("a list", bench => bench.Write("job.yaml", "- a\n- b\n"), [], ExitCode.BadJob, "job.yaml:1:1", "a job file must be a mapping"),
         new("a wrong key", Edit("rounds:", "ruonds:"), [], ExitCode.BadJob, "unknown key 'ruonds'", "did you mean 'rounds'?"),
         new(
             "a wrong key deep inside",

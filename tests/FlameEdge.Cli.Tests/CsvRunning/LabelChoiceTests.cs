@@ -58,7 +58,7 @@ public sealed class LabelChoiceTests : IDisposable
     [InlineData("ok", "holds only 'ok'")]
     [InlineData("", "is empty")]
     [InlineData("0.5", "the same value in all rows")]
-    [InlineData("ok|worn", "holds no numbers", "--predict", "number")]
+    [InlineData("ok|worn", "has too few numbers", "--predict", "number")]
     [InlineData("ok|worn", "no file has a column 'z1'", "--ignore", "x,z1")]
     public async Task What_cannot_be_learned_is_refused(string cells, string reason, params string[] more) =>
         (await _files.RunAsync([Labelled("a.csv", cells), "--label", "y", .. more])).IsRefusal(ExitCode.BadData, reason);

@@ -109,7 +109,7 @@ public sealed class CertificateVerbTests : Tool
     [Theory]
     [InlineData("press-2", "operator", false, "is not for 'CN=operator'")]
     [InlineData("press-1", "press-1", false, "add --replace")]
-    [InlineData("broker", "broker", true, "it is a broker's")]
+    [InlineData("broker", "broker", true, "it belongs to a broker")]
     [InlineData("controller", "controller", true, "was retired")]
     public async Task Approve_refuses_a_name_that_is_not_free(string asked, string approved, bool replaces, string reason)
     {

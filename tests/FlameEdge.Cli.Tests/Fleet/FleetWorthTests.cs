@@ -34,7 +34,7 @@ public sealed class FleetWorthTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         );
         var shown = await fleet.AskAsync("job", "show", "presses", "--out", fleet.PathOf("out"));
 
-        Assert.Contains("; the score is of only 20 rows and may be chance", shown.Output.Split('\n')[0], StringComparison.Ordinal);
+        Assert.Contains("; the score rests on only 20 rows and may be chance", shown.Output.Split('\n')[0], StringComparison.Ordinal);
         Assert.Contains("The trees learned most from: repair 100 %\n", shown.Output, StringComparison.Ordinal);
         Assert.True(File.Exists(Path.Combine(fleet.PathOf("out"), "importance.png")), shown.Output + shown.Error);
     }

@@ -77,7 +77,7 @@ public sealed class SensorSearchTests : Tool
     [Theory]
     [InlineData("--list", "--broker")]
     [InlineData("--list a/#/b", "# must be the last one")]
-    [InlineData("--list --listen 30", "--listen '30' is no time")]
+    [InlineData("--list --listen 30", "--listen '30' must be a time")]
     [InlineData("--list mqtt://localhost", "write --broker before")]
     [InlineData("--list --lisen", "no such option")]
     [InlineData("year.csv", "write --file before")]

@@ -31,9 +31,9 @@ public sealed class RenewedFilesTests : IDisposable
 
         Assert.Equal("is for another key", Offer(_issuer.Certify(new(Name), new PublicKey(otherKey))));
         Assert.Equal("is for another name", Offer(_issuer.Certify(new("press-2"), NextKey())));
-        Assert.StartsWith("is of another authority", Offer(stranger.Certify(new(Name), NextKey())), StringComparison.Ordinal);
+        Assert.StartsWith("was issued by another authority", Offer(stranger.Certify(new(Name), NextKey())), StringComparison.Ordinal);
         var brokers = _issuer.Certify(new(Name) { IsServer = true }, NextKey());
-        Assert.StartsWith("is of another authority", Offer(brokers), StringComparison.Ordinal);
+        Assert.StartsWith("was issued by another authority", Offer(brokers), StringComparison.Ordinal);
         var brief = _issuer.Certify(new(Name) { Lifetime = TimeSpan.FromDays(1) }, NextKey());
         Assert.Equal("ends no later than the present one", Offer(brief));
         Assert.Equal("cannot be read", _member.Accept("no certificate"));

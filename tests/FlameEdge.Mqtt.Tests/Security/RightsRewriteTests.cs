@@ -13,6 +13,6 @@ public sealed class RightsRewriteTests
     {
         var rewrite = RightsRewrite.Of(AccessWriters.All[product], new([]), former, "flameedge", removesOthers: false);
 
-        Assert.Contains("is no rights file", Assert.Single(rewrite.Losses), StringComparison.Ordinal);
+        Assert.Contains("is not a rights file", Assert.Single(rewrite.Losses), StringComparison.Ordinal);
     }
 }

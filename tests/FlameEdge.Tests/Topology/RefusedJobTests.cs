@@ -52,7 +52,7 @@ public class RefusedJobTests
             {
                 "\"m\": [ \"distribute\", \"aggregate\" ]",
                 "§\"n\": [ \"distribute\", \"aggregate\" ]",
-                "channel 'param': funcTags names 'n', which is not of its pair",
+                "channel 'param': funcTags names 'n', which is not in its pair",
                 "name the roles of the pair"
             },
             {

@@ -24,7 +24,7 @@ public sealed class PlacementRuleTests
             [
                 "no agent is online",
                 "is offline",
-                "on no agent",
+                "not on any online agent",
                 "memory: needs",
                 "memory: the model",
                 "storage:",
