@@ -223,7 +223,7 @@ public sealed class MqttOptions
     {
         foreach (var broker in Brokers.Addresses.Where(static broker => broker is null || !BrokerAddress.IsUsable(broker)))
         {
-            throw new ChannelException($"'{broker}' is no broker address; write {BrokerAddress.Form}")
+            throw new ChannelException($"'{broker}' is not a broker address; write {BrokerAddress.Form}")
             {
                 Fault = ChannelFault.BrokerUnreachable,
             };
@@ -236,7 +236,7 @@ public sealed class MqttOptions
 
         if (Protocol is not ("auto" or "5" or "3.1.1"))
         {
-            throw new ChannelException($"'{Protocol}' is no version of MQTT: write auto, 5 or 3.1.1")
+            throw new ChannelException($"'{Protocol}' is not a version of MQTT: write auto, 5 or 3.1.1")
             {
                 Fault = ChannelFault.BrokerUnreachable,
             };

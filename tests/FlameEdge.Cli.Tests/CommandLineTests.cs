@@ -72,7 +72,7 @@ public class CommandLineTests : Tool
     {
         var (_, _, error) = await RunAsync("run", "job.yaml", "--broker", "mqtt://operator:example-pw@127.0.0.1:1883");
 
-        Assert.StartsWith("--broker mqtt://operator:***@127.0.0.1:1883 is no broker address", error, StringComparison.Ordinal);
+        Assert.StartsWith("--broker mqtt://operator:***@127.0.0.1:1883 is not a broker address", error, StringComparison.Ordinal);
         Assert.Contains("--user and a file that holds the password with --password-file", error, StringComparison.Ordinal);
     }
 }

@@ -57,7 +57,7 @@ public class JobFileTests : Tool
     [InlineData("- a", ":1:1: a job file must be a mapping (key: value), but this is a list")]
     [InlineData("just a text", "a job file must be a mapping (key: value), but this is 'just a text'")]
     [InlineData("job: \"\\ud800\"", "malformed YAML")]
-    [InlineData("\"a\\nb\\e[32m\"", "is a mapping (key: value), but this is 'a b [32m'")]
+    [InlineData("\"a\\nb\\e[32m\"", "must be a mapping (key: value), but this is 'a b [32m'")]
     [InlineData("%YAML 9.9\n---\njob: x", "")]
     [InlineData("job:\n\t- x", ":2:1: this line has a tab")]
     [InlineData("job: x\nrounds:\n  count: 3\n\n  \t# no harm\n\tdeadline: 5s", ":6:1: this line has a tab")]

@@ -158,7 +158,7 @@ internal sealed class ReplayArguments
             ? zone is null || LocalTimes.HasZone(text)
                 ? time
                 : new LocalTimes(zone).ToUtc(time)
-            : throw new TopologyException($"--score-from '{text}' is no time; write one like 2025-01-31 or 2025-01-31T14:05Z");
+            : throw new TopologyException($"--score-from '{text}' is not a time; write one like 2025-01-31 or 2025-01-31T14:05Z");
 
     private static TimeSpan SlackOf(string text) =>
         Durations.TryParse(text, out var slack) && slack.TotalDays <= 366

@@ -50,7 +50,7 @@ internal sealed class SearchArguments
         {
             if (ProblemOf(filter) is { } problem)
             {
-                throw new TopologyException($"'{filter}' is no filter of topics: {problem}");
+                throw new TopologyException($"'{filter}' is not a topic filter: {problem}");
             }
         }
 

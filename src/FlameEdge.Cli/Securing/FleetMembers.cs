@@ -132,7 +132,7 @@ internal sealed record FleetMembers
                 || members.Items().Any(static item => item is null)
                 || members.Sensors.Values.Any(static topics => topics is null || topics.Any(static topic => topic is null))
                     ? throw new JsonException("it holds null in place of a name or a filter")
-                : members.SensorBroker is { IsAbsoluteUri: false } ? throw new JsonException("sensorBroker is no address")
+                : members.SensorBroker is { IsAbsoluteUri: false } ? throw new JsonException("sensorBroker is not an address")
                 : members;
         }
         catch (Exception error) when (error is JsonException or IOException or UnauthorizedAccessException)

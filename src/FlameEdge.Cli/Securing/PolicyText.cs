@@ -41,7 +41,7 @@ internal static class PolicyText
     {
         try
         {
-            return JsonNode.Parse(text) as JsonObject ?? throw new JsonException("it is no mapping");
+            return JsonNode.Parse(text) as JsonObject ?? throw new JsonException("it is not a mapping");
         }
         catch (Exception exception) when (exception is JsonException or ArgumentException)
         {

@@ -154,7 +154,7 @@ public static class AccessRules
                 : DiscoveryPrefix.Problem(request.Discovery);
         if (why is not null)
         {
-            throw new TopologyException($"'{request.Discovery}' is no discovery prefix: {why}");
+            throw new TopologyException($"'{request.Discovery}' is not a discovery prefix: {why}");
         }
     }
 

@@ -172,7 +172,7 @@ internal sealed class IdentityFolder(string path)
         }
         catch (CryptographicException exception)
         {
-            throw new StateException($"{file} is no certificate: {exception.Message}; move it away", exception);
+            throw new StateException($"{file} is not a certificate: {exception.Message}; move it away", exception);
         }
     }
 

@@ -88,7 +88,7 @@ internal static class ModelMetadata
     /// <summary>Parses a list that <see cref="Write"/> wrote.</summary>
     /// <exception cref="JsonException">The text is not a list of strings.</exception>
     public static IReadOnlyList<string> ListOf(string json) =>
-        JsonSerializer.Deserialize(json, MetadataJson.Readable.IReadOnlyListString) ?? throw new JsonException("null is no list");
+        JsonSerializer.Deserialize(json, MetadataJson.Readable.IReadOnlyListString) ?? throw new JsonException("null is not a list");
 
     // A job may have more classes than class names. The other classes are named by their number.
     private static IReadOnlyList<string> ClassesOf(DataDescription description) =>

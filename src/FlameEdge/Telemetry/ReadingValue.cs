@@ -43,7 +43,7 @@ internal static class ReadingValue
 
     /// <summary>Explains a value that is no number.</summary>
     public static string NoNumber(string? field, string text) =>
-        $"field '{field}' holds {ReceivedText.Quote(text)}, which is no number; {Remedy}";
+        $"field '{field}' holds {ReceivedText.Quote(text)}, which is not a number; {Remedy}";
 
     /// <summary>Parses a time: a number, or ISO 8601, which is UTC if it names no offset. A missing time has the value NaN.</summary>
     public static ReadingTime? TimeOf(string text)

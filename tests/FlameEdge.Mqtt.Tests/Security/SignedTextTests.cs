@@ -67,7 +67,7 @@ public class SignedTextTests
     [Fact]
     public void A_signature_with_null_for_its_certificate_has_another_form() =>
         Assert.Contains(
-            "another form",
+            "must be ES256",
             NoticeSigner.Fault("fleet/a/task", [], s_signature with { Header = new(1, [null!]) }, [], TimeProvider.System, out _),
             StringComparison.Ordinal
         );

@@ -209,7 +209,7 @@ public sealed class TlsTests : IAsyncLifetime
         var files = _identities.Issue("alpha");
         IsRefusedAtOnce(options => options.KeyFile = null, "a certificate and its key go together");
         IsRefusedAtOnce(options => options.Broker = new Uri("mqtt://localhost:1"), $"{files.Certificate} has no effect without TLS");
-        IsRefusedAtOnce(options => options.Protocol = "4", "'4' is no version of MQTT: write auto, 5 or 3.1.1");
+        IsRefusedAtOnce(options => options.Protocol = "4", "'4' is not a version of MQTT: write auto, 5 or 3.1.1");
     }
 
     private static async Task<(string Session, long Connection, string State)> NextSignAsync(IAsyncEnumerator<Bulletin> signs)

@@ -177,7 +177,7 @@ public sealed class MeasuredTelemetryTests
         _feed.Publish(new("plant/a", """{"t":0,"power":"high"}"""u8.ToArray()));
         await collector.UntilAsync(static status => status.Messages == 1);
 
-        Assert.Contains("field 'power' holds '\"high\"', which is no number", Assert.Single(_told), StringComparison.Ordinal);
+        Assert.Contains("field 'power' holds '\"high\"', which is not a number", Assert.Single(_told), StringComparison.Ordinal);
         Assert.Contains("list them under 'classes'", _told[0], StringComparison.Ordinal);
     }
 

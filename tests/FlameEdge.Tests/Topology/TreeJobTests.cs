@@ -101,8 +101,8 @@ public sealed class TreeJobTests
     [InlineData("", "", """, "codec": { "up": "float16" }""", "bfloat16")]
     [InlineData("", "", """, "codec": { "up": "sign" }""", "all values of an update")]
     [InlineData("", "", """, "codec": { "up": "top-k 10%" }""", "all values of an update")]
-    [InlineData("", "", """, "codec": "bfloat16" """, "go down unchanged")]
-    [InlineData("", "", """, "codec": { "down": "delta + top-k 0.5%" }""", "go down unchanged")]
+    [InlineData("", "", """, "codec": "bfloat16" """, "receive the trees unchanged")]
+    [InlineData("", "", """, "codec": { "down": "delta + top-k 0.5%" }""", "receive the trees unchanged")]
     public void What_trees_cannot_have_is_refused_once_and_mlp_is_named(string job, string model, string channel, string reason)
     {
         var problem = $"{Assert.Single(JobTexts.Read(Star(job, model, channel)).Found.All)}";

@@ -232,6 +232,6 @@ internal sealed record CsvFeatures(
         where numbers is { IsNumeric: false, Odd.Count: > 0 }
         select (DataText)(
             $"{table.Name:shown}:{numbers.Odd.Line}: column '{column.Key:shown}' is not learned from: "
-            + $"{numbers.Odd.Count} of {table.Count} cells are no numbers, the first is \"{numbers.Odd.First}\"."
+            + $"{numbers.Odd.Count} of {table.Count} cells are not numbers, the first is \"{numbers.Odd.First}\"."
         );
 }

@@ -80,7 +80,7 @@ internal abstract class LabelClasses
         {
             throw SourceFile.Fault(
                 name,
-                $"label column '{label:shown}' holds {FaultText.Short(texts[odd])}, which is no class; give bands to turn a measured value into classes"
+                $"label column '{label:shown}' holds {FaultText.Short(texts[odd])}, which is not a class; give bands to turn a measured value into classes"
             );
         }
 

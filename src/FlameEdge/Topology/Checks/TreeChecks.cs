@@ -40,7 +40,7 @@ internal static class TreeChecks
 
         if (root["optimizer"] is { } optimizer)
         {
-            yield return (optimizer, "optimizer: trees do not use an optimizer; remove it");
+            yield return (optimizer, "optimizer: trees do not use one; remove optimizer");
         }
 
         // The traits exclude fedper, and the checks of live data report a live site.

@@ -304,7 +304,7 @@ public class ReplacementTests
         fleet.Wish("demo", ScriptedFleet.Job(datasets: $"[{datasets}]"));
         fleet.Review();
         Assert.Equal(JobPhase.Waiting, fleet.Status().State);
-        Assert.Contains("does not fit its 4096 bytes on a", fleet.Status().Reason, StringComparison.Ordinal);
+        Assert.Contains("would exceed 4096 bytes on a", fleet.Status().Reason, StringComparison.Ordinal);
 
         foreach (var agent in Enumerable.Range(0, 5).Select(index => $"b{index}"))
         {

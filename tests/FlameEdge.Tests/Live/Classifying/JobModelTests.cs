@@ -63,8 +63,8 @@ public class JobModelTests
     }
 
     [Theory]
-    [InlineData(30, "healthy bearing", "calls")]
-    [InlineData(5, "bearing healthy", "calls")]
+    [InlineData(30, "healthy bearing", "gives another class")]
+    [InlineData(5, "bearing healthy", "gives another class")]
     [InlineData(5, "healthy", "does not know the class 'bearing'")]
     [InlineData(float.NaN, "healthy bearing", "has no answer")]
     [InlineData(5, "", "takes other values")]

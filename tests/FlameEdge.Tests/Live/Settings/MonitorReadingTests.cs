@@ -33,7 +33,7 @@ public sealed class MonitorReadingTests
         "monitors[0].silentAfter",
         "'soon' is not a time; write one such as 30s, 5m, 8h or 7d, or never"
     )]
-    [InlineData("""[{ "dataset": "presses", "alarm": { "raiseAfter": "never" } }]""", "monitors[0].alarm.raiseAfter", "is no time")]
+    [InlineData("""[{ "dataset": "presses", "alarm": { "raiseAfter": "never" } }]""", "monitors[0].alarm.raiseAfter", "is not a time")]
     [InlineData(
         """[{ "dataset": "presses", "alarm": { "falseAlarmsPerWeek": 9 } }]""",
         "monitors[0].alarm.falseAlarmsPerWeek",

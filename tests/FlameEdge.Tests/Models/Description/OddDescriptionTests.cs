@@ -30,7 +30,7 @@ public sealed class OddDescriptionTests
         );
 
     [Theory]
-    [InlineData(LabelKind.Numbers, "no number")]
+    [InlineData(LabelKind.Numbers, "not a number")]
     [InlineData((LabelKind)9, "kind of labels is not known")]
     public void A_report_whose_classes_are_not_of_its_kind_is_rejected(LabelKind kind, string reason)
     {

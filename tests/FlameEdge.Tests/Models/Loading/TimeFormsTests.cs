@@ -88,8 +88,8 @@ public class TimeFormsTests : TimedFiles
     }
 
     [Theory]
-    [InlineData("sensor restarted", "column 'at' holds \"sensor restarted\", which is no time")]
-    [InlineData("2025-02-30 10:00", "column 'at' holds \"2025-02-30 10:00\", which is no time")]
+    [InlineData("sensor restarted", "column 'at' holds \"sensor restarted\", which is not a time")]
+    [InlineData("2025-02-30 10:00", "column 'at' holds \"2025-02-30 10:00\", which is not a time")]
     [InlineData("", "column 'at' holds no time")]
     public void A_cell_that_is_no_time_is_named_with_its_line(string cell, string fault) =>
         Assert.Contains($".csv:2: {fault}; 1 of 5 rows have none", Warnings(Source(Steps(0, 1, 2, 3).Prepend($"{cell},9"))));
@@ -97,7 +97,7 @@ public class TimeFormsTests : TimedFiles
     [Fact]
     public void A_column_without_times_is_refused_with_its_first_cell() =>
         Assert.Contains(
-            ".csv:2: column 'at' holds \"early\", which is no time",
+            ".csv:2: column 'at' holds \"early\", which is not a time",
             Refusal(Source(["early,1", "late,2"]) with { Time = ["at"] })
         );
 

@@ -94,7 +94,7 @@ public sealed class InfluxPayloadTests
     [Theory]
     [InlineData("a Bar=1\nb x=1\nc y=1", 0, "did you mean 'Bar'?")]
     [InlineData("a bar=\"stuck\"\nb x=1", 1, "holds 'stuck'")]
-    [InlineData("a bar=1e39", 1, "no number")]
+    [InlineData("a bar=1e39", 1, "not a number")]
     public void A_message_without_a_value_is_one_fault(string payload, ulong missing, string why)
     {
         var reader = PlayedReader.Of($$"""{{Influx}}, "fields":["bar"], "deviceLevel":0""");

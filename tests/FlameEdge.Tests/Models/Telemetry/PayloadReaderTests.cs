@@ -172,12 +172,12 @@ public sealed class PayloadReaderTests
     }
 
     [Theory]
-    [InlineData("""{"temp":"warm"}""", "temp", "'\"warm\"'", "no number")]
+    [InlineData("""{"temp":"warm"}""", "temp", "'\"warm\"'", "not a number")]
     [InlineData("""{"Temp":21,"hum":40}""", "temp", "did you mean 'Temp'?", "Temp, hum")]
     [InlineData("""{"temp":[]}""", "temp", "empty array", "null")]
     [InlineData("""{"temp":null}""", "temp", "null", "no other value")]
-    [InlineData("""{"temp":1e39}""", "temp", "1e39", "no number")]
-    [InlineData("""{"temp":{"c":21}}""", "temp", "{\"c\":21}", "no number")]
+    [InlineData("""{"temp":1e39}""", "temp", "1e39", "not a number")]
+    [InlineData("""{"temp":{"c":21}}""", "temp", "{\"c\":21}", "not a number")]
     [InlineData("""{"temp":NaN}""", "temp", "null or empty", "no other value")]
     [InlineData("""{"temp":Infinity}""", "", "not JSON", "Infinity}")]
     [InlineData("21,5", "", "'21,5'", "send a number")]

@@ -125,7 +125,7 @@ internal sealed class RecordingFile
             throw SourceFile.Fault(
                 $"{sample.Path}:{column.Odd.Line}",
                 $"column '{name:shown}' holds \"{column.Odd.First}\", "
-                    + $"and many other cells that are no numbers; leave the field out, or name such texts with --missing"
+                    + $"and many other cells that are not numbers; leave the field out, or name such texts with --missing"
             );
         }
 

@@ -44,7 +44,7 @@ public class FoundColumnTests : TemporaryFiles
 
         Assert.Equal([new("level", "partly text")], report.LeftOut);
         Assert.Contains(
-            $"column 'level' is not learned from: 12 of 12 cells are no numbers, the first is \"{even}\"",
+            $"column 'level' is not learned from: 12 of 12 cells are not numbers, the first is \"{even}\"",
             Assert.Single(report.Warnings),
             StringComparison.Ordinal
         );

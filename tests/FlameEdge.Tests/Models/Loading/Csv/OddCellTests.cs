@@ -37,7 +37,7 @@ public class OddCellTests : TemporaryFiles
 
         Assert.Equal("partly text", report.LeftOut["x"]);
         Assert.Equal(
-            "data.csv:3: column 'x' is not learned from: 2 of 4 cells are no numbers, the first is \"off\".",
+            "data.csv:3: column 'x' is not learned from: 2 of 4 cells are not numbers, the first is \"off\".",
             Assert.Single(report.Warnings)
         );
     }
