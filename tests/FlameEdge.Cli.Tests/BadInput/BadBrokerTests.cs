@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Cli.Tests.BadInput;
 
@@ -11,13 +12,7 @@ public class BadBrokerTests
     [Fact]
     public async Task Whatever_is_no_broker_is_named()
     {
-        int closed;
-        using (var probe = new TcpListener(IPAddress.Loopback, 0))
-        {
-            probe.Start();
-            closed = PortOf(probe);
-        }
-
+        using var closed = new ClosedPort();
         using var silent = new TcpListener(IPAddress.Loopback, 0);
         using var web = new TcpListener(IPAddress.Loopback, 0);
         using var mail = new TcpListener(IPAddress.Loopback, 0);
@@ -33,7 +28,7 @@ public class BadBrokerTests
         string[] addresses =
         [
             "no-such-host.invalid:1883",
-            .. new[] { closed, PortOf(silent), PortOf(web), PortOf(mail) }.Select(port => $"127.0.0.1:{port}"),
+            .. new[] { closed.Number, PortOf(silent), PortOf(web), PortOf(mail) }.Select(port => $"127.0.0.1:{port}"),
         ];
         await Task.WhenAll(addresses.Select(IsRefused));
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
@@ -13,7 +14,7 @@ public class HostedAgentTests
     [Fact]
     public async Task An_agent_joins_with_its_host_and_leaves_with_it_within_five_seconds()
     {
-        var port = FreePort.Take();
+        var port = FreePort.Find();
         await using var host = new FleetHost(
             builder =>
                 builder
@@ -56,9 +57,10 @@ public class HostedAgentTests
     public async Task An_agent_and_a_client_take_several_addresses_from_their_host()
     {
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
+        using var closed = new ClosedPort();
         await using var host = new FleetHost(
             static builder => builder.AddClient().AddAgent(static agent => agent.Name = "press-1"),
-            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{FreePort.Take()},{broker.Uri}")
+            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{closed.Number},{broker.Uri}")
         );
         await host.Program.StartAsync(TestContext.Current.CancellationToken);
         var client = host.Program.Services.GetRequiredService<FlameEdgeClient>();
@@ -119,9 +121,10 @@ public class HostedAgentTests
     [Fact]
     public async Task Without_a_broker_an_agent_is_live_and_not_ready()
     {
+        using var closed = new ClosedPort();
         await using var host = new FleetHost(
             static builder => builder.AddAgent(static agent => agent.Name = "alone"),
-            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{FreePort.Take()}")
+            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{closed.Number}")
         );
         await host.Program.StartAsync(TestContext.Current.CancellationToken);
         var health = host.Program.Services.GetRequiredService<HealthCheckService>();

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Sdk.Tests.Hosting;
 
@@ -10,7 +11,7 @@ public class HostedFleetTests
     public async Task Three_presses_learn_from_rows_that_the_program_reads()
     {
         using var state = new TemporaryFolder();
-        var port = FreePort.Take();
+        var port = FreePort.Find();
         await using var host = new FleetHost(
             builder =>
                 builder

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using FlameEdge.Agent;
 using FlameEdge.Diagnostics;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Sdk.Tests.Hosting;
 
@@ -17,7 +18,7 @@ public sealed class PressHostTests : IDisposable
     [Fact]
     public async Task It_stops_within_five_seconds_and_finds_its_job_again()
     {
-        var port = FreePort.Take();
+        var port = FreePort.Find();
         var job = Path.Combine(SharedData.RepositoryRoot, "samples", "press-host", "job.yaml");
         await using (var first = Start(port))
         {
@@ -46,7 +47,7 @@ public sealed class PressHostTests : IDisposable
     [Fact]
     public async Task A_service_that_fails_ends_the_program_with_the_code_of_the_cause()
     {
-        await using var program = Start(FreePort.Take(), "--FlameEdge:Agent:state=/dev/null/agent");
+        await using var program = Start(FreePort.Find(), "--FlameEdge:Agent:state=/dev/null/agent");
 
         Assert.Equal(ExitCode.BadState, (await program.EndAsync()).Code);
     }
