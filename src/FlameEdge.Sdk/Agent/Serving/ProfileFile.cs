@@ -36,7 +36,7 @@ internal static class ProfileFile
             .Where(File.Exists);
         return places.Select(FirmwareProfile.Read).FirstOrDefault(profile => profile.Name == name)
             ?? throw new TopologyException(
-                $"there is not a firmware profile '{name}' in {string.Join(", ", s_folders)}; give the path of its profile.json"
+                $"there is no firmware profile '{name}' in {string.Join(", ", s_folders)}; give the path of its profile.json"
             );
     }
 }
