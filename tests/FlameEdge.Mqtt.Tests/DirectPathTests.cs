@@ -68,7 +68,7 @@ public sealed class DirectPathTests : IAsyncLifetime
     public async Task Who_cannot_be_reached_is_served_by_the_broker_and_that_is_told_once()
     {
         var relay = Kept(BrokerRelay.Start(Broker));
-        var closed = FreePort();
+        var closed = FreePort.Find();
         var (aggregator, trainer) = await MeetAsync(options =>
             (options.Broker, options.Direct.Announce) = (relay.Uri, $"127.0.0.1:{closed}")
         );
@@ -85,7 +85,7 @@ public sealed class DirectPathTests : IAsyncLifetime
     public async Task Whoever_can_connect_opens_the_way_for_both()
     {
         var relay = Kept(BrokerRelay.Start(Broker));
-        var closed = FreePort();
+        var closed = FreePort.Find();
         var (aggregator, trainer) = await MeetAsync(
             options => options.Broker = relay.Uri,
             ofTrainer: options => options.Direct.Announce = $"127.0.0.1:{closed}"
@@ -104,7 +104,7 @@ public sealed class DirectPathTests : IAsyncLifetime
     public async Task A_cable_cut_in_the_middle_of_a_model_costs_the_missing_chunks_alone()
     {
         const int Large = 20_000_000;
-        var port = FreePort();
+        var port = FreePort.Find();
         var cable = Kept(new TcpProxy(() => port));
         var (aggregator, trainer) = await MeetAsync(
             options =>
@@ -132,7 +132,7 @@ public sealed class DirectPathTests : IAsyncLifetime
     public async Task A_frozen_connection_stops_nobody_else()
     {
         var fleet = new Fleet(2);
-        var port = FreePort();
+        var port = FreePort.Find();
         var cable = Kept(new TcpProxy(() => port));
         var aggregator = await SitAsync(fleet.AggregatorEnd(), Impatient);
         var stuck = await SitAsync(fleet.TrainerEnd(0), options =>
@@ -249,13 +249,6 @@ public sealed class DirectPathTests : IAsyncLifetime
     }
 
     private static long DataOf(BrokerRelay relay) => relay.Bytes.Where(kind => kind.Key.Name == "data").Sum(kind => kind.Value);
-
-    private static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
-    }
 
     private static byte[] Bytes(int seed, int length)
     {

@@ -16,25 +16,17 @@ public sealed class WebSocketTests : IDisposable
     [InlineData("wss")]
     public async Task Messages_pass_both_ways(string scheme)
     {
-        var port = 0;
+        var port = FreePort.Find();
         string[] tls = [$"cafile {_identities.CaFile}", $"certfile {_identities.Broker.Certificate}", $"keyfile {_identities.Broker.Key}"];
         await using var broker = await Mosquitto.StartAsync(
             (_, plain) =>
-            {
-                do
-                {
-                    port = FreePort.Find();
-                } while (port == plain);
-
-                return
                 [
                     $"listener {plain} 127.0.0.1",
                     "allow_anonymous true",
                     $"listener {port} 127.0.0.1",
                     "protocol websockets",
                     .. scheme == "wss" ? tls : [],
-                ];
-            }
+                ]
         );
         var options = new MqttOptions
         {

@@ -5,6 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Live;
 using FlameEdge.Mqtt;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Sdk.Tests;
@@ -193,7 +194,7 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
     [Fact]
     public async Task A_stream_survives_a_lost_broker_and_ends_with_its_client()
     {
-        var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
+        var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = FreePort.Find() });
         var port = broker.Port;
         var options = new MqttOptions
         {

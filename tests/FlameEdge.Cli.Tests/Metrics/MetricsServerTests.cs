@@ -3,6 +3,7 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using System.Net.Sockets;
 using FlameEdge.Cli.Metrics;
+using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Cli.Tests.Metrics;
 
@@ -15,7 +16,7 @@ public sealed class MetricsServerTests
     public async Task Only_local_names_get_an_answer_and_health_has_its_own()
     {
         var isWell = true;
-        var port = FreePort();
+        var port = FreePort.Find();
         await using var server = new MetricsServer(port) { IsLive = () => isWell };
         using var client = new HttpClient { BaseAddress = new($"http://127.0.0.1:{port}") };
 
@@ -109,7 +110,7 @@ public sealed class MetricsServerTests
         meter.CreateObservableGauge("example.up", () =>
             agents.Select(agent => new Measurement<int>(1, new KeyValuePair<string, object?>("agent", agent)))
         );
-        var port = FreePort();
+        var port = FreePort.Find();
         await using var server = new MetricsServer(port);
         using var client = new HttpClient();
 
@@ -127,7 +128,7 @@ public sealed class MetricsServerTests
 
     private static async Task<string> ReadAsync(Meter meter)
     {
-        var port = FreePort();
+        var port = FreePort.Find();
         await using var server = new MetricsServer(port);
         var sent = meter.CreateCounter<long>("example.io", "By", "Bytes.");
         sent.Add(5, new KeyValuePair<string, object?>("example.name", "a \"b\" \\ \n"));
@@ -143,12 +144,5 @@ public sealed class MetricsServerTests
         Array.ForEach([0.5, 2, 100], value => wait.Record(value));
         using var client = new HttpClient();
         return await client.GetStringAsync($"http://localhost:{port}/metrics", TestContext.Current.CancellationToken);
-    }
-
-    internal static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 }

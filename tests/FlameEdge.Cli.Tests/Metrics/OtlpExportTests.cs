@@ -3,6 +3,7 @@ using System.Net;
 using System.Text;
 using FlameEdge.Cli.Tests.BadInput;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Cli.Tests.Metrics;
 
@@ -32,7 +33,7 @@ public sealed class OtlpExportTests
     private static async Task<ConcurrentDictionary<string, string>> RunAsync(params string[] variables)
     {
         var received = new ConcurrentDictionary<string, string>(StringComparer.Ordinal);
-        var port = MetricsServerTests.FreePort();
+        var port = FreePort.Find();
         using var collector = new HttpListener();
         collector.Prefixes.Add($"http://127.0.0.1:{port}/");
         collector.Start();

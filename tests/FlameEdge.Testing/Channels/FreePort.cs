@@ -1,31 +1,42 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using System.Security.Cryptography;
 
 namespace FlameEdge.Testing.Channels;
 
 /// <summary>Loopback ports of brokers that tests start.</summary>
 public static class FreePort
 {
-    /// <summary>A port nobody listens on at the moment.</summary>
+    // Below the ports that the system chooses for port 0 and for outgoing connections.
+    private const int Lowest = 10_000;
+    private const int Highest = 20_000;
+    private const int MostTries = 1000;
+
+    private static readonly ConcurrentBag<Socket> s_claims = [];
+
+    /// <summary>A TCP port that no other test gets while this process runs, so a server can start late or start again.</summary>
     public static int Find()
     {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
-    }
+        for (var attempt = 1; ; attempt++)
+        {
+            // The UDP port of the same number is the claim. Other test processes see it, and it ends with this process.
+            var address = new IPEndPoint(IPAddress.Loopback, RandomNumberGenerator.GetInt32(Lowest, Highest));
+            var claim = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
+            try
+            {
+                claim.Bind(address);
 
-    /// <summary>True if a program could listen on this port at the moment.</summary>
-    public static bool IsFree(int port)
-    {
-        try
-        {
-            using var probe = new TcpListener(IPAddress.Loopback, port);
-            probe.Start();
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
+                // It does not listen: a program that another test is starting holds a copy of each socket for a moment.
+                using var probe = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+                probe.Bind(address);
+                s_claims.Add(claim);
+                return address.Port;
+            }
+            catch (SocketException) when (attempt < MostTries)
+            {
+                claim.Dispose();
+            }
         }
     }
 

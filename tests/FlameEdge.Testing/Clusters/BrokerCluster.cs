@@ -54,7 +54,7 @@ public abstract partial class BrokerCluster : IAsyncDisposable
     }
 
     /// <summary>The free port that takes the place of one in the files.</summary>
-    protected int PortFor(int written) => _ports.GetOrAdd(written, _ => NewPort());
+    protected int PortFor(int written) => _ports.GetOrAdd(written, static _ => FreePort.Find());
 
     /// <summary>Writes a file of the folder <c>brokers</c> into a folder, with free ports. Returns its new path.</summary>
     protected string Copy(string file, string folder, Func<string, string>? change = null)
@@ -70,19 +70,4 @@ public abstract partial class BrokerCluster : IAsyncDisposable
 
     [GeneratedRegex(@"(?<=127\.0\.0\.1:)\d+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex LoopbackPort();
-
-    // Below the ports that the system gives to outgoing connections, so that none takes the port of a node that is away.
-    private int NewPort()
-    {
-        const int Lowest = 10_000;
-        const int Highest = 20_000;
-        while (true)
-        {
-            var port = System.Security.Cryptography.RandomNumberGenerator.GetInt32(Lowest, Highest);
-            if (!_ports.Values.Contains(port) && FreePort.IsFree(port))
-            {
-                return port;
-            }
-        }
-    }
 }

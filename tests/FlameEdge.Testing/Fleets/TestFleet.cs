@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using FlameEdge.Cli;
 using FlameEdge.Mqtt;
+using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Testing;
 
@@ -29,7 +30,7 @@ public class TestFleet : IAsyncLifetime
     public virtual async ValueTask InitializeAsync()
     {
         Directory.CreateDirectory(PathOf("data"));
-        _broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
+        _broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = FreePort.Find() });
 
         // With another prefix the fleet does not see it.
         _observer = await MqttSession.ConnectAsync(new MqttOptions { Broker = _broker.Uri, Prefix = "outside" }, new("observer"));
