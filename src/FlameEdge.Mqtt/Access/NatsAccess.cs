@@ -8,6 +8,9 @@ namespace FlameEdge.Mqtt.Access;
 /// </summary>
 internal sealed class NatsAccess : IAccessWriter
 {
+    /// <summary>Limits a user to MQTT, which demands its certificate. At its own port, NATS 2.9 accepts a user by name alone.</summary>
+    internal const string MqttOnly = """allowed_connection_types: ["MQTT", "MQTT_WS"]""";
+
     public string Product => "nats";
 
     public string Advice =>
@@ -21,7 +24,7 @@ internal sealed class NatsAccess : IAccessWriter
         );
         foreach (var user in list.Users)
         {
-            text.Append($"    {{ user: \"CN={user.User}\", permissions: {{\n");
+            text.Append($"    {{ user: \"CN={user.User}\", {MqttOnly}, permissions: {{\n");
             text.Append($"      publish: {{ allow: [{Subjects(user.Write)}] }}\n");
 
             // With QoS 1, the server feeds a subscription from a stream, over internal subjects.

@@ -15,4 +15,20 @@ public sealed class RightsRewriteTests
 
         Assert.Contains("is not a rights file", Assert.Single(rewrite.Losses), StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void A_kept_NATS_user_of_an_earlier_version_is_limited_to_MQTT_once_and_other_users_stay_as_they_are()
+    {
+        const string Rights = """permissions: { subscribe: { allow: ["plant.>", "$MQTT.sub.>"] } }""";
+        const string Service = """{ user: "billing", password: "secret" }""";
+        var former = $$"""authorization { users = [ { user: "CN=meter", {{Rights}} }, {{Service}} ] }""";
+
+        var text = Rewritten(Rewritten(former));
+
+        Assert.Contains($"""user: "CN=meter", allowed_connection_types: ["MQTT", "MQTT_WS"], {Rights}""", text, StringComparison.Ordinal);
+        Assert.Contains(Service, text, StringComparison.Ordinal);
+
+        static string Rewritten(string text) =>
+            RightsRewrite.Of(AccessWriters.All["nats"], new([]), text, "flameedge", removesOthers: false).Text;
+    }
 }

@@ -16,7 +16,7 @@ public abstract class BrokerProcess(string folder, int port) : IAsyncDisposable
     public virtual int TlsPort => port;
 
     /// <summary>The running process's id.</summary>
-    protected int Id => _process?.Id ?? throw new InvalidOperationException("it does not run");
+    public int Id => _process?.Id ?? throw new InvalidOperationException("it does not run");
 
     /// <summary>Its folder.</summary>
     protected string Folder => folder;

@@ -10,7 +10,6 @@ public sealed class RabbitMq : BrokerProcess
 
     private readonly string _programs;
     private readonly int _epmdPort = FreePort.Find();
-    private readonly int _nodePort = FreePort.Find();
 
     private RabbitMq(string programs, string folder, int port)
         : base(folder, port) => _programs = programs;
@@ -24,13 +23,23 @@ public sealed class RabbitMq : BrokerProcess
     /// <summary>The port its management plugin listens on, where there is a TLS listener.</summary>
     public int ManagementPort { get; } = FreePort.Find();
 
+    /// <summary>The port for other Erlang nodes and for <c>rabbitmqctl</c>.</summary>
+    public int NodePort { get; } = FreePort.Find();
+
+    /// <summary>Starts one with the management plugin and a configuration that listens on <see cref="BrokerProcess.Port"/>.</summary>
+    public static Task<RabbitMq> StartAsync(Func<RabbitMq, string> configuration) =>
+        StartOnFreePortAsync(() => ConfigureAsync(configuration, isManaged: true), static rabbit => [rabbit.ManagementPort]);
+
     /// <summary>Starts one that lets anybody in.</summary>
     /// <param name="tls">
     /// The files of a second listener, for clients with certificates, and of users whose rights the management plugin gives; null for
     /// neither.
     /// </param>
     public static Task<RabbitMq> StartAsync(TlsFiles? tls = null) =>
-        StartOnFreePortAsync(() => ConfigureAsync(tls), rabbit => tls is null ? [] : [rabbit.TlsPort, rabbit.ManagementPort]);
+        StartOnFreePortAsync(
+            () => ConfigureAsync(rabbit => rabbit.Open(tls), tls is not null),
+            rabbit => tls is null ? [] : [rabbit.TlsPort, rabbit.ManagementPort]
+        );
 
     /// <summary>Runs its tool against this node: users, permissions.</summary>
     public async Task ControlAsync(params string[] arguments)
@@ -59,28 +68,28 @@ public sealed class RabbitMq : BrokerProcess
 
     protected override void Forget() => Directory.Delete(Path.Combine(Folder, "mnesia"), recursive: true);
 
-    private static async Task<RabbitMq> ConfigureAsync(TlsFiles? tls)
+    private static async Task<RabbitMq> ConfigureAsync(Func<RabbitMq, string> configuration, bool isManaged)
     {
         var server = Require(Absent, "/usr/lib/rabbitmq/bin/rabbitmq-server", "/opt/homebrew/sbin/rabbitmq-server");
         var folder = Directory.CreateTempSubdirectory("flameedge-rabbitmq-").FullName;
         var rabbit = new RabbitMq(Path.GetDirectoryName(server)!, folder, FreePort.Find()); // A file's path has a folder.
         await File.WriteAllTextAsync(
             Path.Combine(folder, "plugins"),
-            tls is null ? "[rabbitmq_mqtt].\n" : "[rabbitmq_mqtt,rabbitmq_management].\n"
+            isManaged ? "[rabbitmq_mqtt,rabbitmq_management].\n" : "[rabbitmq_mqtt].\n"
         );
-        await File.WriteAllTextAsync(
-            Path.Combine(folder, "rabbitmq.conf"),
-            $"""
+        await File.WriteAllTextAsync(Path.Combine(folder, "rabbitmq.conf"), configuration(rabbit));
+        return rabbit;
+    }
+
+    private string Open(TlsFiles? tls) =>
+        $"""
             listeners.tcp = none
-            mqtt.listeners.tcp.1 = 127.0.0.1:{rabbit.Port}
+            mqtt.listeners.tcp.1 = 127.0.0.1:{Port}
             mqtt.allow_anonymous = true
             log.console = false
             """
-                + "\n"
-                + (tls is null ? string.Empty : rabbit.Tls(tls))
-        );
-        return rabbit;
-    }
+        + "\n"
+        + (tls is null ? string.Empty : Tls(tls));
 
     private string Tls(TlsFiles files) =>
         $"""
@@ -110,7 +119,7 @@ public sealed class RabbitMq : BrokerProcess
                 ("RABBITMQ_CONFIG_FILE", Path.Combine(Folder, "rabbitmq.conf")),
                 ("RABBITMQ_CONF_ENV_FILE", Path.Combine(Folder, "none")),
                 ("RABBITMQ_PID_FILE", Path.Combine(Folder, "pid")),
-                ("RABBITMQ_DIST_PORT", $"{_nodePort}"),
+                ("RABBITMQ_DIST_PORT", $"{NodePort}"),
                 // By default its threads keep the processor busy for a while before they sleep.
                 (
                     "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",

@@ -19,7 +19,17 @@ internal sealed partial class NatsFormat : IRightsFormat
             fresh = fresh.Replace($"user: \"CN={part.User}\"", login, StringComparison.Ordinal);
         }
 
-        return fresh.Insert(fresh.Length - EndOfUsers.Length, string.Concat(kept.Select(static part => $"    {part.Text}\n")));
+        return fresh.Insert(fresh.Length - EndOfUsers.Length, string.Concat(kept.Select(static part => $"    {Limited(part)}\n")));
+    }
+
+    // Earlier versions wrote MQTT users without the limit. Those that are kept, such as sensors, get it too.
+    private static string Limited(UserPart part)
+    {
+        var isOpen =
+            !part.HasPassword
+            && part.Text.Contains("$MQTT.sub.", StringComparison.Ordinal)
+            && !part.Text.Contains("connection_types", StringComparison.Ordinal);
+        return isOpen ? User().Replace(part.Text, static user => $"{user.Value}, {NatsAccess.MqttOnly}", count: 1) : part.Text;
     }
 
     private static UserPart PartOf(string entry) =>
