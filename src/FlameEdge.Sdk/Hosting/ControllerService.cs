@@ -117,7 +117,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             var path when WebhookSettings.IsAddress(path) => throw new TopologyException(
                 "the controller's notify file is an address; write the address into a file, because it is a secret, and name that file"
             ),
-            var path => [new(Path.GetFullPath(HomeFolder.Resolve(path)))],
+            var path => [new(Path.GetFullPath(HomeFolder.Resolve(path))) { Name = path }],
         };
 
     // Waits for an unreachable broker without a time limit.

@@ -66,7 +66,7 @@ internal static class NotifyKey
             return "has the same file as an earlier one; remove it";
         }
 
-        webhooks.Add(new(whole, format));
+        webhooks.Add(new(whole, format) { Name = path });
         return null;
 
         // In .NET's configuration, keys may have any case.

@@ -38,10 +38,8 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
                 }
             }
 
-            foreach (var (key, json) in await state.ListAsync(Queues, cancellationToken))
-            {
-                Restore(key, Read(key, json, NotifyJson.Default.StoredQueue));
-            }
+            var stored = await state.ListAsync(Queues, cancellationToken);
+            Restore(stored.ToDictionary(static entry => entry.Key, entry => Read(entry.Key, entry.Value, NotifyJson.Default.StoredQueue)));
         }
         catch (StateException error)
         {
@@ -79,21 +77,48 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
         json is null ? new(place.Collection, place.Key, null) : new(place.Collection, place.Key, json);
 
     // The key is the file, not the address, so that waiting messages go to the new address when the file is corrected.
-    private static string KeyOf(WebhookQueue queue) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(queue.Settings.UrlFile)))[..KeyDigits];
+    private static string KeyOf(string file) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(file)))[..KeyDigits];
 
-    private void Restore(string key, StoredQueue? stored)
+    private void Restore(Dictionary<string, StoredQueue?> stored)
     {
-        if (stored is { Messages: not null } && queues.FirstOrDefault(queue => KeyOf(queue) == key) is { } own)
+        // The next write replaces all stored queues in one step.
+        foreach (var key in stored.Keys)
         {
-            own.Restore(stored);
-            return;
+            _unwritten[(Queues, key)] = null;
         }
 
-        _unwritten[(Queues, key)] = null;
-        foreach (var message in stored?.Messages ?? [])
+        List<WebhookQueue> unknown = [];
+        foreach (var queue in queues)
         {
-            log.LogOrphaned(NotificationText.HeadOf(message));
+            // Version 7779a861 made the key of the full path.
+            var isKnown = stored.Remove(KeyOf(queue.Settings.Name), out var own) || stored.Remove(KeyOf(queue.Settings.UrlFile), out own);
+            if (isKnown && own is { Messages: not null })
+            {
+                queue.Restore(own);
+            }
+            else
+            {
+                unknown.Add(queue);
+            }
+        }
+
+        HandOver([.. stored.Values.SelectMany(static left => left?.Messages ?? [])], queues.Count == 1 ? queues : unknown);
+    }
+
+    // The file of these messages has another name or place. Every webhook gets every alarm, so at worst one gets a message twice.
+    private void HandOver(List<Notification> messages, IReadOnlyList<WebhookQueue> heirs)
+    {
+        if (heirs.Count == 0)
+        {
+            messages.ForEach(message => log.LogOrphaned(NotificationText.HeadOf(message)));
+        }
+        else if (messages.Count > 0)
+        {
+            foreach (var heir in heirs)
+            {
+                var all = heir.Save().Messages.Concat(messages).DistinctBy(static message => message.Id);
+                heir.Restore(new([.. all.OrderBy(static message => message.Time)], heir.Last));
+            }
         }
     }
 
@@ -111,7 +136,10 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
             book.Unsaved.Clear();
             foreach (var queue in queues.Where(static queue => queue.IsUnsaved))
             {
-                _unwritten[(Queues, KeyOf(queue))] = JsonSerializer.SerializeToUtf8Bytes(queue.Save(), NotifyJson.Default.StoredQueue);
+                _unwritten[(Queues, KeyOf(queue.Settings.Name))] = JsonSerializer.SerializeToUtf8Bytes(
+                    queue.Save(),
+                    NotifyJson.Default.StoredQueue
+                );
                 queue.IsUnsaved = false;
             }
         }

@@ -32,10 +32,12 @@ internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, Time
 
     private TimeSpan Now => time.GetElapsedTime(_start);
 
-    /// <summary>Restores the queue of an earlier run.</summary>
+    /// <summary>Replaces the queue by that of an earlier run.</summary>
     public void Restore(StoredQueue stored)
     {
         Last = stored.Last;
+        IsUnsaved = true;
+        _waiting.Clear();
         foreach (var message in stored.Messages)
         {
             var age = time.GetUtcNow() - message.Time;

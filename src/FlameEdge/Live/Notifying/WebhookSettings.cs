@@ -5,6 +5,9 @@ namespace FlameEdge.Live.Notifying;
 /// <param name="Format">One of <see cref="WebhookBody.Formats"/>; by default the address decides.</param>
 internal sealed record WebhookSettings(string UrlFile, string? Format = null)
 {
+    /// <summary>The file as the configuration names it. A relative name stays the same when the folder moves.</summary>
+    public string Name { get; init; } = UrlFile;
+
     /// <summary>True if a path is an address, which must not be shown in a message.</summary>
     public static bool IsAddress(string path) => path.Contains("://", StringComparison.Ordinal);
 }

@@ -177,6 +177,39 @@ public sealed class NotifierTests : IAsyncDisposable
         Assert.Equal(1, Count("\"cnc-1: is offline\" is dropped: its webhook is not configured"));
     }
 
+    [Theory]
+    [InlineData("old/a", "new/a", 1)]
+    [InlineData("old/a old/b", "new/a new/b", 2)]
+    [InlineData("a b", "a renamed", 2)]
+    [InlineData("a b", "a", 1)]
+    public async Task A_message_waits_once_for_each_webhook_after_their_files_have_moved(string before, string after, int webhooks)
+    {
+        await _bench.StartAsync(before.Split(' '));
+        _bench.Raise("cnc-1");
+
+        await _bench.StartAsync(after.Split(' '));
+        await _bench.StartAsync(after.Split(' '));
+
+        Assert.All(_bench.Notifier.Statuses(), static status => Assert.Equal(1, status.Waiting));
+        Assert.Equal(webhooks, (await _bench.StoredAsync()).Count);
+        Assert.Equal(0, Count("is dropped"));
+    }
+
+    [Fact]
+    public async Task Each_webhook_keeps_its_own_messages_through_an_update_and_a_move_of_the_folder()
+    {
+        await _bench.StartAsync("old/a");
+        _bench.Raise("cnc-1");
+        await _bench.StartAsync("old/a", "old/b");
+        _bench.Raise("cnc-2");
+
+        _bench.NameOf = static path => Path.GetFileName(path);
+        await _bench.StartAsync("old/a", "old/b");
+        await _bench.StartAsync("new/b", "new/a");
+
+        Assert.Equal([1, 2], _bench.Notifier.Statuses().Select(static status => status.Waiting));
+    }
+
     [Fact]
     public async Task A_full_disk_stops_no_message()
     {

@@ -21,6 +21,9 @@ internal sealed class NotifyBench(TestClock time, IStateStore state) : IAsyncDis
 
     public TestLog Log { get; } = new();
 
+    /// <summary>How the configuration names a file; by default with its full path.</summary>
+    public Func<string, string> NameOf { get; set; } = static path => path;
+
     public Notifier Notifier => _notifier ?? throw new InvalidOperationException("it is not started");
 
     public static AlarmSource Source(string device) => new("gw-1", "cnc", device) { Device = device };
@@ -32,7 +35,7 @@ internal sealed class NotifyBench(TestClock time, IStateStore state) : IAsyncDis
     public async Task StartAsync(params string[] files)
     {
         await StopAsync();
-        WebhookSettings[] webhooks = [.. files.Select(file => new WebhookSettings(_folder[file], "text"))];
+        WebhookSettings[] webhooks = [.. files.Select(file => new WebhookSettings(_folder[file], "text") { Name = NameOf(_folder[file]) })];
         _notifier = await Notifier.StartAsync(webhooks, state, Log.CreateLogger("notify"), time, TestContext.Current.CancellationToken);
     }
 
