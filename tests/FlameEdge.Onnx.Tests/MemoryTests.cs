@@ -3,9 +3,6 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Onnx.Tests;
 
-[CollectionDefinition("alone", DisableParallelization = true)]
-public class AloneCollection;
-
 /// <summary>Resident memory is the process's, so these run while no other test does.</summary>
 [Collection("alone")]
 public class MemoryTests

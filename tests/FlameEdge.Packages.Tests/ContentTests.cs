@@ -19,9 +19,15 @@ public class ContentTests(PackedFolder packed)
             [
                 "FlameEdge",
                 "FlameEdge.Agent",
+                "FlameEdge.Base",
                 "FlameEdge.Cli",
+                "FlameEdge.Collaborative",
+                "FlameEdge.Control",
                 "FlameEdge.Core",
+                "FlameEdge.Data",
+                "FlameEdge.Federated",
                 "FlameEdge.LiteDb",
+                "FlameEdge.Live",
                 "FlameEdge.Mqtt",
                 "FlameEdge.Onnx",
                 "FlameEdge.Templates",
@@ -57,6 +63,17 @@ public class ContentTests(PackedFolder packed)
                     .Where(dependency => dependency.Attribute("id")!.Value.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)),
                 dependency => Assert.Equal("10.0.0", dependency.Attribute("version")?.Value)
             ));
+
+    [Fact]
+    public void The_core_brings_each_part_at_exactly_its_own_version() =>
+        Assert.All(CoreAssemblies.Parts, part => Assert.Equal($"[{packed.Version}]", NeededVersion("FlameEdge.Core", part)));
+
+    [Theory]
+    [InlineData("FlameEdge.LiteDb")]
+    [InlineData("FlameEdge.Mqtt")]
+    [InlineData("FlameEdge.Onnx")]
+    [InlineData("FlameEdge.Torch")]
+    public void An_adapter_brings_the_whole_core(string adapter) => Assert.Equal(packed.Version, NeededVersion(adapter, "FlameEdge.Core"));
 
     [Fact]
     public void A_former_name_brings_the_new_one()
@@ -109,6 +126,9 @@ public class ContentTests(PackedFolder packed)
 
         string Text(string name) => Encoding.UTF8.GetString(Bytes(package.Entries.Single(entry => entry.Name == name)));
     }
+
+    private string? NeededVersion(string id, string dependency) =>
+        packed.Manifest(id).Descendants("dependency").Single(one => one.Attribute("id")?.Value == dependency).Attribute("version")?.Value;
 
     private static byte[] Bytes(ZipArchiveEntry entry)
     {

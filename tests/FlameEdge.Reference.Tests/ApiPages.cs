@@ -12,9 +12,9 @@ using FlameEdge.LiteDb;
 using FlameEdge.Models;
 using FlameEdge.Mqtt;
 using FlameEdge.Onnx;
-using FlameEdge.Parameters;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Torch;
@@ -58,7 +58,7 @@ internal static class ApiPages
         new OrderedDictionary<string, Assembly>(StringComparer.Ordinal)
         {
             ["FlameEdge"] = typeof(JobSource).Assembly,
-            ["FlameEdge.Core"] = typeof(ParameterSet).Assembly,
+            ["FlameEdge.Core"] = typeof(JobRunner).Assembly,
             ["FlameEdge.Mqtt"] = typeof(MqttSession).Assembly,
             ["FlameEdge.Onnx"] = typeof(OnnxEngine).Assembly,
             ["FlameEdge.Torch"] = typeof(TorchEngine).Assembly,
@@ -70,7 +70,7 @@ internal static class ApiPages
     /// <summary>The parts of the core: its namespaces with all below them.</summary>
     public static IReadOnlyList<string> CoreParts { get; } = [.. Namespaces(Core).Select(static group => PartOf(group.Key)).Distinct()];
 
-    private static Assembly Core => typeof(ParameterSet).Assembly;
+    private static Assembly Core => typeof(JobRunner).Assembly;
 
     /// <summary>The start page.</summary>
     public static string WriteIndex()
@@ -146,9 +146,9 @@ internal static class ApiPages
 
     private static IReadOnlyList<IGrouping<string, Type>> Namespaces(Assembly assembly) =>
         [
-            .. assembly
-                .GetExportedTypes()
-                .Where(type => !type.IsNested && type.Assembly == assembly)
+            .. (assembly == Core ? CoreAssemblies.Load() : [assembly])
+                .SelectMany(static one => one.GetExportedTypes())
+                .Where(static type => !type.IsNested)
                 .GroupBy(static type => type.Namespace!, StringComparer.Ordinal) // Ours have one.
                 .OrderBy(static group => Array.IndexOf(s_first, group.Key) is >= 0 and var at ? at : s_first.Length)
                 .ThenBy(static group => group.Key, StringComparer.Ordinal),

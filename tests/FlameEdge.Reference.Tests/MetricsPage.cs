@@ -8,7 +8,7 @@ internal static class MetricsPage
 {
     public static string Write()
     {
-        var page = new Markdown("Metrics", "the summaries of AgentMetrics.cs and of src/FlameEdge/Rounds");
+        var page = new Markdown("Metrics", "the summaries of AgentMetrics.cs and of src/FlameEdge.Base/Rounds");
         page.Paragraph("Agents report figures about themselves, and jobs report figures about each round.");
         page.Heading(2, "Agents");
         page.Paragraph("Every agent sends these figures as JSON, under `flameedge/fleet/{agent}/metrics`. Any MQTT client can read them:");

@@ -35,6 +35,7 @@ public class ReferenceTests
             .EnumerateDirectories(Path.Combine(SharedData.RepositoryRoot, "src"))
             .Where(HasPublicTypes)
             .Select(path => Path.GetFileName(path))
+            .Except(CoreAssemblies.Parts)
             .Where(static name => name != "FlameEdge.Templates")
             .ToList(); // What a template holds is the start of a user's program.
 

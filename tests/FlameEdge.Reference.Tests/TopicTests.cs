@@ -6,6 +6,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Hosting;
 using FlameEdge.Live;
 using FlameEdge.Mqtt;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Reference.Tests;
@@ -49,7 +50,7 @@ public class TopicTests
         var messages = json.GetCustomAttributesData()
             .Where(attribute => attribute.AttributeType == typeof(JsonSerializableAttribute))
             .Select(attribute => (Type)attribute.ConstructorArguments[0].Value!) // Each names a type.
-            .Where(type => type.Assembly == json.Assembly && type != typeof(LiveEarlierState))
+            .Where(type => CoreAssemblies.Load().Contains(type.Assembly) && type != typeof(LiveEarlierState))
             .Where(type => type != typeof(LiveLabel)); // Both are parts of a history, which the page describes by itself.
 
         Assert.Empty(

@@ -1,11 +1,12 @@
 using System.Text;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
+using Xunit;
 
-namespace FlameEdge.Tests.Topology;
+namespace FlameEdge.Testing;
 
 /// <summary>Job files of the tests, as JSON texts, and the two ways to read one.</summary>
-internal static class JobTexts
+public static class JobTexts
 {
     /// <summary>Three tiers in two groups, everything written out.</summary>
     public const string ThreeTiers = """

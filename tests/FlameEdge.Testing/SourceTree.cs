@@ -1,13 +1,12 @@
 using System.Text.RegularExpressions;
-using FlameEdge.Testing;
 
-namespace FlameEdge.Tests.Layering;
+namespace FlameEdge.Testing;
 
 /// <summary>A line of source as a rule sees it: without its comment.</summary>
-internal readonly record struct SourceLine(string Place, string Text);
+public readonly record struct SourceLine(string Place, string Text);
 
 /// <summary>The repository's own text: no build output, no work of version control.</summary>
-internal static class SourceTree
+public static class SourceTree
 {
     /// <summary>Longer than any pattern takes on a machine that is busy.</summary>
     public const int RegexBoundMilliseconds = 60_000;

@@ -74,8 +74,8 @@ fleet_month() {
 # ./test long live-weeks
 # The weeks have shifts, weekends, a replaced sensor, a planned stop and a fault.
 live_weeks() {
-  build tests/FlameEdge.Tests
-  run_explicit Tests -trait live=weeks -showLiveOutput
+  build tests/FlameEdge.Live.Tests
+  run_explicit Live.Tests -trait live=weeks -showLiveOutput
 }
 
 # ./test long live-year [SITES]

@@ -34,7 +34,7 @@ public sealed class PacketHeaderTests
     {
         var packet = s_golden.ToPacket(new ReadOnlySequence<byte>([0xA0, 0xA1, 0xA2, 0xA3])).ToArray();
 
-        var golden = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "tests/FlameEdge.Tests/Channels/Golden/packet-v1.hex"));
+        var golden = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "tests/FlameEdge.Base.Tests/Channels/Golden/packet-v1.hex"));
         Assert.Equal(golden.Trim(), Convert.ToHexString(packet));
         Assert.Equal(s_golden, PacketHeader.Read(packet, out var payload));
         Assert.Equal([0xA0, 0xA1, 0xA2, 0xA3], payload.ToArray());

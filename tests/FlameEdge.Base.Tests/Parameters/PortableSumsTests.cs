@@ -4,7 +4,7 @@ using System.Runtime.Intrinsics;
 using System.Text.RegularExpressions;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
-using FlameEdge.Tests.Layering;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Parameters;
 

@@ -1,4 +1,5 @@
 using CsCheck;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 

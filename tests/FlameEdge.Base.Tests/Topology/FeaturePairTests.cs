@@ -12,7 +12,7 @@ public class FeaturePairTests
     private static readonly string s_list = Path.Combine(
         SharedData.RepositoryRoot,
         "tests",
-        "FlameEdge.Tests",
+        "FlameEdge.Base.Tests",
         "Topology",
         "feature-pairs.txt"
     );

@@ -1,5 +1,6 @@
 using System.Text;
 using CsCheck;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 

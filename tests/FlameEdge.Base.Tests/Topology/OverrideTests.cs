@@ -1,3 +1,5 @@
+using FlameEdge.Testing;
+
 namespace FlameEdge.Tests.Topology;
 
 public class OverrideTests

@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 

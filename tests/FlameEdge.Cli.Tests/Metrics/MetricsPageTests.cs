@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using System.Runtime.CompilerServices;
-using FlameEdge.Hosting;
 using FlameEdge.Mqtt;
 using FlameEdge.Testing;
 
@@ -14,8 +13,10 @@ public sealed class MetricsPageTests
     {
         using var probe = new MetricsProbe();
         foreach (
-            var type in new[] { typeof(JobRunner), typeof(MqttSession) }
-                .SelectMany(one => one.Assembly.GetTypes())
+            var type in CoreAssemblies
+                .Load()
+                .Append(typeof(MqttSession).Assembly)
+                .SelectMany(one => one.GetTypes())
                 .Where(type => type.Name.EndsWith("Metrics", StringComparison.Ordinal) || type.Name == "FlameEdgeMeter")
         )
         {

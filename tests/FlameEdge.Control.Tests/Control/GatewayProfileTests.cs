@@ -4,7 +4,7 @@ using FlameEdge.Control.Profiles;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Models.Telemetry;
+using FlameEdge.Tests.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control;

@@ -2,7 +2,7 @@ using System.IO.Compression;
 using System.Text;
 using FlameEdge.Data;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 public class CheckedGzipStreamTests
 {

@@ -3,7 +3,7 @@ using FlameEdge.Models.Loading;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>A name is the same in both Unicode forms.</summary>
 public class ComposedNamesTests : TemporaryFiles

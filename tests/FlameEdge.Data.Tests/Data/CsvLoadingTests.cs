@@ -1,7 +1,7 @@
 using System.Text;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 public class CsvLoadingTests : TemporaryFiles
 {

@@ -4,7 +4,7 @@ using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Rows that a program's code fetches, as with <c>AddDataset</c>.</summary>
 public sealed class FetchedRowsTests

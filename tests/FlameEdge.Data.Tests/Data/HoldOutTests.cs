@@ -2,7 +2,7 @@ using FlameEdge.Data;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Rows that are kept aside to score models on: the last of each class in each file.</summary>
 public sealed class HoldOutTests : TemporaryFiles

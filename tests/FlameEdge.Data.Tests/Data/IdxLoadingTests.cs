@@ -1,6 +1,6 @@
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 public class IdxLoadingTests : TemporaryFiles
 {

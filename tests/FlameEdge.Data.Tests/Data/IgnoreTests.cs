@@ -4,7 +4,7 @@ using FlameEdge.Models.Loading;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Columns under <c>ignore</c>.</summary>
 public sealed class IgnoreTests : TemporaryFiles

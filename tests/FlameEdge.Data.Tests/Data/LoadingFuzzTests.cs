@@ -4,7 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Whatever stands in a file: it loads, or it is refused with one line; no other exception comes out.</summary>
 public class LoadingFuzzTests : TemporaryFiles

@@ -5,7 +5,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>
 /// Measured values as labels: those of the row, or later ones, with older ones as features. Values are their own times, so that each shows

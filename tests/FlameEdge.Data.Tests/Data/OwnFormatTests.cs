@@ -6,7 +6,7 @@ using FlameEdge.Testing;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Parts of files in a dataset format of the program's own.</summary>
 public sealed class OwnFormatTests : IDisposable

@@ -2,7 +2,7 @@ using CsCheck;
 using FlameEdge.Data;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 public class PartitionTests : TemporaryFiles
 {

@@ -2,9 +2,9 @@ using System.Text.Json;
 using FlameEdge.Models;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using static FlameEdge.Tests.Models.Loading.ReferenceSpecs;
+using static FlameEdge.Tests.Data.ReferenceSpecs;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>
 /// The loader's numbers lead to the published curves: a row in the wrong part, a wrong scale or deviation would bend them.

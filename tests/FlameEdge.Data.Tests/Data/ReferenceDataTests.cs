@@ -2,9 +2,9 @@ using System.Text.Json;
 using FlameEdge.Models;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using static FlameEdge.Tests.Models.Loading.ReferenceSpecs;
+using static FlameEdge.Tests.Data.ReferenceSpecs;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Counts, sizes and statistics of the real data sets against what their folder says of them.</summary>
 [Trait("Category", "Golden")]

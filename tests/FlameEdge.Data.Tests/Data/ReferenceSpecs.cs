@@ -4,7 +4,7 @@ using FlameEdge.Models.Loading;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>The reference data described the way a job describes it.</summary>
 internal static class ReferenceSpecs

@@ -1,4 +1,4 @@
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>A header with empty cells looks like a title, and a row without values looks like a header.</summary>
 public class RowWithoutValuesTests : TimedFiles

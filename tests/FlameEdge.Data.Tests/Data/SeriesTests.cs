@@ -3,7 +3,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Files that hold several series: the sensors east, west and roof have levels from 0, 1000 and 2000.</summary>
 public class SeriesTests : TimedFiles

@@ -2,7 +2,7 @@ using FlameEdge.Data;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 public class SharedLoadingTests : TemporaryFiles
 {

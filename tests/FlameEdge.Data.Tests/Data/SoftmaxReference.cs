@@ -1,7 +1,7 @@
 using System.Numerics.Tensors;
 using FlameEdge.Models;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>
 /// The reference data's protocol "DET-FedAvg", written down once more and independently: softmax regression in double, full-batch steps,

@@ -6,7 +6,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Small hand-made files that live as long as a test.</summary>
 public abstract class TemporaryFiles : IDisposable

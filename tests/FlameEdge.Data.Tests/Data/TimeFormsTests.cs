@@ -1,7 +1,7 @@
 using CsCheck;
 using FlameEdge.Data.Csv.Times;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Forms of time. Each case has rows that are one hour apart.</summary>
 public class TimeFormsTests : TimedFiles

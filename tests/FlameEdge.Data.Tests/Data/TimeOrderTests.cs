@@ -1,7 +1,7 @@
 using CsCheck;
 using FlameEdge.Models.Loading.Csv;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Files whose rows are not in the order of their times.</summary>
 public class TimeOrderTests : TimedFiles

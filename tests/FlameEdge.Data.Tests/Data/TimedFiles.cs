@@ -5,7 +5,7 @@ using FlameEdge.Models.Loading;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Files of a level over time. The job learns the level ten minutes ahead from the present one.</summary>
 public abstract class TimedFiles : TemporaryFiles

@@ -5,7 +5,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 public class VibrationTests : TemporaryFiles
 {

@@ -2,7 +2,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Testing;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 public sealed class WideFileTests : TemporaryFiles
 {

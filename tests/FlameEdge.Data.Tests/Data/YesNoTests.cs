@@ -1,10 +1,10 @@
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Loading.Csv;
-using FlameEdge.Tests.Topology;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Columns of yes and no are features of 1 and 0.</summary>
 public class YesNoTests : TemporaryFiles

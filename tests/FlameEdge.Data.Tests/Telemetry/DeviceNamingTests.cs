@@ -2,7 +2,7 @@ using System.Text.Json;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Devices named by topics and by messages.</summary>
 public sealed class DeviceNamingTests

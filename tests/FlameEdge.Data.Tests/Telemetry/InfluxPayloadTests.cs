@@ -3,7 +3,7 @@ using CsCheck;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Influx line protocol, as Telegraf and loggers write it.</summary>
 public sealed class InfluxPayloadTests

@@ -1,6 +1,6 @@
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Messages that lack some of the fields, or all of them.</summary>
 public sealed class PartialMessageTests

@@ -4,7 +4,7 @@ using CsCheck;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Whatever a device sends: what was written comes back, and anything else is counted and bounded.</summary>
 public sealed class PayloadPropertyTests

@@ -3,7 +3,7 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Messages as devices and loggers send them.</summary>
 public sealed class PayloadReaderTests

@@ -3,7 +3,7 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>One reader through several messages, with all that it has reported.</summary>
 internal sealed class PlayedReader(TelemetrySettings settings)

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Writes the fields of Sparkplug B messages, by the numbers of the specification.</summary>
 internal static class SparkplugBytes

@@ -2,9 +2,9 @@ using CsCheck;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
-using static FlameEdge.Tests.Models.Telemetry.SparkplugBytes;
+using static FlameEdge.Tests.Telemetry.SparkplugBytes;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Sparkplug B: values of each type, births with aliases, and deaths.</summary>
 public sealed class SparkplugPayloadTests

@@ -2,7 +2,7 @@ using System.Text;
 using CsCheck;
 using FlameEdge.Telemetry.Payloads;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Values that have a name in a list, dots in their key, or an object around them.</summary>
 public sealed class TagListTests

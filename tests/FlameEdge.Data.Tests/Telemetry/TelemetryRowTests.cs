@@ -1,7 +1,7 @@
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 public sealed class TelemetryRowTests
 {

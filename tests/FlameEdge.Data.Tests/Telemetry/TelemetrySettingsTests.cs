@@ -5,7 +5,7 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 public sealed class TelemetrySettingsTests
 {

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Times whose unit the settings do not name.</summary>
 public sealed class TimeUnitTests

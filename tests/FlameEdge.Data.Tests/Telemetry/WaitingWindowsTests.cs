@@ -1,7 +1,7 @@
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>Windows whose measured value is their own time: a wrong row shows itself.</summary>
 public sealed class WaitingWindowsTests

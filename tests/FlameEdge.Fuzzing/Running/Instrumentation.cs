@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using dnlib.DotNet;
 using dnlib.DotNet.Emit;
+using FlameEdge.Testing;
 using SharpFuzz;
 using Trace = SharpFuzz.Common.Trace;
 
@@ -13,7 +14,14 @@ internal static unsafe class Instrumentation
     private const int MapBytes = 1 << 16;
     private const int LongestWord = 32;
 
-    private static readonly string[] s_assemblies = ["FlameEdge.dll", "FlameEdge.Mqtt.dll", "FlameEdge.Onnx.dll", "FlameEdge.Sdk.dll"];
+    private static readonly string[] s_assemblies =
+    [
+        .. CoreAssemblies.Parts.Select(static part => $"{part}.dll"),
+        "FlameEdge.dll",
+        "FlameEdge.Mqtt.dll",
+        "FlameEdge.Onnx.dll",
+        "FlameEdge.Sdk.dll",
+    ];
 
     /// <summary>How often each edge was taken.</summary>
     public static Span<byte> Edges => new(Trace.SharedMem, MapBytes);

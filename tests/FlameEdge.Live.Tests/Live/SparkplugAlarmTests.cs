@@ -1,6 +1,6 @@
 using FlameEdge.Live.Settings;
-using FlameEdge.Tests.Models.Telemetry;
-using static FlameEdge.Tests.Models.Telemetry.SparkplugBytes;
+using FlameEdge.Tests.Telemetry;
+using static FlameEdge.Tests.Telemetry.SparkplugBytes;
 
 namespace FlameEdge.Tests.Live;
 

@@ -4,7 +4,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>A description of version 59fe7813 gives the rows that this version gave.</summary>
 public class FormerRulesTests : TimedFiles

@@ -1,9 +1,9 @@
 using FlameEdge.Hosting;
 using FlameEdge.Models.Loading.Csv;
-using FlameEdge.Tests.Topology;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 /// <summary>Files with a row only when the value changes.</summary>
 public class HeldValuesTests : TimedFiles

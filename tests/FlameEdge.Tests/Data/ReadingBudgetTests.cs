@@ -7,7 +7,7 @@ using FlameEdge.Models.Loading;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading;
+namespace FlameEdge.Tests.Data;
 
 public sealed class ReadingBudgetTests : TemporaryFiles
 {

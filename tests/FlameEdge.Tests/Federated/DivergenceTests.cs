@@ -3,7 +3,7 @@ using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Models.Loading;
+using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated;

@@ -4,7 +4,7 @@ using FlameEdge.Data;
 using FlameEdge.Models.Loading;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Models.Loading;
+using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated;

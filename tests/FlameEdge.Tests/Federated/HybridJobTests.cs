@@ -60,7 +60,7 @@ public class HybridJobTests
     public async Task Groups_below_an_aggregator_in_the_middle_come_to_the_classical_model_too()
     {
         var plan = Expansion.Expand(
-            Topology.JobTexts.Sound(
+            JobTexts.Sound(
                 """
                 { "job": "tiers", "backend": "memory", "seed": 5, "datasets": [ "d-0", "d-1", "d-2", "d-3", "d-4", "test" ], "evaluation": "test",
                   "model": { "kind": "softmax" }, "training": { "learningRate": 0.5, "steps": 3, "batchSize": "all" },

@@ -5,7 +5,7 @@ using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
-using FlameEdge.Tests.Models.Loading;
+using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Files;

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Layering;
 
@@ -7,7 +8,7 @@ namespace FlameEdge.Tests.Layering;
 /// </summary>
 public partial class FeatureFolderTests
 {
-    private static readonly string s_federated = Path.Combine(SourceTree.Root, "src", "FlameEdge", "Federated");
+    private static readonly string s_federated = Path.Combine(SourceTree.Root, "src", "FlameEdge.Federated", "Federated");
 
     // A folder uses those of the lines above it. Those of the first line know each other, all others are strangers.
     private static readonly string[][] s_order =

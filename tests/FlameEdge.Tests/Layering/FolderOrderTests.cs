@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using FlameEdge.Parameters;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Layering;
 
@@ -26,23 +26,19 @@ public partial class FolderOrderTests
     };
 
     // Where a type lies, by its full name: a few public ones keep the namespace of their first release in another folder.
-    private static readonly Dictionary<string, string> s_folders = SourceTree
-        .Files(Path.Combine(SourceTree.Root, "src", "FlameEdge"), "*.cs")
-        .SelectMany(path =>
-            TypesOf(File.ReadAllText(path))
-                .Select(name =>
-                    (
-                        Name: name,
-                        Folder: Path.GetRelativePath(Path.Combine(SourceTree.Root, "src", "FlameEdge"), Path.GetDirectoryName(path)!)
-                    )
-                )
-        )
+    private static readonly Dictionary<string, string> s_folders = (
+        from project in CoreLayers.Projects.Keys
+        let root = Path.Combine(SourceTree.Root, "src", project)
+        from path in SourceTree.Files(root, "*.cs")
+        from name in TypesOf(File.ReadAllText(path))
+        select (Name: name, Folder: Path.GetRelativePath(root, Path.GetDirectoryName(path)!))
+    )
         .DistinctBy(type => type.Name)
         .ToDictionary(type => type.Name, type => type.Folder, StringComparer.Ordinal);
 
     public static TheoryData<string> Large => [.. s_orders.Keys];
 
-    private static IEnumerable<Type> CoreTypes => typeof(ParameterSet).Assembly.GetTypes().Where(type => !type.IsNested);
+    private static IEnumerable<Type> CoreTypes => CoreLayers.Types.Where(type => !type.IsNested);
 
     // Together with the orders, this leaves no circle outside Federated, which has FeatureFolderTests.
     [Fact]
@@ -71,7 +67,7 @@ public partial class FolderOrderTests
     public void Every_folder_inside_has_its_place(string large)
     {
         var inside = Directory
-            .EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge", large))
+            .EnumerateDirectories(Path.Combine(SourceTree.Root, "src", CoreLayers.Folders[large], large))
             .Select(path => Path.GetFileName(path))
             .Append(".");
 

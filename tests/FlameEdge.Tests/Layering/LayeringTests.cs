@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using FlameEdge.Parameters;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Layering;
 
@@ -74,9 +74,8 @@ public partial class LayeringTests
 
     private static readonly HashSet<(string Folder, string Type)> s_coreTypes =
     [
-        .. typeof(ParameterSet)
-            .Assembly.GetTypes()
-            .Where(type =>
+        .. CoreLayers
+            .Types.Where(type =>
                 type is { IsNested: false, Namespace: not null } && type.Namespace.StartsWith("FlameEdge.", StringComparison.Ordinal)
             )
             .SelectMany(type =>
@@ -96,10 +95,9 @@ public partial class LayeringTests
     {
         var references = References(project, "ProjectReference").Select(path => Path.GetFileNameWithoutExtension(path)).ToArray();
 
-        string[] allowed =
-            project == "FlameEdge" ? []
-            : s_adapters.Contains(project) ? ["FlameEdge"]
-            : s_hosts[project];
+        var allowed = s_adapters.Contains(project)
+            ? CoreAssemblies.Parts
+            : CoreLayers.Projects.GetValueOrDefault(project) ?? s_hosts[project];
         Assert.Empty(references.Except(allowed));
     }
 
@@ -132,6 +130,12 @@ public partial class LayeringTests
 
     [Theory]
     [InlineData("FlameEdge")]
+    [InlineData("FlameEdge.Base")]
+    [InlineData("FlameEdge.Data")]
+    [InlineData("FlameEdge.Federated")]
+    [InlineData("FlameEdge.Collaborative")]
+    [InlineData("FlameEdge.Live")]
+    [InlineData("FlameEdge.Control")]
     [InlineData("FlameEdge.Mqtt")]
     [InlineData("FlameEdge.LiteDb")]
     [InlineData("FlameEdge.Onnx")]
@@ -165,25 +169,27 @@ public partial class LayeringTests
 
     [Fact]
     public void Every_folder_of_the_core_has_its_layer() =>
-        Assert.Empty(
-            Directory
-                .EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge"))
-                .Select(path => Path.GetFileName(path))
-                .Except(["bin", "obj", .. CoreLayers.All.SelectMany(layer => layer)])
+        Assert.Equal(
+            CoreLayers.All.SelectMany(layer => layer).Order(StringComparer.Ordinal),
+            CoreLayers.Folders.Keys.Order(StringComparer.Ordinal)
+        );
+
+    [Theory]
+    [InlineData("src", 40_000)]
+    [InlineData("tests", 25_000)]
+    public void No_project_is_so_large_that_a_change_compiles_slowly(string folder, int mostLines) =>
+        Assert.All(Directory.GetDirectories(Path.Combine(SourceTree.Root, folder)), project =>
+            Assert.InRange(SourceTree.Files(project, "*.cs").Sum(path => File.ReadLines(path).Count()), 0, mostLines)
         );
 
     [Fact]
     public void A_folder_of_the_core_uses_lower_ones_only()
     {
         var broken = new List<string>();
-        foreach (
-            var (rank, folder) in CoreLayers
-                .All.SelectMany((layer, rank) => layer.Select(folder => (rank, folder)))
-                .Where(pair => Directory.Exists(Path.Combine(SourceTree.Root, "src", "FlameEdge", pair.folder)))
-        )
+        foreach (var (rank, folder) in CoreLayers.All.SelectMany((layer, rank) => layer.Select(folder => (rank, folder))))
         {
             string[] forbidden = [.. CoreLayers.All.Skip(rank).SelectMany(layer => layer).Where(other => other != folder)];
-            var lines = SourceTree.Lines("FlameEdge", folder).Where(line => !NamesKeptNamespace(line.Text));
+            var lines = SourceTree.Lines(CoreLayers.Folders[folder], folder).Where(line => !NamesKeptNamespace(line.Text));
             broken.AddRange(
                 lines.Where(line => Used(line.Text).Any(forbidden.Contains)).Select(line => $"{line.Place}: {line.Text.Trim()}")
             );
@@ -218,10 +224,11 @@ public partial class LayeringTests
         Assert.Equal(
             project switch
             {
-                "FlameEdge" => s_otherNamespaces.Select(file => $"{file.Key}: FlameEdge.{file.Value}"),
                 // Where .NET programs find it without a using.
                 "FlameEdge.Sdk" => ["Services/FlameEdgeServices.cs: Microsoft.Extensions.DependencyInjection"],
-                _ => [],
+                _ => s_otherNamespaces
+                    .Where(file => CoreLayers.Folders[file.Key.Split('/')[0]] == project)
+                    .Select(file => $"{file.Key}: FlameEdge.{file.Value}"),
             },
             broken
         );
@@ -231,7 +238,7 @@ public partial class LayeringTests
                 '.',
                 Path.GetRelativePath(source, path)
                     .Split(Path.DirectorySeparatorChar)[..^1]
-                    .Prepend(project == "FlameEdge.Sdk" ? "FlameEdge" : project)
+                    .Prepend(project == "FlameEdge.Sdk" || CoreLayers.Projects.ContainsKey(project) ? "FlameEdge" : project)
             );
     }
 

@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using FlameEdge.Parameters;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Layering;
 
@@ -28,7 +28,7 @@ public class PublicSurfaceTests
     [Fact]
     public void The_public_surface_is_the_one_that_is_listed()
     {
-        string[] surface = [.. typeof(ParameterSet).Assembly.GetExportedTypes().SelectMany(Lines).Order(StringComparer.Ordinal)];
+        string[] surface = [.. CoreLayers.Types.Where(static type => type.IsVisible).SelectMany(Lines).Order(StringComparer.Ordinal)];
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_APPROVE") == "1")
         {
             Directory.CreateDirectory(Path.GetDirectoryName(s_list)!);

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Layering;
 

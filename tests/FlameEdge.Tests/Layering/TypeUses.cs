@@ -18,12 +18,14 @@ internal static class TypeUses
         .Select(field => (OpCode)field.GetValue(null)!)
         .ToDictionary(code => code.Value);
 
-    /// <summary>Top-level types of the same assembly; those that are nested in <paramref name="type"/> count as part of it.</summary>
+    /// <summary>Top-level types of our assemblies; those that are nested in <paramref name="type"/> count as part of it.</summary>
     public static IReadOnlySet<Type> Of(Type type)
     {
         var found = new HashSet<Type>();
         Add(type, found);
-        return found.Where(other => other.Assembly == type.Assembly && other != type).ToHashSet();
+        return found
+            .Where(other => other.Assembly.FullName?.StartsWith("FlameEdge", StringComparison.Ordinal) == true && other != type)
+            .ToHashSet();
     }
 
     private static void Add(Type type, HashSet<Type> found)

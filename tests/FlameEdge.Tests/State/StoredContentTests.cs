@@ -81,7 +81,7 @@ public sealed class StoredContentTests
     [Fact]
     public void A_controller_with_any_odd_value_is_restored_or_reported()
     {
-        var job = FleetJson.Write(JobLifeTests.Running().Core.Lives["demo"].Record, ControllerJson.Default.JobRecord);
+        var job = FleetJson.Write(ScriptedFleet.Running().Core.Lives["demo"].Record, ControllerJson.Default.JobRecord);
         var jobs = OddNotices.Of(Encoding.UTF8.GetString(job)).Select(static odd => Load(null, [Encoding.UTF8.GetBytes(odd)]));
         var own = OddNotices.Of("""{"epoch":1,"draining":["a"]}""").Select(static odd => Load(Encoding.UTF8.GetBytes(odd), []));
 

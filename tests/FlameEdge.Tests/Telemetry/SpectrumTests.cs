@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Live;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 
-namespace FlameEdge.Tests.Models.Telemetry;
+namespace FlameEdge.Tests.Telemetry;
 
 /// <summary>The window features <c>spectrum</c> and <c>envelope</c>.</summary>
 public sealed class SpectrumTests

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Topology;

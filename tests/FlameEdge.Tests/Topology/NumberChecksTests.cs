@@ -1,3 +1,4 @@
+using FlameEdge.Testing;
 using FlameEdge.Tests.Federated.Numbers;
 
 namespace FlameEdge.Tests.Topology;

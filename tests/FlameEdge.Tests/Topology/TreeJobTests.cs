@@ -1,6 +1,7 @@
 using FlameEdge.Federated.Trees;
 using FlameEdge.Federated.Trees.Growing;
 using FlameEdge.Hosting;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Topology;

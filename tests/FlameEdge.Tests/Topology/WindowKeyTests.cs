@@ -1,5 +1,6 @@
 using FlameEdge.Data.Loading;
 using FlameEdge.Hosting;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Topology;

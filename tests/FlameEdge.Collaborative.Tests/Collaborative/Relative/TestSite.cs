@@ -5,7 +5,7 @@ using FlameEdge.Collaborative.Live;
 using FlameEdge.Collaborative.Messages;
 using FlameEdge.Models.Description;
 using FlameEdge.Telemetry;
-using FlameEdge.Tests.Topology;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Time.Testing;
 

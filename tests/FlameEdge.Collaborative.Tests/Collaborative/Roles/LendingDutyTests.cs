@@ -12,7 +12,6 @@ using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Collaborative.Live;
-using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;

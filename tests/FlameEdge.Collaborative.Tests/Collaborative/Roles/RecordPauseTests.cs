@@ -1,7 +1,6 @@
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Collaborative.Roles;

@@ -9,7 +9,7 @@ public class JobLifeTests
     [Fact]
     public void A_job_goes_from_submission_to_completion_and_leaves_no_work_behind()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         Assert.Equal(JobPhase.Deploying, fleet.Status().State);
@@ -33,7 +33,7 @@ public class JobLifeTests
     [Fact]
     public void The_document_an_agent_is_given_reads_as_it_was_written()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         var (hash, content) = fleet.Last.Content.Single();
@@ -49,7 +49,7 @@ public class JobLifeTests
     [Fact]
     public void A_top_aggregator_that_says_failed_fails_the_job_with_its_reason()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         ReportAll(fleet, WorkPhase.Done);
         fleet.PostOfJob("demo", TopAgent(fleet), BulletinKind.State, """{"state":"failed","round":1,"rounds":5,"reason":"no quorum"}""");
         fleet.Review();
@@ -59,7 +59,7 @@ public class JobLifeTests
     [Fact]
     public void The_same_text_twice_runs_once_and_another_text_is_refused_with_what_differs()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         var generation = fleet.Status().Generation;
         var posted = fleet.Tasks.Count;
         fleet.Wish("demo", ScriptedFleet.Job());
@@ -76,7 +76,7 @@ public class JobLifeTests
     [Fact]
     public void Changed_rounds_reach_the_aggregator_as_a_new_attempt_in_its_place()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         var top = TopAgent(fleet);
         fleet.Wish("demo", ScriptedFleet.Job().Replace("\"count\":5", "\"count\":9", StringComparison.Ordinal));
         fleet.Review();
@@ -90,7 +90,7 @@ public class JobLifeTests
     [Fact]
     public void A_job_with_a_channel_in_memory_is_refused_because_agents_share_none()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Wish("other", ScriptedFleet.Job("other", more: """, "backend": "memory" """));
         fleet.Review();
         Assert.Contains(
@@ -103,7 +103,7 @@ public class JobLifeTests
     [Fact]
     public void A_request_sent_twice_is_acted_on_once()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Wish("demo", """{"state":"paused","request":"r1"}""");
         fleet.Review();
         fleet.Wish("demo", """{"state":"running","request":"r2"}""");
@@ -117,7 +117,7 @@ public class JobLifeTests
     [Fact]
     public void A_finished_job_submitted_again_is_a_new_generation()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         var first = fleet.Status().Generation;
         fleet.Wish("demo", """{"state":"stopped"}""");
         fleet.Review();
@@ -130,7 +130,7 @@ public class JobLifeTests
     [Fact]
     public void Pausing_tells_every_agent_to_pause_and_resuming_to_run()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Wish("demo", """{"state":"paused"}""");
         fleet.Review();
         Assert.Equal(JobPhase.Paused, fleet.Status().State);
@@ -143,7 +143,7 @@ public class JobLifeTests
     [Fact]
     public void Stopping_pauses_first_and_takes_the_work_away_once_all_are_quiet()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Wish("demo", """{"state":"stopped"}""");
         fleet.Review();
         Assert.Equal(JobPhase.Stopping, fleet.Status().State);
@@ -157,7 +157,7 @@ public class JobLifeTests
     [Fact]
     public void Deleting_takes_down_what_stands_retained_and_forgets_the_job()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Wish("demo", """{"state":"deleted"}""");
         fleet.Review();
         ReportAll(fleet, WorkPhase.Paused);
@@ -171,7 +171,7 @@ public class JobLifeTests
     [Fact]
     public void A_failed_worker_is_tried_again_with_pauses_that_double_until_its_retries_are_used_up()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job(fleet: """{"retries":2}"""));
         fleet.Review();
         var agent = AgentOf(fleet, "trainer_0");
@@ -195,7 +195,7 @@ public class JobLifeTests
     [Fact]
     public void A_trainer_without_which_the_others_are_a_quorum_ends_no_job()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish(
             "demo",
             ScriptedFleet.Job(fleet: """{"retries":1}""").Replace("\"count\":5", "\"count\":5,\"quorum\":1", StringComparison.Ordinal)
@@ -225,7 +225,7 @@ public class JobLifeTests
     [Fact]
     public void A_deadline_stops_the_job_at_its_time_and_not_before()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job(fleet: """{"deadline":"60s"}"""));
         fleet.Review();
         fleet.Pass(59.9);
@@ -238,7 +238,7 @@ public class JobLifeTests
     [Fact]
     public void A_job_that_nobody_can_run_says_which_figure_is_short_and_where_and_is_refused_after_its_patience()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job(needs: """{"memory":"2GB"}""", fleet: """{"patience":"30s"}"""));
         fleet.Review();
         Assert.Equal(JobPhase.Waiting, fleet.Status().State);
@@ -254,7 +254,7 @@ public class JobLifeTests
     [Fact]
     public void A_worker_that_its_agent_refuses_goes_to_another()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         var first = AgentOf(fleet, "aggregator_0");
@@ -266,7 +266,7 @@ public class JobLifeTests
     [Fact]
     public void A_worker_that_all_agents_refuse_says_what_each_of_them_said()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         for (var tries = 0; tries < 2; tries++)
@@ -281,7 +281,7 @@ public class JobLifeTests
     [Fact]
     public void A_trainer_whose_agent_refuses_it_says_so_and_not_that_its_data_is_nowhere()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         fleet.Report("b", WorkPhase.Refused, "disk", only: worker => worker == "trainer_1");
@@ -294,7 +294,7 @@ public class JobLifeTests
     [InlineData(false)]
     public void A_job_whose_trainers_are_all_refused_fails_with_what_the_agents_said(bool isAggregatorFirst)
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         var top = TopAgent(fleet);
@@ -324,7 +324,7 @@ public class JobLifeTests
     [Fact]
     public void A_job_whose_trainers_are_all_refused_does_not_outlast_its_patience()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-0"}]""", fleet: """{"patience":"10s"}"""));
         fleet.Review();
         fleet.Report("a", WorkPhase.Refused, "outside", only: worker => worker == "trainer_0");
@@ -341,7 +341,7 @@ public class JobLifeTests
     [Fact]
     public void A_job_that_completes_without_a_worker_says_why_that_one_has_no_place()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Report("b", WorkPhase.Refused, "forbidden", only: worker => worker == "trainer_1");
         fleet.Review();
         fleet.PostOfJob("demo", TopAgent(fleet), BulletinKind.Round, """{"round":5,"outcome":"completed"}""");
@@ -398,7 +398,7 @@ public class JobLifeTests
     [Fact]
     public void A_text_whose_patterns_stand_for_nothing_is_read_once_and_its_terms_hold()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"lines","onBoard":"line-*"}]""", fleet: """{"patience":"30s"}"""));
         fleet.Review();
         var terms = fleet.Core.Lives["demo"].FleetSettings;
@@ -412,7 +412,7 @@ public class JobLifeTests
     [Fact]
     public void A_wish_for_a_job_nobody_knows_is_refused_with_the_nearest_name()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Wish("dmeo", """{"state":"paused","request":"r1"}""");
         fleet.Review();
         Assert.Equal("there is no job 'dmeo' here (did you mean 'demo'?); submit it first", fleet.Status("dmeo").Refusal);
@@ -421,7 +421,7 @@ public class JobLifeTests
     [Fact]
     public void An_answer_about_a_job_that_is_not_here_is_taken_down_after_a_while_and_one_to_a_submission_stays()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Wish("dmeo", """{"state":"paused","request":"r1"}""");
         fleet.Wish("bad", """{"job":"bad","topology":{"roles":[{"name":"trainer","isDataConsumer":true}],"channels":[]}}""");
         fleet.Review();
@@ -438,7 +438,7 @@ public class JobLifeTests
     [Fact]
     public void A_job_that_cannot_work_as_written_is_refused_with_its_problems()
     {
-        var fleet = TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", """{"job":"demo","topology":{"roles":[{"name":"trainer","isDataConsumer":true}],"channels":[]}}""");
         fleet.Review();
         Assert.Equal(JobPhase.Refused, fleet.Status().State);
@@ -449,7 +449,7 @@ public class JobLifeTests
     [Fact]
     public void Garbage_under_every_topic_is_counted_and_changes_nothing()
     {
-        var fleet = Running();
+        var fleet = ScriptedFleet.Running();
         var before = fleet.Tasks.Count;
         string[] hostile =
         [
@@ -483,18 +483,6 @@ public class JobLifeTests
         Assert.True(fleet.Core.Intake.Ignored.Total > 60, $"{fleet.Core.Intake.Ignored.Total} dropped");
         Assert.Equal(before, fleet.Tasks.Count);
         Assert.Equal(JobPhase.Running, fleet.Status().State);
-    }
-
-    internal static ScriptedFleet TwoAgents() =>
-        new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0")).Up(ScriptedFleet.Birth("b", "d-1"));
-
-    internal static ScriptedFleet Running()
-    {
-        var fleet = TwoAgents();
-        fleet.Wish("demo", ScriptedFleet.Job());
-        fleet.Review();
-        ReportAll(fleet, WorkPhase.Running);
-        return fleet.Review();
     }
 
     internal static string AgentOf(ScriptedFleet fleet, string worker) =>

@@ -10,7 +10,7 @@ public class OutageTests
     [Fact]
     public void A_job_outlives_an_aggregator_that_gives_up_because_a_device_is_away()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var (_, away, home) = Split(fleet);
         fleet.Lose(away.Agent!);
         for (var attempt = 1; attempt < 12; attempt++)
@@ -31,7 +31,7 @@ public class OutageTests
     [Fact]
     public void Workers_that_are_held_back_start_at_once_when_the_missing_device_returns()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var (_, away, home) = Split(fleet);
         fleet.Lose(away.Agent!);
         for (var attempt = 0; attempt < 8; attempt++)
@@ -51,7 +51,7 @@ public class OutageTests
     [Fact]
     public void An_agent_keeps_the_folder_of_a_worker_that_waits_for_its_next_attempt()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Report("b", WorkPhase.Failed, "disk full");
         fleet.Review();
         var job = Assert.Single(fleet.TaskOf("b")!.Jobs);
@@ -61,7 +61,7 @@ public class OutageTests
     [Fact]
     public void An_agent_keeps_the_folder_of_a_trainer_that_it_refuses_until_the_job_is_over()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Report("b", WorkPhase.Refused, "too hot", only: worker => worker == "trainer_1");
         fleet.Review();
         Assert.Equal("demo", Assert.Single(fleet.TaskOf("b")!.Jobs).Job);
@@ -74,7 +74,7 @@ public class OutageTests
     [Fact]
     public void Trainers_that_are_done_before_their_aggregator_are_not_started_again()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var (top, _, _) = Split(fleet);
         fleet.Report("a", WorkPhase.Done, only: worker => worker != top.Id);
         fleet.Report("b", WorkPhase.Done, only: worker => worker != top.Id);
@@ -85,7 +85,7 @@ public class OutageTests
     [Fact]
     public void A_trainer_that_hears_late_of_the_end_of_a_former_attempt_is_started_again()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var (top, other, _) = Split(fleet);
         fleet.Report(top.Agent!, WorkPhase.Failed, "its disk was full", only: worker => worker == top.Id);
         fleet.Review();
@@ -101,7 +101,7 @@ public class OutageTests
     [Fact]
     public void A_trainer_that_used_up_its_retries_is_tried_at_once_when_its_agent_starts_anew()
     {
-        var fleet = JobLifeTests.TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish(
             "demo",
             ScriptedFleet.Job(fleet: """{"retries":0}""").Replace("\"count\":5", "\"count\":5,\"quorum\":1", StringComparison.Ordinal)
@@ -126,7 +126,7 @@ public class OutageTests
     [Fact]
     public void Failures_of_a_worker_are_forgotten_once_it_has_worked_for_a_while()
     {
-        var fleet = JobLifeTests.TwoAgents();
+        var fleet = ScriptedFleet.TwoAgents();
         fleet.Wish("demo", ScriptedFleet.Job(fleet: """{"retries":1}"""));
         fleet.Review();
         fleet.Report("a", WorkPhase.Running);
@@ -148,7 +148,7 @@ public class OutageTests
     [Fact]
     public void The_state_of_a_job_names_who_is_missing_since_when_and_that_it_waits()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var (_, away, _) = Split(fleet);
         fleet.Lose(away.Agent!);
         fleet.Review();
@@ -189,7 +189,7 @@ public class OutageTests
     [Fact]
     public void A_device_that_is_forgotten_is_neither_missing_nor_needed()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Lose("b");
         fleet.Review();
         Assert.Equal(JobPhase.Waiting, fleet.Status().State);
@@ -201,7 +201,7 @@ public class OutageTests
     [Fact]
     public void A_trainer_that_fails_again_and_again_is_missing_since_it_failed_first()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Report("b", WorkPhase.Failed, "no file");
         fleet.Review();
         var since = fleet.Status().Missing![0].Since;

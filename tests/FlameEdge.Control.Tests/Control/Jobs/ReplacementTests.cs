@@ -57,7 +57,7 @@ public class ReplacementTests
     [Fact]
     public void A_trainer_whose_data_is_nowhere_else_waits_for_it_even_when_the_data_turns_up_elsewhere_later()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         Assert.DoesNotContain("trainer_0", fleet.TaskOf("a")!.Jobs[0].Leased);
         fleet.Lose("a");
         fleet.Pass(60);
@@ -79,7 +79,7 @@ public class ReplacementTests
     [InlineData(false)]
     public void A_trainer_whose_data_is_elsewhere_too_moves_only_where_its_agent_had_confirmed_the_lease(bool isConfirmed)
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Up(ScriptedFleet.Birth("c", "d-0"));
         fleet.Review();
         Assert.Contains("trainer_0", fleet.TaskOf("a")!.Jobs[0].Leased);
@@ -196,7 +196,7 @@ public class ReplacementTests
     [Fact]
     public void A_restarted_controller_goes_on_with_a_higher_epoch_and_changes_no_placement()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var before = (fleet.WorkersOf("a"), fleet.WorkersOf("b"), fleet.Status().Generation, fleet.TaskOf("a")!.Jobs[0].Document);
         var epoch = fleet.Core.Epoch;
         fleet.Restart();
@@ -210,7 +210,7 @@ public class ReplacementTests
     [Fact]
     public void A_controller_that_sees_a_higher_epoch_stops_and_of_two_equal_claims_one_stays()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Post(
             "a",
             BulletinKind.Task,
@@ -399,7 +399,7 @@ public class ReplacementTests
 
     private static ScriptedFleet WithSpare()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Up(ScriptedFleet.Birth("spare"));
         return fleet.Review();
     }

@@ -11,7 +11,7 @@ public class RetiringTests
     [Fact]
     public void An_agent_whose_metrics_stop_is_lost_within_40_s_though_the_broker_shows_it_online_and_its_job_goes_on_elsewhere()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var moved = fleet.WorkersOf("a").Except(["trainer_0"]).Concat(fleet.WorkersOf("b").Except(["trainer_1"])).Single();
         var (from, to) = fleet.WorkersOf("a").Contains(moved) ? ("a", "b") : ("b", "a");
         fleet.Silent.Add(from);
@@ -38,7 +38,7 @@ public class RetiringTests
     [Fact]
     public void Silence_counts_only_once_the_broker_has_answered_the_controller()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         fleet.Silent.Add("a");
         fleet.Pass(60, isEchoing: false);
         Assert.True(fleet.Last.WantsEcho);
@@ -48,7 +48,7 @@ public class RetiringTests
     [Fact]
     public void A_retired_device_loses_its_work_and_its_notices_and_stays_away_until_it_is_taken_back()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         Configure(fleet, """{"forgotten":{"a":true}}""");
         fleet.Review();
         Assert.Empty(fleet.WorkersOf("a"));

@@ -15,6 +15,19 @@ namespace FlameEdge.Tests.Control.Jobs;
 /// </summary>
 internal sealed class ScriptedFleet
 {
+    public static ScriptedFleet TwoAgents() => new ScriptedFleet().Up(Birth("a", "d-0")).Up(Birth("b", "d-1"));
+
+    /// <summary>Two agents that run the job <c>demo</c>.</summary>
+    public static ScriptedFleet Running()
+    {
+        var fleet = TwoAgents();
+        fleet.Wish("demo", Job());
+        fleet.Review();
+        fleet.Report("a", WorkPhase.Running, round: 1);
+        fleet.Report("b", WorkPhase.Running, round: 1);
+        return fleet.Review();
+    }
+
     public static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private readonly MemoryStateStore _state = new();
     private readonly Dictionary<string, AliveNote> _alive = new(StringComparer.Ordinal);

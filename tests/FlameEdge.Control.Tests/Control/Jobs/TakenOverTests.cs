@@ -36,7 +36,7 @@ public class TakenOverTests
     [Fact]
     public void A_trainer_whose_data_the_job_names_stays_on_a_drained_device()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         Configure(fleet, """{"draining":["b"]}""");
         fleet.Review().Pass(5);
         Assert.Equal(["trainer_1"], fleet.WorkersOf("b"));
@@ -45,7 +45,7 @@ public class TakenOverTests
     [Fact]
     public void Work_that_no_other_device_can_do_stays_on_a_drained_one()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         Configure(fleet, """{"draining":["a","b"]}""");
         fleet.Review().Pass(5);
         Assert.Equal(3, fleet.WorkersOf("a").Count + fleet.WorkersOf("b").Count);

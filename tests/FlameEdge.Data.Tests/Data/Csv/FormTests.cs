@@ -2,7 +2,7 @@ using System.Text;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading.Csv;
+namespace FlameEdge.Tests.Data.Csv;
 
 /// <summary>One small table in the forms that people, Windows and spreadsheets save it in.</summary>
 public class FormTests : TemporaryFiles

@@ -3,7 +3,7 @@ using CsCheck;
 using FlameEdge.Data.Csv;
 using FlameEdge.Models.Description;
 
-namespace FlameEdge.Tests.Models.Loading.Csv;
+namespace FlameEdge.Tests.Data.Csv;
 
 public class NumberTests
 {

@@ -2,7 +2,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading.Csv;
+namespace FlameEdge.Tests.Data.Csv;
 
 public class OddCellTests : TemporaryFiles
 {

@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading.Csv;
 
-namespace FlameEdge.Tests.Models.Loading.Csv;
+namespace FlameEdge.Tests.Data.Csv;
 
 /// <summary>A file for a model that learned from sensors: no column of theirs says when a row was measured.</summary>
 public sealed class OlderColumnTests : TemporaryFiles

@@ -4,7 +4,7 @@ using CsCheck;
 using FlameEdge.Data.Csv;
 using FlameEdge.Models.Description;
 
-namespace FlameEdge.Tests.Models.Loading.Csv;
+namespace FlameEdge.Tests.Data.Csv;
 
 /// <summary>What is written is read again, whatever it is.</summary>
 public class ReaderPropertyTests

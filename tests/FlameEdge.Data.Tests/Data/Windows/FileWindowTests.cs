@@ -2,7 +2,7 @@ using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading.Windows;
+namespace FlameEdge.Tests.Data.Windows;
 
 /// <summary>Where the rows of files are cut.</summary>
 public sealed class FileWindowTests : SignalFiles

@@ -3,7 +3,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Models.Telemetry;
 
-namespace FlameEdge.Tests.Models.Loading.Windows;
+namespace FlameEdge.Tests.Data.Windows;
 
 /// <summary>Files that a model of windows is applied to.</summary>
 public sealed class PredictedWindowTests : SignalFiles

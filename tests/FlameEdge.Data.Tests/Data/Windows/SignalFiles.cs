@@ -3,7 +3,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading.Windows;
+namespace FlameEdge.Tests.Data.Windows;
 
 /// <summary>Files of a signal x. With the features min and max, a window of rising values shows its first and its last row.</summary>
 public abstract class SignalFiles : TemporaryFiles

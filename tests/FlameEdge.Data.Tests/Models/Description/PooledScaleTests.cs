@@ -3,7 +3,7 @@ using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Files;
 using FlameEdge.Models.Description;
-using FlameEdge.Tests.Models.Loading;
+using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Models.Description;

@@ -4,7 +4,6 @@ using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Layering;
 
 namespace FlameEdge.Tests.Telemetry.Readings;
 

@@ -2,7 +2,6 @@ using CsCheck;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Hosting;
 
 namespace FlameEdge.Tests.Telemetry.Readings;
 

@@ -1,7 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Telemetry;
 using FlameEdge.Tests.Telemetry.Readings;
-using static FlameEdge.Tests.Models.Telemetry.SparkplugBytes;
+using static FlameEdge.Tests.Telemetry.SparkplugBytes;
 
 namespace FlameEdge.Tests.Telemetry.Resuming;
 

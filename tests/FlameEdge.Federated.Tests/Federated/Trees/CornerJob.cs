@@ -1,5 +1,5 @@
 using FlameEdge.Models;
-using FlameEdge.Tests.Topology;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Trees;

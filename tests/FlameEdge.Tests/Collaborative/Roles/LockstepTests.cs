@@ -3,7 +3,6 @@ using FlameEdge.Collaborative.Roles;
 using FlameEdge.Collaborative.Stored;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Federated;
-using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Collaborative.Roles;

@@ -4,7 +4,6 @@ using FlameEdge.Models;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Federated;
-using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Collaborative.Roles;

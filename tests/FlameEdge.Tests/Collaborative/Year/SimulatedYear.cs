@@ -2,7 +2,6 @@ using FlameEdge.Channels.InMemory;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Collaborative.Year;

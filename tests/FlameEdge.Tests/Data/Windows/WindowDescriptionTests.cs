@@ -4,7 +4,7 @@ using FlameEdge.Federated.Agreement;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Models.Loading.Windows;
+namespace FlameEdge.Tests.Data.Windows;
 
 /// <summary>What devices with windows agree on.</summary>
 public sealed class WindowDescriptionTests : SignalFiles

@@ -6,7 +6,7 @@ using FlameEdge.Federated.Agreement;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Models.Loading;
+using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Agreement;

@@ -3,7 +3,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Rounds;
 using FlameEdge.State;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Agreement;

@@ -10,7 +10,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.State;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Models.Loading;
+using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Agreement;

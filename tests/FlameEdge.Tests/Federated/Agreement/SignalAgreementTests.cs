@@ -2,8 +2,7 @@ using FlameEdge.Channels.InMemory;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loading;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Models.Loading;
-using FlameEdge.Tests.Topology;
+using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Agreement;

@@ -7,7 +7,6 @@ using FlameEdge.Models.Loading;
 using FlameEdge.Rounds;
 using FlameEdge.State;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Numbers;

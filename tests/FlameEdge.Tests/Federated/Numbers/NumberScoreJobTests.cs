@@ -3,7 +3,6 @@ using FlameEdge.Channels.InMemory;
 using FlameEdge.Models.Loading;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;
-using FlameEdge.Tests.Topology;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Numbers;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using FlameEdge.Models;
 using FlameEdge.Models.Loading;
-using FlameEdge.Tests.Topology;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated.Numbers;

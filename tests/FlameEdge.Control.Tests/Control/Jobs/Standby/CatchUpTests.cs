@@ -13,7 +13,7 @@ public sealed class CatchUpTests
     [Fact]
     public void A_worker_stays_where_its_highest_attempt_is_and_no_name_is_given_twice()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var record = fleet.Core.Lives["demo"].Record;
         var home = JobLifeTests.AgentOf(fleet, Aggregator);
         var moved = fleet.TaskOf(home)!.Jobs[0] with
@@ -36,7 +36,7 @@ public sealed class CatchUpTests
     [Fact]
     public void A_job_that_has_ended_since_does_not_start_again()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var ended = fleet.Status() with { State = JobPhase.Completed, Round = 9 };
 
         CatchUp.Apply(fleet.Core.Lives["demo"].Record, fleet.Core.Fleet, ended, default);
@@ -49,7 +49,7 @@ public sealed class CatchUpTests
     [Fact]
     public void A_task_that_a_former_controller_has_posted_over_the_present_one_is_posted_again()
     {
-        var fleet = JobLifeTests.Running();
+        var fleet = ScriptedFleet.Running();
         var old = FleetJson.Write(fleet.TaskOf("a")!, FleetJson.Default.AgentTask);
         fleet.Restart();
         fleet.Board[BulletinTopic.OfFleet(new("a"), BulletinKind.Task)] = old;

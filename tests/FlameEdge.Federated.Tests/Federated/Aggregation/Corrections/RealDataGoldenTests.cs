@@ -3,8 +3,8 @@ using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Aggregation.Personal;
 using FlameEdge.Parameters;
 using FlameEdge.Topology;
+using static FlameEdge.Tests.Data.ReferenceSpecs;
 using static FlameEdge.Tests.Federated.Aggregation.GoldenAlgorithms;
-using static FlameEdge.Tests.Models.Loading.ReferenceSpecs;
 
 namespace FlameEdge.Tests.Federated.Aggregation.Corrections;
 

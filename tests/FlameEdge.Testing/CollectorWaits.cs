@@ -1,10 +1,11 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Hosting.Telemetry;
-using FlameEdge.Testing;
+using Xunit;
 
-namespace FlameEdge.Tests.Hosting;
+namespace FlameEdge.Testing;
 
-internal static class CollectorWaits
+/// <summary>Waits for what a collector of telemetry reports.</summary>
+public static class CollectorWaits
 {
     /// <summary>Waits until the figures of the first dataset fit, and returns them.</summary>
     public static Task<TelemetryStatus> UntilAsync(
