@@ -1,3 +1,4 @@
+using FlameEdge.Cli.Output;
 using FlameEdge.Mqtt;
 
 namespace FlameEdge.Cli.Operating;
@@ -28,14 +29,9 @@ internal static class WatchCommand
             ("--controller", controller == "controller" || isStandby ? null : controller),
         ];
         // Options without a value are filtered out before they are quoted.
-        var words = given.Where(item => item.Value is not null).Select(item => $"{item.Option} {Quoted(item.Value!)}");
+        var words = given.Where(item => item.Value is not null).Select(item => $"{item.Option} {ShellWord.Of(item.Value!)}");
         return $"flame-edge job list {string.Join(' ', words)}";
     }
 
     private static string? FullPath(string? file) => file is null ? null : Path.GetFullPath(file);
-
-    private static string Quoted(string text) => text.All(IsPlain) ? text : $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";
-
-    private static bool IsPlain(char letter) =>
-        char.IsAsciiLetterOrDigit(letter) || "/:.,-_@%+[]\\".Contains(letter, StringComparison.Ordinal);
 }
