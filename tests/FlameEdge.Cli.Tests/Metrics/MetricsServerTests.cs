@@ -96,6 +96,11 @@ public sealed class MetricsServerTests
             await checker.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken)
             + await checker.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
 
+        await checker.WaitForExitAsync(TestContext.Current.CancellationToken);
+
+        // It ends with 3 if it has only advice on names, and with 1 if it cannot read the text.
+        Assert.Equal(said.Length == 0 ? 0 : 3, checker.ExitCode);
+
         // OpenTelemetry's names for counts end like this.
         Assert.All(said.Split('\n', StringSplitOptions.RemoveEmptyEntries), line =>
             Assert.EndsWith("should not have \"_count\" suffix", line, StringComparison.Ordinal)

@@ -36,7 +36,8 @@ public class TwinTests
         var (tests, _) = Batch([0, 1, 2]);
         var said = Distrusted(twin, tests);
 
-        Assert.Equal(Shares(alone.Predict(tests)), Shares(said), (expected, actual) => Math.Abs(expected - actual) < 1e-5);
+        // The twin gives the logarithms of its probabilities.
+        Assert.Equal(Shares(alone.Predict(tests)).Select(static share => MathF.Log(share)), said);
     }
 
     [Fact]

@@ -108,23 +108,23 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     public async Task<IReadOnlyList<string>> RetainedAgentsAsync()
     {
         SortedSet<string> found = new(StringComparer.Ordinal);
-        using var enough = new CancellationTokenSource(TimeSpan.FromSeconds(1), TimeProvider.System);
-        try
+        await using (new BackgroundLoop(ReadAsync))
         {
-            await foreach (var notice in Board.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Birth), enough.Token))
-            {
-                _ =
-                    notice.Json.IsEmpty || FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is null
-                        ? false
-                        : found.Add(notice.Topic.Agent!.Value.Value); // not null: somebody has posted it
-            }
-        }
-        catch (OperationCanceledException) when (enough.IsCancellationRequested)
-        {
-            // That was all.
+            Clock.Settle();
         }
 
         return [.. found];
+
+        async Task ReadAsync(CancellationToken cancellationToken)
+        {
+            await foreach (var notice in Board.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Birth), cancellationToken))
+            {
+                if (!notice.Json.IsEmpty && FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is not null)
+                {
+                    found.Add($"{notice.Topic.Agent}");
+                }
+            }
+        }
     }
 
     public async ValueTask DisposeAsync()
