@@ -1,12 +1,11 @@
 using System.Diagnostics;
 using Xunit;
-using ThreadState = System.Diagnostics.ThreadState;
 
 namespace FlameEdge.Testing;
 
 /// <summary>A clock that advances only while no thread of the process works, so a slow machine misses no deadline.</summary>
 /// <remarks>
-/// It cannot see sockets, and needs the process for itself: its tests are in the collection <see cref="Alone"/>.
+/// It cannot see other processes, and needs the process for itself: its tests are in the collection <see cref="Alone"/>.
 /// The option <c>-longRunning</c> of xunit keeps the process busy, so this clock does not advance with it.
 /// </remarks>
 /// <param name="start">What it shows first.</param>
@@ -17,6 +16,12 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
 
     // Threads are read one after the other, so one look can miss work that moves between them.
     private const int CalmLooks = 3;
+
+    // Most work ends within microseconds. For longer work the clock sleeps, and leaves the processor to others.
+    private const int YieldsBeforeSleep = 100;
+
+    // No longer than the longest pause of Eventually.
+    private static readonly TimeSpan s_slowStep = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Lets time pass, timer by timer. Afterwards all work that was due is done.</summary>
     public void Pass(TimeSpan time)
@@ -64,6 +69,29 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
         return await work;
     }
 
+    /// <summary>
+    /// Lets time pass in small steps until a task has ended that depends on another process, such as a broker.
+    /// The clock then runs about as fast as the real one at most, and stands still while a thread works.
+    /// </summary>
+    public async Task RunSlowlyAsync(Task work)
+    {
+        await Task.Yield();
+        await Eventually.WaitAsync(
+            HasEnded,
+            () => $"The clock has advanced by {Elapsed}.",
+            "the end of a task",
+            2 * Eventually.Limit,
+            () => work
+        );
+        await work;
+
+        Task<bool> HasEnded()
+        {
+            Pass(work.IsCompleted ? TimeSpan.Zero : s_slowStep);
+            return Task.FromResult(work.IsCompleted);
+        }
+    }
+
     /// <summary>Blocks a trainer's thread as a computation of this length would. Cancellation ends it early.</summary>
     public void Compute(TimeSpan time, CancellationToken cancellationToken)
     {
@@ -72,7 +100,7 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
     }
 
     /// <summary>Waits until no thread works.</summary>
-    public void Settle() => SettlePool(IsOnlyRunningThread);
+    public void Settle() => SettlePool(ProcessThreads.AreOthersAsleep);
 
     /// <summary>
     /// Waits until the thread pool has no work and <paramref name="isDone"/> holds. This is fast enough for simulated months.
@@ -85,10 +113,11 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
             "Other tests would keep this clock from advancing. Add [Collection(VirtualClock.Alone)] to the test's class."
         );
         var began = Stopwatch.GetTimestamp();
+        var pause = default(SpinWait);
         for (var calm = 0; calm < CalmLooks; )
         {
             var completed = ThreadPool.CompletedWorkItemCount;
-            if (IsPoolIdle() && isDone() && IsPoolIdle() && completed == ThreadPool.CompletedWorkItemCount)
+            if (ProcessThreads.IsPoolIdle() && isDone() && ProcessThreads.IsPoolIdle() && completed == ThreadPool.CompletedWorkItemCount)
             {
                 calm++;
                 continue;
@@ -100,22 +129,7 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
             }
 
             calm = 0;
-            Thread.Yield();
+            pause.SpinOnce(YieldsBeforeSleep);
         }
-    }
-
-    private static bool IsPoolIdle()
-    {
-        ThreadPool.GetMaxThreads(out var all, out _);
-        ThreadPool.GetAvailableThreads(out var free, out _);
-        return ThreadPool.PendingWorkItemCount == 0 && all - free <= (Thread.CurrentThread.IsThreadPoolThread ? 1 : 0);
-    }
-
-    // A thread that only waits for a processor counts as running.
-    private static bool IsOnlyRunningThread()
-    {
-        using var process = Process.GetCurrentProcess();
-        var states = process.Threads.Cast<ProcessThread>().Select(thread => thread.ThreadState);
-        return states.Count(state => state != ThreadState.Wait) <= 1;
     }
 }
