@@ -13,6 +13,9 @@ internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDispo
     private readonly Channel<Entry> _entries = Channel.CreateUnbounded<Entry>();
     private readonly SemaphoreSlim _slots = new(capacity, capacity);
 
+    /// <summary>True if the role has read all events.</summary>
+    public bool IsEmpty => _entries.Reader.Count == 0;
+
     /// <summary>Takes a slot for one message if there is one.</summary>
     public bool TryReserve() => _slots.Wait(0);
 

@@ -41,19 +41,10 @@ public sealed class ExchangeTests
     [Fact]
     public async Task A_broadcast_that_loses_nothing_is_published_once()
     {
-        // On a busy machine network time outruns the pumps' threads: that must not pass for a loss here.
-        var patient = new TransferOptions
-        {
-            ChunkBytes = s_small.ChunkBytes,
-            WindowBytes = s_small.WindowBytes,
-            StallAfter = TimeSpan.FromMinutes(1),
-            RepeatAfter = TimeSpan.FromMinutes(1),
-            ReceiptTimeout = TimeSpan.FromMinutes(9),
-        };
         await using var network = new LossyNetwork(1, 0, 0, 0);
         var fleet = new Fleet(5);
-        await using var aggregator = network.Join(fleet.AggregatorEnd(), patient);
-        var trainers = Enumerable.Range(0, 5).Select(index => network.Join(fleet.TrainerEnd(index), patient)).ToList();
+        await using var aggregator = network.Join(fleet.AggregatorEnd(), s_small);
+        var trainers = Enumerable.Range(0, 5).Select(index => network.Join(fleet.TrainerEnd(index), s_small)).ToList();
         network.MeetAll();
 
         await network.RunAsync(aggregator.Channel.BroadcastAsync(MessageOf(100_000, 1), 5, CancellationToken.None));
@@ -150,12 +141,6 @@ public sealed class ExchangeTests
             .Select(index => trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(10, index), CancellationToken.None))
             .ToList();
 
-        // Time here is no computing time: on a loaded machine it passes before the packets do.
-        for (var pass = 0; pass < 100 && sends.Count(send => send.IsCompleted) < 2; pass++)
-        {
-            await network.RunAsync(network.PassAsync(TimeSpan.FromSeconds(1)));
-        }
-
         await network.RunAsync(Task.WhenAny(Task.WhenAll(sends), network.PassAsync(TimeSpan.FromSeconds(5))));
 
         Assert.Equal(2, sends.Count(send => send.IsCompletedSuccessfully));
@@ -186,8 +171,6 @@ public sealed class ExchangeTests
         );
         await network.RunAsync(network.PassAsync(TimeSpan.FromSeconds(30)));
 
-        // On a busy machine the network's time passes faster than the packets are sent.
-        await network.RunAsync(Eventually.HoldsAsync(() => network.BytesFrom(Fleet.Trainer(0)) >= bytes - s_small.ChunkBytes));
         var early = aggregator.Messages.Count();
         var before = network.BytesFrom(Fleet.Trainer(0));
         durable.SetResult();

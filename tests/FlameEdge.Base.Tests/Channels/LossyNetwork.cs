@@ -1,6 +1,7 @@
 using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Transfer;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -58,21 +59,16 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
     /// <summary>Carries packets and moves time until the work is done; fails after ten minutes of network time.</summary>
     public async Task RunAsync(Task work)
     {
-        for (var tick = 0; !work.IsCompleted; tick++)
+        for (var tick = 0; tick < 60_000 && !work.IsCompleted; tick++)
         {
-            Assert.InRange(tick, 0, 60_000);
+            await UntilIdleAsync();
             Carry();
-
-            // The pumps run on other threads; network time must not outrun them on a busy machine.
-            for (var turn = 0; turn < 4; turn++)
-            {
-                await Task.Yield();
-            }
-
+            await UntilIdleAsync();
             Time.Advance(TimeSpan.FromMilliseconds(10));
         }
 
-        await work;
+        // The work may be done, and only its last step still waits for a thread.
+        await work.WaitAsync(Eventually.Limit);
     }
 
     public async ValueTask DisposeAsync()
@@ -81,6 +77,13 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
         {
             await member.DisposeAsync();
         }
+    }
+
+    // The exchanges send and deliver on other threads.
+    private async Task UntilIdleAsync()
+    {
+        await Task.Yield();
+        await Eventually.HoldsAsync(() => _members.TrueForAll(static member => member.IsIdle));
     }
 
     private void Carry()
@@ -133,6 +136,10 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
 
     private sealed class Member(LossyNetwork network, ChannelEndpoint endpoint) : IChannel, IPacketPort
     {
+        private bool _hasReader;
+
+        public bool IsIdle => Exchange.HasSentAll && (!_hasReader || Exchange.IsAllRead);
+
         public Exchange Exchange { get; set; } = null!; // set right after construction: the two know each other
 
         public ChannelEndpoint Endpoint { get; } = endpoint;
@@ -164,7 +171,11 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
         public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) =>
             Exchange.BroadcastAsync(message, quorum, cancellationToken);
 
-        public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => Exchange.ReceiveAsync(cancellationToken);
+        public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken)
+        {
+            _hasReader = true;
+            return Exchange.ReceiveAsync(cancellationToken);
+        }
 
         public ValueTask DisposeAsync() => Exchange.DisposeAsync();
     }

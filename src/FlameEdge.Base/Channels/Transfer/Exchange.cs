@@ -98,6 +98,12 @@ public sealed class Exchange : IAsyncDisposable
     /// <summary>Like <c>Unseen</c>, but with the worker and its incarnation.</summary>
     internal Action<WorkerId, long>? UnseenRun { get; init; }
 
+    /// <inheritdoc cref="PacketPump.IsIdle"/>
+    internal bool HasSentAll => _pump.IsIdle;
+
+    /// <inheritdoc cref="Mailbox.IsEmpty"/>
+    internal bool IsAllRead => _mailbox.IsEmpty;
+
     /// <summary>The peers that are present, sorted by name.</summary>
     public IReadOnlyList<Peer> Peers
     {

@@ -20,6 +20,8 @@ internal sealed class PacketPump : IAsyncDisposable
     private readonly Action<Exception> _onFailure;
     private readonly TaskGroup _loops;
     private Type? _lastFailure;
+    private Task _awaitedBulk = Task.CompletedTask;
+    private int _busyLoops;
 
     /// <param name="port">Sends the packets.</param>
     /// <param name="gate">The exchange's lock; guards <paramref name="takeBulk"/> and <see cref="Outbound.Sent"/>.</param>
@@ -48,6 +50,18 @@ internal sealed class PacketPump : IAsyncDisposable
         }
     }
 
+    /// <summary>True if every packet that may go has gone. A simulated network advances its clock only then.</summary>
+    public bool IsIdle
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _small.Reader.Count == 0 && Volatile.Read(ref _busyLoops) == 0 && !_awaitedBulk.IsCompleted;
+            }
+        }
+    }
+
     /// <summary>Queues a packet; never waits.</summary>
     public void Post(Outbound packet)
     {
@@ -71,9 +85,15 @@ internal sealed class PacketPump : IAsyncDisposable
 
     private async Task PumpSmallAsync(CancellationToken stopping)
     {
-        await foreach (var packet in _small.Reader.ReadAllAsync(stopping))
+        while (await _small.Reader.WaitToReadAsync(stopping))
         {
-            await SendAsync(packet, stopping);
+            Interlocked.Increment(ref _busyLoops);
+            while (_small.Reader.TryRead(out var packet))
+            {
+                await SendAsync(packet, stopping);
+            }
+
+            Interlocked.Decrement(ref _busyLoops);
         }
     }
 
@@ -81,15 +101,25 @@ internal sealed class PacketPump : IAsyncDisposable
     {
         while (!stopping.IsCancellationRequested)
         {
-            Outbound? packet;
+            Interlocked.Increment(ref _busyLoops);
             Task ready;
-            lock (_gate)
+            while (NextBulk(out ready) is { } packet && !stopping.IsCancellationRequested)
             {
-                ready = _bulkReady.Next;
-                packet = _bulk.Reader.TryRead(out var queued) ? queued : _takeBulk();
+                await SendAsync(packet, stopping);
             }
 
-            await (packet is null ? ready.WaitAsync(stopping) : SendAsync(packet, stopping));
+            Interlocked.Decrement(ref _busyLoops);
+            await ready.WaitAsync(stopping);
+        }
+    }
+
+    private Outbound? NextBulk(out Task ready)
+    {
+        lock (_gate)
+        {
+            ready = _bulkReady.Next;
+            _awaitedBulk = ready;
+            return _bulk.Reader.TryRead(out var queued) ? queued : _takeBulk();
         }
     }
 
