@@ -98,7 +98,7 @@ public static class FlameEdgeHost
             LiveVerb.Create(),
             ViewVerb.Create(),
             FleetVerbs.Create(),
-            ControllerVerb.Create(),
+            ControllerVerb.Create(parts.Time),
             DoctorVerb.Create(parts.Engines),
             ConfigExplainVerb.Create(parts),
             new Command("topology", "Show who learns with whom, and write the access rights for it.")

@@ -36,14 +36,7 @@ internal static class ServeHost
             await error.WriteLineAsync($"warning: {copied}");
         }
 
-        using var service = new AgentService(
-            parts,
-            configuration,
-            loggers,
-            level => loggers.MinLevel = level,
-            notifier,
-            TimeProvider.System
-        );
+        using var service = new AgentService(parts, configuration, loggers, level => loggers.MinLevel = level, notifier, parts.Time);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = s_shutdownBound);
         builder.Services.AddSingleton<IHostedService>(service);

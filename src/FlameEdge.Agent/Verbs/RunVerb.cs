@@ -61,6 +61,7 @@ internal static class RunVerb
                     Replay = parsed.GetValue(options.Replay),
                     Telemetry = parsed.GetValue(options.Telemetry),
                     IsJson = arguments.Format(parsed) == "json",
+                    Time = parts.Time,
                 };
 
                 var isAlone = IsAlone(request, hasFiles: made is not null, hasPort: parsed.GetResult(options.Port) is { Implicit: false });

@@ -20,7 +20,7 @@ namespace FlameEdge.Cli.Verbs;
 /// </summary>
 internal static class ControllerVerb
 {
-    public static Command Create()
+    public static Command Create(TimeProvider time)
     {
         var verb = new Command("controller", "Run jobs on a fleet: give workers to agents, watch them, and replace lost ones.");
         var broker = new BrokerArguments(verb);
@@ -82,9 +82,10 @@ internal static class ControllerVerb
                         NotifyFile = parsed.GetValue(notify),
                         Version = $"flame-edge {typeof(ControllerVerb).Assembly.GetName().Version?.ToString(3)}",
                     },
-                    parsed.GetValue(authority) is { } path ? new RenewalAuthority(path, TimeProvider.System) : null,
+                    parsed.GetValue(authority) is { } path ? new RenewalAuthority(path, time) : null,
                     metrics.Read(parsed),
                     parsed.InvocationConfiguration,
+                    time,
                     cancellationToken
                 )
         );
@@ -97,6 +98,7 @@ internal static class ControllerVerb
         RenewalAuthority? authority,
         MetricsSettings metrics,
         InvocationConfiguration streams,
+        TimeProvider time,
         CancellationToken cancellationToken
     )
     {
@@ -110,7 +112,7 @@ internal static class ControllerVerb
 
         // Start the metrics server before any connection, so that everything is measured.
         await using var server = metrics.Serve();
-        var service = new ControllerService(options, settings, loggers, TimeProvider.System) { Authority = authority };
+        var service = new ControllerService(options, settings, loggers, time) { Authority = authority };
         await service.RunAsync(StartedAsync, streams.Error.WriteLineAsync, cancellationToken);
         return ExitCode.Ok;
 
@@ -125,10 +127,10 @@ internal static class ControllerVerb
                 return null;
             }
 
-            var signs = new HostedServiceStatus("the controller", TimeProvider.System);
+            var signs = new HostedServiceStatus("the controller", time);
             signs.Connected(() => session.IsConnected);
             (server.IsLive, server.IsReady) = (() => signs.IsLive, () => signs.IsReady);
-            return new LoopWatch(controller, signs, TimeProvider.System);
+            return new LoopWatch(controller, signs, time);
         }
     }
 }

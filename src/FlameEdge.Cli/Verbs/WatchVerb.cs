@@ -38,7 +38,7 @@ internal sealed class WatchVerb
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var streams = parsed.InvocationConfiguration;
-        var time = TimeProvider.System;
+        var time = _parts.Time;
         var filters = _search.Filters(parsed);
         _modes.Check(parsed, filters);
         if (_replay.Read(parsed) is { } request)
@@ -71,10 +71,10 @@ internal sealed class WatchVerb
             );
         }
 
-        var screen = new WatchScreen(parsed.InvocationConfiguration, TimeProvider.System);
+        var screen = new WatchScreen(parsed.InvocationConfiguration, _parts.Time);
         try
         {
-            await new WatchCommand(_parts, request, screen, TimeProvider.System).RunAsync(cancellationToken);
+            await new WatchCommand(_parts, request, screen, _parts.Time).RunAsync(cancellationToken);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {

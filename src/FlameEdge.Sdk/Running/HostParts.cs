@@ -20,6 +20,9 @@ internal sealed record HostParts
     /// <summary>The functions that the operator's tool adds; null in the agent.</summary>
     public ToolParts? Tool { get; init; }
 
+    /// <summary>The clock of runs, agents and controllers.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
     /// <summary>The standard roles with those of the caller, and ONNX Runtime unless the caller names engines.</summary>
     public static HostParts Of(Action<RoleCatalog>? roles, IReadOnlyList<IEngine>? engines)
     {

@@ -36,6 +36,8 @@ internal sealed class RuledFleet : IAsyncDisposable
     /// <summary>All messages so far, as an observer has them.</summary>
     public IReadOnlyCollection<(string Topic, string Text)> Heard => _heard;
 
+    private TimeProvider Time { get; init; } = TimeProvider.System;
+
     private string Url => $"{(_isSigned ? "mqtts://localhost" : "mqtt://127.0.0.1")}:{_broker!.Port}"; // not null: it is started
 
     /// <summary>Starts a fleet at a broker without TLS.</summary>
@@ -53,9 +55,9 @@ internal sealed class RuledFleet : IAsyncDisposable
     }
 
     /// <summary>Starts a fleet whose policy requires signatures, at a mosquitto that asks nobody for a certificate.</summary>
-    public static async Task<RuledFleet> StartSignedAsync()
+    public static async Task<RuledFleet> StartSignedAsync(TimeProvider time)
     {
-        var fleet = new RuledFleet(profile: null, isSigned: true);
+        var fleet = new RuledFleet(profile: null, isSigned: true) { Time = time };
         await Outcome.OfAsync("identity", "init", "--folder", fleet._folder["identity"]);
         await Outcome.OfAsync("identity", "issue", "broker", "--server", "--san", "localhost", "--folder", fleet._folder["identity"]);
         foreach (var name in new[] { "boss", "desk", "press-1" })
@@ -204,7 +206,7 @@ internal sealed class RuledFleet : IAsyncDisposable
         );
         _watching = WatchAsync();
         Directory.CreateDirectory(_folder["data"]);
-        Controller = FlameEdgeHost.RunAsync(
+        Controller = ClockedProgram.RunAsync(
             [
                 "controller",
                 "--name",
@@ -218,15 +220,13 @@ internal sealed class RuledFleet : IAsyncDisposable
                 .. Profile("--broker-profile"),
                 .. Files("boss"),
             ],
-            null,
-            null,
-            _output,
+            Time,
             _output,
             _stopping.Token
         );
         string[] trust = _isSigned ? ["--set", $"broker.caFile={_folder["identity", "ca.pem"]}"] : [];
         string[] adapted = _profile is null ? [] : ["--set", $"broker.profile={_profile}"];
-        _agent = AgentHost.RunAsync(
+        _agent = ClockedProgram.RunAsync(
             [
                 "serve",
                 "--name",
@@ -242,9 +242,7 @@ internal sealed class RuledFleet : IAsyncDisposable
                 .. adapted,
                 .. trust,
             ],
-            null,
-            null,
-            _output,
+            Time,
             _output,
             _stopping.Token
         );

@@ -1,16 +1,24 @@
 using System.Text.RegularExpressions;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary>
 /// A fleet whose policy requires signatures, at a broker that was taken over: it changes, moves, repeats and strips messages.
 /// </summary>
+[Collection(VirtualClock.Alone)]
 public partial class SignedFleetTests
 {
     [Fact]
-    public async Task Signed_work_runs_and_nothing_that_the_broker_makes_of_it_does()
+    public Task Signed_work_runs_and_nothing_that_the_broker_makes_of_it_does()
     {
-        await using var fleet = await RuledFleet.StartSignedAsync();
+        var clock = new VirtualClock(TimeProvider.System.GetUtcNow());
+        return clock.RunSlowlyAsync(PlayAsync(clock));
+    }
+
+    private static async Task PlayAsync(VirtualClock clock)
+    {
+        await using var fleet = await RuledFleet.StartSignedAsync(clock);
         var submitted = await fleet.AskAsync("job", "submit", fleet.JobFile("first"), "--with-data");
         Assert.True(submitted.Code == 0, submitted.Error);
         await fleet.HearAsync("job/first/boss/state", "\"completed\"");

@@ -2,7 +2,6 @@ using System.Globalization;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Mqtt.Metering;
 using FlameEdge.Scenarios.Fleet;
-using FlameEdge.Scenarios.Kill;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 
@@ -10,11 +9,15 @@ namespace FlameEdge.Scenarios.Canoe;
 
 [Trait("Category", "Golden")]
 [Trait("group", "all")]
+[Collection(VirtualClock.Alone)]
 public class CanoeIdleTests
 {
     private const int Sites = 5;
     private const int First = 150;
     private const int Last = 270;
+
+    // On this clock the batches take the same time on every machine, and so the same number of heartbeats.
+    private readonly VirtualClock _clock = new();
 
     // Counted on the wire and not by the broker: its own count is up to three seconds old, and what the sites say when they take leave has
     // fallen into it.
@@ -30,17 +33,20 @@ public class CanoeIdleTests
         );
         await using var broker = await Mosquitto.StartAsync();
         await using var relay = BrokerRelay.Start(new Uri($"mqtt://127.0.0.1:{broker.Port}"));
-        await using var run = WorkerProcess.Start(
-            WorkerProcess.Tool,
-            ["run", folder["job.json"], "--broker", relay.Uri.ToString().TrimEnd('/'), "--out", folder["out"]]
+        using var output = new TestOutput();
+        var run = ClockedProgram.RunAsync(
+            ["run", folder["job.json"], "--broker", relay.Uri.ToString().TrimEnd('/'), "--out", folder["out"]],
+            _clock,
+            output,
+            TestContext.Current.CancellationToken
         );
 
         // From the 150th batch, or later if somebody has not announced itself by then, to the 270th of 300, before anybody takes leave.
         var (first, start) = await AtBatchAsync(folder["out", "events.jsonl"], First, relay, run);
         var (last, end) = await AtBatchAsync(folder["out", "events.jsonl"], Last, relay, run);
-        var (code, _, error) = await run.EndAsync();
+        await _clock.RunSlowlyAsync(run);
 
-        Assert.True(code == 0, error);
+        Assert.True(await run == 0, output.ToString());
         Assert.True(last - first > 30, "the sites were ready too late for a measurement");
         Assert.True(start.Values.Sum() > 10_000, "joining has not been counted: is the relay in the way?");
         var moved = end.ToDictionary(pair => pair.Key, pair => pair.Value - start.GetValueOrDefault(pair.Key));
@@ -58,15 +64,15 @@ public class CanoeIdleTests
     }
 
     // All that has passed the broker's port when all sites are ready and the target is at that batch.
-    private static async Task<(long Batch, IReadOnlyDictionary<WireKind, long> Bytes)> AtBatchAsync(
+    private async Task<(long Batch, IReadOnlyDictionary<WireKind, long> Bytes)> AtBatchAsync(
         string path,
         long wanted,
         BrokerRelay relay,
-        RunningProgram run
+        Task run
     )
     {
         var batch = -1L;
-        await Eventually.HoldsAsync(HasComeSoFar);
+        await _clock.RunSlowlyAsync(Eventually.HoldsAsync(HasComeSoFar));
         return (batch, relay.Bytes);
 
         bool HasComeSoFar()
@@ -75,7 +81,7 @@ public class CanoeIdleTests
             var scores = events.Where(static happened => happened is { Event: "score", Site: CanoeProcesses.Target });
             batch = scores.Max(static happened => (long?)happened.Batch) ?? -1;
             var hasCome = batch >= wanted && events.Count(static happened => happened.Event == "warm") >= Sites;
-            Assert.True(hasCome || !run.HasEnded, "the run ended before it had come so far");
+            Assert.True(hasCome || !run.IsCompleted, "the run ended before it had come so far");
             return hasCome;
         }
     }

@@ -30,6 +30,8 @@ internal sealed class FleetBench : IAsyncDisposable
     private readonly ConcurrentDictionary<string, JobStatus> _jobs = new();
     private readonly ConcurrentDictionary<string, AgentState> _agents = new();
     private readonly ConcurrentDictionary<string, int> _rounds = new();
+    private readonly List<Task> _inProcess = [];
+    private readonly TestOutput _inProcessOutput = new();
     private readonly StringBuilder _history = new();
     private readonly Lock _gate = new();
     private readonly CancellationTokenSource _stopping = new();
@@ -68,6 +70,9 @@ internal sealed class FleetBench : IAsyncDisposable
 
     public BrokerProcess Broker { get; }
 
+    /// <summary>With a clock, agents and controllers run on it in this process, and cannot be killed.</summary>
+    public TimeProvider? Clock { get; set; }
+
     /// <summary>The broker's address.</summary>
     public string Url => Cluster is null ? UrlOf(Broker, _identities) : string.Join(',', AddressesOf(Cluster, _identities));
 
@@ -91,7 +96,7 @@ internal sealed class FleetBench : IAsyncDisposable
         {
             lock (_gate)
             {
-                return _history.ToString();
+                return $"{_history}{_inProcessOutput}";
             }
         }
     }
@@ -285,6 +290,7 @@ internal sealed class FleetBench : IAsyncDisposable
     {
         await _stopping.CancelAsync();
         await _watching.ContinueWith(static _ => { }, TaskScheduler.Default);
+        await Task.WhenAll(_inProcess);
         foreach (var process in _running.Values)
         {
             await process.DisposeAsync();
@@ -314,6 +320,12 @@ internal sealed class FleetBench : IAsyncDisposable
     private void Start(string name, string program, IEnumerable<string> arguments)
     {
         Note(name, "-- starts");
+        if (Clock is not null)
+        {
+            _inProcess.Add(ClockedProgram.RunAsync([.. arguments], Clock, _inProcessOutput, _stopping.Token));
+            return;
+        }
+
         _running[name] = RunningProgram.Start(
             program,
             arguments,

@@ -5,7 +5,8 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Live;
 
-/// <summary>The first minutes of a fleet with default settings, in real time.</summary>
+/// <summary>The first minutes of a fleet with default settings.</summary>
+[Collection(VirtualClock.Alone)]
 [Trait("group", "all")]
 public sealed class BorrowedFaultTests
 {
@@ -21,6 +22,7 @@ public sealed class BorrowedFaultTests
         ("gw-3", "cnc-4", 2.5),
     ];
 
+    private readonly VirtualClock _clock = new(TimeProvider.System.GetUtcNow());
     private readonly PortableRandom _random = new(30);
     private readonly HashSet<string> _worn = [];
 
@@ -28,21 +30,23 @@ public sealed class BorrowedFaultTests
     public async Task A_fault_that_is_marked_on_one_machine_is_recognised_on_the_next_with_one_answer_and_with_none()
     {
         Assert.SkipWhen(Mosquitto.Find() is null, Mosquitto.Absent);
-        await using var plant = await LivePlant.StartAsync();
+        await using var plant = await LivePlant.StartAsync(_clock);
         Array.ForEach(s_gateways, gateway => plant.Fleet.StartAgentWith(gateway, ConfigurationOf(gateway)));
-        await plant.Fleet.ReadyAsync(s_gateways);
+        await _clock.RunSlowlyAsync(plant.Fleet.ReadyAsync(s_gateways));
         Task Second() => PlayAsync(plant, 1);
 
         // The job starts before any dataset has a label.
-        await plant.SubmitAsync();
+        await _clock.RunSlowlyAsync(plant.SubmitAsync());
         await MarkMinuteAsync(plant, "ok", s_machines[..3]);
 
         // The site has reported other needs before it got the labels.
         const string Need = "gw-2 needs labels of bearing and coolant";
         await plant.UntilAsync("presses/gw-2/event", static news => $"{news["reason"]}".Contains(Need, StringComparison.Ordinal), Second);
-        await Eventually.ValueAsync(
-            async () => (await plant.Fleet.CallAsync("job", "show", "presses")).Output,
-            static shown => shown.Contains(Need, StringComparison.Ordinal)
+        await _clock.RunSlowlyAsync(
+            Eventually.ValueAsync(
+                async () => (await plant.Fleet.CallAsync("job", "show", "presses")).Output,
+                static shown => shown.Contains(Need, StringComparison.Ordinal)
+            )
         );
 
         _worn.Add("cnc-1");
@@ -82,7 +86,7 @@ public sealed class BorrowedFaultTests
 
     private async Task MarkMinuteAsync(LivePlant plant, string name, (string Gateway, string Name, double Level)[] machines)
     {
-        var from = TimeProvider.System.GetUtcNow();
+        var from = _clock.GetUtcNow();
         await PlayAsync(plant, 62);
         foreach (var machine in machines)
         {
@@ -113,8 +117,9 @@ public sealed class BorrowedFaultTests
                 await plant.Client.PublishAsync($"plant/{gateway}/{name}", reading.ToJsonString());
             }
 
-            // The agents are processes with default settings, and label periods by their real clocks.
-            await Task.Delay(TimeSpan.FromSeconds(1.0 / MessagesASecond), TimeProvider.System);
+            // Leave the client's thread, which must go on receiving.
+            await Task.Yield();
+            _clock.Pass(TimeSpan.FromSeconds(1.0 / MessagesASecond));
         }
     }
 }

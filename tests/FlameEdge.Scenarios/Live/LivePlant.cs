@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Scenarios.Fleet;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Scenarios.Live;
 
-/// <summary>Agents and a controller as processes at a mosquitto, with the job of docs/canoe-live.md as it stands there.</summary>
+/// <summary>Agents and a controller at a mosquitto, with the job of docs/canoe-live.md as it stands there.</summary>
 internal sealed class LivePlant(Mosquitto broker, FleetBench fleet, PlainClient client) : IAsyncDisposable
 {
     public FleetBench Fleet => fleet;
@@ -13,12 +14,14 @@ internal sealed class LivePlant(Mosquitto broker, FleetBench fleet, PlainClient 
     /// <summary>Plays the sensors and the people, and hears what agents report.</summary>
     public PlainClient Client => client;
 
-    public static async Task<LivePlant> StartAsync()
+    /// <summary>Starts the broker and the controller. Without a clock, the programs are processes.</summary>
+    public static async Task<LivePlant> StartAsync(TimeProvider? clock = null)
     {
         var broker = await Mosquitto.StartAsync();
         var plant = new LivePlant(broker, await FleetBench.StartAsync(broker), await PlainClient.ConnectAsync(broker.Port, "people", null));
         await plant.Client.SubscribeAsync("flameedge/live/#");
         await plant.Client.SubscribeAsync("flameedge/job/presses/+/event");
+        plant.Fleet.Clock = clock;
         plant.Fleet.StartController();
         return plant;
     }
@@ -63,7 +66,8 @@ internal sealed class LivePlant(Mosquitto broker, FleetBench fleet, PlainClient 
     public async ValueTask DisposeAsync()
     {
         await client.DisposeAsync();
-        await fleet.DisposeAsync();
+        var ending = fleet.DisposeAsync().AsTask();
+        await (fleet.Clock is VirtualClock clock ? clock.RunSlowlyAsync(ending) : ending);
         await broker.DisposeAsync();
     }
 }
