@@ -23,7 +23,7 @@ public sealed class FederatedTests : IDisposable
     public async Task An_agent_and_a_program_of_a_users_own_finish_a_job_and_a_kill_changes_no_bit()
     {
         var agent = await NativeProgram.AgentAsync();
-        var job = await Jobs.CautiousAsync(_folder, "rounds.count=6", "rounds.quorum=all", "rounds.deadline=10m");
+        var job = await Jobs.CautiousAsync(_folder, "rounds.count=6", "rounds.quorum=all");
         await using var mosquitto = await Mosquitto.StartAsync();
         string[] run = ["run", job, "--broker", $"mqtt://127.0.0.1:{mosquitto.Port}"];
 

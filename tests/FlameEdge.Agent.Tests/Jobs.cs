@@ -50,7 +50,12 @@ internal static class Jobs
         using var output = new StringWriter();
         using var error = new StringWriter();
         var code = await FlameEdgeHost.RunAsync(
-            ["job", "json", Path.Combine(SharedData.RepositoryRoot, "samples", sample), .. sets.SelectMany(set => new[] { "--set", set })],
+            [
+                "job",
+                "json",
+                Path.Combine(SharedData.RepositoryRoot, "samples", sample),
+                .. sets.Prepend(LongRounds.Setting).SelectMany(set => new[] { "--set", set }),
+            ],
             null,
             null,
             output,

@@ -22,7 +22,17 @@ internal static class Command
     public static async Task<JobResult> RunAsync(string job, params string[] arguments)
     {
         using var folder = new TemporaryFolder();
-        var (code, output, error) = await CallAsync(["run", job, "--out", folder["out"], "--format", "json", .. arguments]);
+        var (code, output, error) = await CallAsync([
+            "run",
+            job,
+            "--out",
+            folder["out"],
+            "--format",
+            "json",
+            "--set",
+            LongRounds.Setting,
+            .. arguments,
+        ]);
 
         Assert.True(code == ExitCode.Ok, $"flame-edge run {job} ended with {code}:\n{error}");
         var result = JsonSerializer.Deserialize(output, RoundsJson.Default.JobResult)!; // A result was written, or the code would not be 0.

@@ -44,7 +44,13 @@ public class ModeSampleTests
             folder["out"],
             "--format",
             "json",
-            .. Command.Set(GoldenJob.Data("mnist"), "datasets.train.rows.count=6000", "datasets.test.rows.every=5", "rounds.count=2"),
+            .. Command.Set(
+                LongRounds.Setting,
+                GoldenJob.Data("mnist"),
+                "datasets.train.rows.count=6000",
+                "datasets.test.rows.every=5",
+                "rounds.count=2"
+            ),
         ]);
 
         Assert.True(code == ExitCode.Ok, error);
@@ -68,7 +74,13 @@ public class ModeSampleTests
             Path.Combine(s_folder, "parallel.yaml"),
             "--out",
             folder["out"],
-            .. Command.Set(GoldenJob.Data("mnist"), "datasets.train.rows.count=1000", "datasets.test.rows.every=50", "rounds.count=1"),
+            .. Command.Set(
+                LongRounds.Setting,
+                GoldenJob.Data("mnist"),
+                "datasets.train.rows.count=1000",
+                "datasets.test.rows.every=50",
+                "rounds.count=1"
+            ),
         ]);
 
         Assert.True(code == ExitCode.Ok, error);
