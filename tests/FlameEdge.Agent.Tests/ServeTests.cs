@@ -12,7 +12,7 @@ namespace FlameEdge.Agent.Tests;
 [Trait("group", "all")]
 public sealed class ServeTests : IDisposable
 {
-    private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_bound = Eventually.Limit;
     private static readonly AgentId s_edge = new("edge-1");
     private readonly TemporaryFolder _folder = new();
 

@@ -22,7 +22,7 @@ public sealed class TelemetryKillTests : IDisposable
     // A window's rows are written in batches of this many: what a kill may cost.
     private const int Batch = 256;
     private const string Collection = "telemetry";
-    private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_bound = Eventually.Limit;
     private static readonly AgentId s_edge = new("edge-1");
     private readonly TemporaryFolder _folder = new();
     private int _steps;

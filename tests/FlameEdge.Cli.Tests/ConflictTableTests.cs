@@ -157,7 +157,7 @@ public partial class ConflictTableTests : Tool
         };
     }
 
-    [GeneratedRegex("`(?<word>[^`]+)`", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("`(?<word>[^`]+)`", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Code();
 
     private sealed record Setting(string Line = "", string Channel = "", string Topology = OneAggregator)

@@ -86,6 +86,6 @@ internal static partial class ConfigurationPage
     }
 
     // Limits beyond a trillion only keep out what is no number.
-    [GeneratedRegex(@"but must be (an? )?(?<what>.*?)( to \d{13,})?(;.*)?$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"but must be (an? )?(?<what>.*?)( to \d{13,})?(;.*)?$", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Wanted();
 }

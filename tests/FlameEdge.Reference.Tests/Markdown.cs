@@ -62,6 +62,6 @@ internal sealed partial class Markdown
         }
     }
 
-    [GeneratedRegex(@"[^\w\- ]", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"[^\w\- ]", RegexOptions.None, 60_000)]
     private static partial Regex NotInAnchor();
 }

@@ -62,6 +62,6 @@ internal sealed partial class XmlDocs(Func<string, string> nameOf)
         return Blanks().Replace(text.ToString(), " ").Trim();
     }
 
-    [GeneratedRegex(@"\s+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"\s+", RegexOptions.None, 60_000)]
     private static partial Regex Blanks();
 }

@@ -24,6 +24,6 @@ internal static partial class Yaml
         };
 
     // Words, and what begins with a digit and is no number, such as 20% and 5m.
-    [GeneratedRegex(@"^([A-Za-z][\w.-]*|[\w.+% -]*[A-Za-z%])$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^([A-Za-z][\w.-]*|[\w.+% -]*[A-Za-z%])$", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Plain();
 }

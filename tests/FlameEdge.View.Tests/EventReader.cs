@@ -1,12 +1,13 @@
 using System.Net.ServerSentEvents;
 using System.Text.Json;
+using FlameEdge.Testing;
 
 namespace FlameEdge.View.Tests;
 
 /// <summary>Reads what the server sends to a page.</summary>
 internal sealed class EventReader : IAsyncDisposable
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan s_patience = Eventually.Limit;
     private readonly Stream _stream;
     private readonly CancellationTokenSource _bound = new(s_patience);
     private readonly IAsyncEnumerator<SseItem<string>> _events;

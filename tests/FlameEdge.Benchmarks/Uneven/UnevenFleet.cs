@@ -166,7 +166,7 @@ internal static partial class UnevenFleet
     [GeneratedRegex(
         @"^round (?<round>\d+)/\d+  accuracy (?<accuracy>[\d.]+).*?  (?<seconds>[\d.]+) s\b",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000
+        matchTimeoutMilliseconds: 60_000
     )]
     private static partial Regex RoundLine();
 

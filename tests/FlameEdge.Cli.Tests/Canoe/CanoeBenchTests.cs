@@ -110,7 +110,7 @@ public sealed class CanoeBenchTests : IDisposable
         );
         await interrupt.CancelAsync();
 
-        Assert.Equal(ExitCode.Interrupted, await running.WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken));
+        Assert.Equal(ExitCode.Interrupted, await running.WaitAsync(Eventually.Limit, TestContext.Current.CancellationToken));
         Assert.Contains("interrupted", error.ToString(), StringComparison.Ordinal);
     }
 

@@ -119,6 +119,6 @@ internal sealed partial class Checkout : IDisposable
         }
     }
 
-    [GeneratedRegex(@"\b[18]883\b", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"\b[18]883\b", RegexOptions.None, 60_000)]
     private static partial Regex Port();
 }

@@ -126,15 +126,15 @@ internal static partial class DataBlock
         return found.IsEmpty ? null : $"this is no YAML: {found.All[0]}";
     }
 
-    [GeneratedRegex("^topology:", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("^topology:", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Topology();
 
-    [GeneratedRegex("^[a-zA-Z]+(?=:)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("^[a-zA-Z]+(?=:)", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Key();
 
-    [GeneratedRegex(@"^[a-zA-Z]+:.*\n((?![a-zA-Z]+:).*\n)*", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^[a-zA-Z]+:.*\n((?![a-zA-Z]+:).*\n)*", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Section();
 
-    [GeneratedRegex(@",?\s*…", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@",?\s*…", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Ellipsis();
 }

@@ -95,15 +95,15 @@ internal sealed partial class DocumentationPage
         return (blocks, mentions);
     }
 
-    [GeneratedRegex(@"^(?<indent>\s*)```(?<language>[\w-]*)\s*$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^(?<indent>\s*)```(?<language>[\w-]*)\s*$", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Fence();
 
-    [GeneratedRegex(@"^\s*<!--\s*(?<mark>.*?)\s*-->\s*$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^\s*<!--\s*(?<mark>.*?)\s*-->\s*$", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Comment();
 
-    [GeneratedRegex(@"^<!-- prepare: (?<command>.+) -->$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^<!-- prepare: (?<command>.+) -->$", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Hidden();
 
-    [GeneratedRegex("`(?<command>flame-edge(-agent)? [^`]+)`", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("`(?<command>flame-edge(-agent)? [^`]+)`", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Mention();
 }

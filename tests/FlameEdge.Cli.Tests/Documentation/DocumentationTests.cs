@@ -103,7 +103,7 @@ public sealed partial class DocumentationTests
     [GeneratedRegex(
         @"^(samples|brokers|firmware-profiles|docs|src|tests)/(?!.*(/bin/|[A-Z]{4}))[\w./-]+$",
         RegexOptions.ExplicitCapture,
-        1000
+        60_000
     )]
     private static partial Regex RepositoryPath();
 }

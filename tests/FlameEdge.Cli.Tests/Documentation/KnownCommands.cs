@@ -63,16 +63,16 @@ internal static partial class KnownCommands
             ];
     }
 
-    [GeneratedRegex("^[a-z][a-z-]*$", RegexOptions.None, 1000)]
+    [GeneratedRegex("^[a-z][a-z-]*$", RegexOptions.None, 60_000)]
     private static partial Regex Plain();
 
-    [GeneratedRegex(@"(?<![\w-])--?[a-zA-Z?][\w-]*", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"(?<![\w-])--?[a-zA-Z?][\w-]*", RegexOptions.None, 60_000)]
     private static partial Regex Option();
 
     // A help line: two blanks, the name with its arguments, two blanks or more, the description.
-    [GeneratedRegex(@"^  \S.*?(?=  |\r?$)", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"^  \S.*?(?=  |\r?$)", RegexOptions.None, 60_000)]
     private static partial Regex Signature();
 
-    [GeneratedRegex(@"(?<=^  )[\w-]+", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"(?<=^  )[\w-]+", RegexOptions.None, 60_000)]
     private static partial Regex FirstWord();
 }

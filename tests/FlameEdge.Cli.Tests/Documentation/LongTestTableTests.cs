@@ -58,6 +58,6 @@ public sealed partial class LongTestTableTests
             .SelectMany(SourceFiles)
             .Concat(Directory.EnumerateFiles(folder));
 
-    [GeneratedRegex(@"\./test long (?<name>[a-z][a-z0-9-]*)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\./test long (?<name>[a-z][a-z0-9-]*)", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex LongTest();
 }

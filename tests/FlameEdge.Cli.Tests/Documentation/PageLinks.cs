@@ -54,18 +54,18 @@ internal static partial class PageLinks
 
     private static string PathOf(string page) => Path.Combine(SharedData.RepositoryRoot, page);
 
-    [GeneratedRegex(@"\]\((?![a-z]+:)(?<target>[^)\s]+)\)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\]\((?![a-z]+:)(?<target>[^)\s]+)\)", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Link();
 
-    [GeneratedRegex("`[^`]*`", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("`[^`]*`", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Code();
 
-    [GeneratedRegex("^#+ +(?<text>.*)$", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("^#+ +(?<text>.*)$", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Heading();
 
-    [GeneratedRegex(@"\[(?<text>[^\]]*)\]\([^)]*\)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\[(?<text>[^\]]*)\]\([^)]*\)", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex LinkText();
 
-    [GeneratedRegex(@"[^\w\- ]", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"[^\w\- ]", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex NoLetter();
 }

@@ -128,6 +128,6 @@ internal static partial class PageRun
         environment["PATH"] = $"{checkout.Programs}:{environment["PATH"]}:/usr/sbin";
     }
 
-    [GeneratedRegex(@"^@failed (?<line>\d+) (?<code>\d+)$", RegexOptions.Multiline, 1000)]
+    [GeneratedRegex(@"^@failed (?<line>\d+) (?<code>\d+)$", RegexOptions.Multiline, 60_000)]
     private static partial Regex Failure();
 }

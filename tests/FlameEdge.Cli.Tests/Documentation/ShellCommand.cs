@@ -106,16 +106,16 @@ internal sealed partial record ShellCommand(int Line, IReadOnlyList<string> Word
             + """|(?<operator>\|\||&&|[|&;()])"""
             + """|(?<word>('[^']*'|"[^"]*"|\$\([^)]*\)|\\.|[^\s'"|&;()<>])+)""",
         RegexOptions.ExplicitCapture,
-        1000
+        60_000
     )]
     private static partial Regex Token();
 
-    [GeneratedRegex("""'(?<single>[^']*)'|"(?<double>[^"]*)"|[^'"]+""", RegexOptions.None, 1000)]
+    [GeneratedRegex("""'(?<single>[^']*)'|"(?<double>[^"]*)"|[^'"]+""", RegexOptions.None, 60_000)]
     private static partial Regex Quoted();
 
-    [GeneratedRegex(@"<<-?\s*['""]?(?<end>\w+)", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"<<-?\s*['""]?(?<end>\w+)", RegexOptions.None, 60_000)]
     private static partial Regex HereDocument();
 
-    [GeneratedRegex(@"^\w+=", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"^\w+=", RegexOptions.None, 60_000)]
     private static partial Regex Assignment();
 }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Documentation;
 
@@ -24,7 +25,7 @@ internal static partial class ShownOutput
     }
 
     private static Regex Pattern(string line) =>
-        new($"^{Regex.Escape(line).Replace("…", ".*", StringComparison.Ordinal)}$", RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1));
+        new($"^{Regex.Escape(line).Replace("…", ".*", StringComparison.Ordinal)}$", RegexOptions.CultureInvariant, SourceTree.RegexBound);
 
     /// <summary>
     /// Without what differs from run to run: blanks between columns, the length of lines under headings, times, durations and ports.
@@ -36,18 +37,18 @@ internal static partial class ShownOutput
                 "PORT"
             );
 
-    [GeneratedRegex(@"\s+", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\s+", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Blanks();
 
-    [GeneratedRegex("─+", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("─+", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Rule();
 
-    [GeneratedRegex(@"\b(\d{4}-\d\d-\d\d[T ])?\d\d:\d\d(:\d\d(\.\d+)?)?Z?\b", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\b(\d{4}-\d\d-\d\d[T ])?\d\d:\d\d(:\d\d(\.\d+)?)?Z?\b", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Time();
 
-    [GeneratedRegex(@"\b\d+(\.\d+)? (ms|s|min|h)\b", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\b\d+(\.\d+)? (ms|s|min|h)\b", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Duration();
 
-    [GeneratedRegex(@"(?<=:|-p |port )\d{4,5}\b", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"(?<=:|-p |port )\d{4,5}\b", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Port();
 }

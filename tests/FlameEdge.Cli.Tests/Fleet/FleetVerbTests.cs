@@ -4,6 +4,7 @@ using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Lines;
 using FlameEdge.Topology;
 using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
@@ -540,7 +541,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
             cancellationToken: TestContext.Current.CancellationToken
         );
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(TimeSpan.FromSeconds(30));
+        bound.CancelAfter(Eventually.Limit);
         await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.AnyOfJob(new JobId(job), BulletinKind.Spec), bound.Token))
         {
             using var summary = JsonDocument.Parse(notice.Json);

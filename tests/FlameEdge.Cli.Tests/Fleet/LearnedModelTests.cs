@@ -3,6 +3,7 @@ using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Live;
 using FlameEdge.Mqtt;
+using FlameEdge.Testing;
 using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 
 namespace FlameEdge.Cli.Tests.Fleet;
@@ -60,7 +61,7 @@ public sealed class LearnedModelTests(LiveFleet fleet) : IClassFixture<LiveFleet
         );
         var models = new Dictionary<string, LiveModel>(StringComparer.Ordinal);
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        bound.CancelAfter(TimeSpan.FromSeconds(90));
+        bound.CancelAfter(Eventually.Limit);
         await foreach (var message in session.Live.WatchAsync(null, [LiveKind.Model], bound.Token))
         {
             models[message.Topic.Agent.Value] = JsonSerializer.Deserialize(message.Payload.Span, LiveJson.Default.LiveModel)!;

@@ -79,6 +79,7 @@ internal sealed class RuledFleet : IAsyncDisposable
     public Task<Outcome> AskAsync(params string[] args) =>
         Outcome.OfAsync([
             .. args,
+            .. args.Contains("--timeout") ? [] : new[] { "--timeout", $"{Eventually.Limit.TotalSeconds}" },
             "--broker",
             Url,
             "--name",

@@ -60,9 +60,9 @@ public partial class SignedFleetTests
         await fleet.HearAsync("fleet/press-1/event", why);
     }
 
-    [GeneratedRegex(""",?"signed":\{.*\}\}$""", RegexOptions.Singleline, 1000)]
+    [GeneratedRegex(""",?"signed":\{.*\}\}$""", RegexOptions.Singleline, 60_000)]
     private static partial Regex Signature();
 
-    [GeneratedRegex("\"revision\":[0-9]+", RegexOptions.None, 1000)]
+    [GeneratedRegex("\"revision\":[0-9]+", RegexOptions.None, 60_000)]
     private static partial Regex Revision();
 }

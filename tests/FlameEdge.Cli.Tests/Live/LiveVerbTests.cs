@@ -80,7 +80,7 @@ public sealed class LiveVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
                     keys.Writer.TryWrite(new(pressed.Dequeue().Key, ConsoleKey.None, shift: false, alt: false, control: false));
                 }
             },
-            new CancellationTokenSource(TimeSpan.FromSeconds(60)).Token
+            new CancellationTokenSource(Eventually.Limit).Token
         );
 
         Assert.True(

@@ -8,7 +8,7 @@ namespace FlameEdge.Testing.Channels;
 public sealed class Seat : IAsyncDisposable
 {
     /// <summary>What a wait may take on a machine that many share; a test that passes takes a fraction of it.</summary>
-    public static readonly TimeSpan Bound = TimeSpan.FromSeconds(60);
+    public static readonly TimeSpan Bound = Eventually.Limit;
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly Lock _gate = new();

@@ -66,7 +66,7 @@ public class AsynchronousStepsTests
         var round = 0;
         var begins = 0;
         void Await(ManualResetEventSlim what, CancellationToken token) =>
-            Assert.True(what.Wait(TimeSpan.FromSeconds(20), token), "it was given nothing more");
+            Assert.True(what.Wait(Eventually.Limit, token), "it was given nothing more");
         var engine = new SoftmaxEngine
         {
             OnTrain = (data, token) =>

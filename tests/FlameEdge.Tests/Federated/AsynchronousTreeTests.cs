@@ -64,8 +64,8 @@ public class AsynchronousTreeTests
             {
                 if (data != "d-2")
                 {
-                    begun.Wait(TimeSpan.FromSeconds(20), token);
-                    Assert.True(Volatile.Read(ref step) < 12 || again.Wait(TimeSpan.FromSeconds(20), token), "it is given nothing more");
+                    begun.Wait(Eventually.Limit, token);
+                    Assert.True(Volatile.Read(ref step) < 12 || again.Wait(Eventually.Limit, token), "it is given nothing more");
                 }
                 else if (!begun.IsSet)
                 {

@@ -65,7 +65,7 @@ public class EagerRoundsTests
                 // The round is not over before the straggler is at work.
                 if (data != "d-1")
                 {
-                    begun.Wait(TimeSpan.FromSeconds(30), token);
+                    begun.Wait(Eventually.Limit, token);
                 }
                 else
                 {

@@ -117,7 +117,7 @@ public class HybridJobTests
                 if (data == $"d-{victim}" && ++calls == 2)
                 {
                     death.Cancel();
-                    gone.Wait(TimeSpan.FromSeconds(30), CancellationToken.None);
+                    gone.Wait(Eventually.Limit, CancellationToken.None);
                 }
             },
         };
@@ -270,7 +270,7 @@ public class HybridJobTests
         int lostReports = 0
     )
     {
-        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(30), TimeProvider.System);
+        using var bound = new CancellationTokenSource(Eventually.Limit, TimeProvider.System);
         var cancellationToken = bound.Token;
         var said = string.Join(
             ",",

@@ -129,7 +129,7 @@ public class RingJobTests
                 if (data == $"d-{victim}" && ++calls == 2)
                 {
                     death.Cancel();
-                    gone.Wait(TimeSpan.FromSeconds(30), CancellationToken.None);
+                    gone.Wait(Eventually.Limit, CancellationToken.None);
                 }
             },
         };

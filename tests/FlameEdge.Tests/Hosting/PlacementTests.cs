@@ -47,8 +47,8 @@ public sealed class PlacementTests
         };
         running = RunnerOf(Without(all, "trainer_2"), new MemoryStateStore(), observer, "aggregator_0", "trainer_1");
 
-        await running.RunAsync(CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(60));
-        await newcomer.WaitAsync(TimeSpan.FromSeconds(60));
+        await running.RunAsync(CancellationToken.None).WaitAsync(Eventually.Limit);
+        await newcomer.WaitAsync(Eventually.Limit);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => leaver);
 
         string[][] expected =
@@ -81,7 +81,7 @@ public sealed class PlacementTests
         var trainers = RunnerOf(plan, "trainer_0", "trainer_1", "trainer_2");
         var training = trainers.RunAsync(CancellationToken.None);
         var dying = RunnerOf(plan, first, new RecordingObserver { OnRound = round => Cancel(death, round.Round == 3) }, "aggregator_0");
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => dying.RunAsync(death.Token).WaitAsync(TimeSpan.FromSeconds(60)));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => dying.RunAsync(death.Token).WaitAsync(Eventually.Limit));
         var snapshot = await RunSnapshot.TakeAsync(first, s_top, CancellationToken.None);
 
         var second = new MemoryStateStore();
@@ -92,8 +92,8 @@ public sealed class PlacementTests
         );
         await trainers.PlaceAsync(moved, CancellationToken.None);
         var observer = new RecordingObserver();
-        await RunnerOf(moved, second, observer, "aggregator_0").RunAsync(CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(60));
-        await training.WaitAsync(TimeSpan.FromSeconds(60));
+        await RunnerOf(moved, second, observer, "aggregator_0").RunAsync(CancellationToken.None).WaitAsync(Eventually.Limit);
+        await training.WaitAsync(Eventually.Limit);
 
         Assert.Equal(undisturbed.Rounds.Select(round => round.Model), observer.End!.Rounds.Select(round => round.Model));
         Assert.Equal([4, 5], observer.Rounds.Select(round => round.Round));

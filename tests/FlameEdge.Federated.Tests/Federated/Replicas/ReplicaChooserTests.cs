@@ -155,7 +155,7 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
     // Reads what a replica has heard until the trainer's card is as it must be.
     private async Task<PeerCard> HeardAsync(WorkerId replica, Func<PeerCard, bool>? isIt = null)
     {
-        using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var bound = new CancellationTokenSource(Eventually.Limit);
         while (true)
         {
             if (
