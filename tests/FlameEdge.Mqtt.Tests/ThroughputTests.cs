@@ -6,7 +6,7 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Mqtt.Tests;
 
-/// <summary>Figures for people, on loopback; run with <c>-explicit only</c>.</summary>
+/// <summary>Figures for people, on loopback; <c>./test long throughput</c> prints them.</summary>
 public sealed class ThroughputTests(ITestOutputHelper output)
 {
     private const int Megabytes = 40;
@@ -93,7 +93,6 @@ public sealed class ThroughputTests(ITestOutputHelper output)
         var line =
             $"{what}: {Megabytes} MB at {rates.Max():0} MB/s best, {rates.Order().ElementAt(Repetitions / 2):0} median, {rates.Max() * copies:0} delivered";
         output.WriteLine(line);
-        Console.WriteLine(line);
     }
 
     private sealed class Reader : IAsyncDisposable

@@ -9,6 +9,21 @@ run_kills() {
   code=$?
 }
 
+# ./test long kill-cases [--program FILE]
+# Fails unless every run has the bits of an undisturbed one. FILE is a native agent; without it, one is published first.
+kill_cases() {
+  local program=''
+  read_options --program '' "$@"
+  require mosquitto
+  use_native src/FlameEdge.Agent flame-edge-agent
+  build tests/FlameEdge.Scenarios
+  # The tests take the log beside the folder as the sign that the agent is published.
+  ln -s "$(dirname "$program")" "$work/agent"
+  touch "$work/agent.log"
+  FLAMEEDGE_NATIVE_AGENT=$work/agent CI=true run_explicit Scenarios \
+    -trait kill=absent -trait kill=labelled -trait kill=random -trait kill=broker -trait kill=damage
+}
+
 # ./test long kill-cycles [--cycles N] [--minutes M] [--seed S] [--no-matrix]
 # Kills at every labelled point twice, then N times at random (200 by default). No new run starts after M minutes.
 # Writes artifacts/reports/kill-cycles.md. Fails unless every run has the bits of an undisturbed one.

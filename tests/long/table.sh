@@ -29,6 +29,7 @@ fleet-month         table      A simulated month of ten devices that are away, r
 fleet-storm         kills      An hour of broker restarts, dropped lines and kills
 fuzz                transport  Gives every parser inputs that AFL++ makes, guided by the branches that they take
 kernel-figures      learning   The parameter kernels, compared with the speed of the memory
+kill-cases          kills      Kills with trainers that stay away, a damaged disk, a lost broker, and at each labelled point
 kill-cycles         kills      Kills trainers, aggregators and the broker, and compares the bits of each round
 line-figures        transport  A model over a slow, lossy line, and 1,000 connections after a restart of the broker
 live-figures        live       Speed and memory of live monitors, and their exchanges of models
@@ -49,6 +50,7 @@ same-bits           same-bits  Checks that jobs give the same bits as with anoth
 status-traffic      fleet      The bytes that a long job costs the device of the aggregator
 storage-figures     fleet      How often a small update waits for the disk
 takeovers           kills      Kills the active controller and the aggregator, and lets a standby take over
+throughput          table      Megabytes a second through the embedded broker and through mosquitto
 tree-figures        learning   Boosted trees with their defaults on five data sets of plants, beside forests and boosting
 two-builds          table      Publishes the agent with and without AVX2, and compares the bits of both builds
 uneven-figures      learning   Time to 90 % accuracy with slow lines, a slow aggregator and stragglers
@@ -64,7 +66,7 @@ docs() {
 }
 
 # ./test long fleet-month
-# Real agents and a real controller run on a virtual clock. ./test has the same events within three days. Takes about ten minutes.
+# Real agents and a real controller run on a virtual clock. ./test all has the same events within two days. Takes about ten minutes.
 # Fails if a round lacks its quorum, if the job's state does not show an absence within a minute, or if the job does not complete.
 fleet_month() {
   build tests/FlameEdge.Tests
@@ -79,7 +81,7 @@ live_weeks() {
 }
 
 # ./test long live-year [SITES]
-# Sites restart, come and go, sensors are replaced, and people answer late. ./test has five sites and 60 days.
+# Sites restart, come and go, sensors are replaced, and people answer late. ./test all has five sites and 60 days.
 # The default is thirty sites. With ten, each of the five seeds takes about ten minutes on a busy core.
 # Prints what a site needs in each month, and how much better it is than without neighbours.
 # Fails if a month needs 5 % more than the first, or if a site is worse than alone by more than 0.01.
@@ -94,6 +96,13 @@ packages() {
   [ $# = 0 ] || usage
   build tests/FlameEdge.Packages.Tests
   run_explicit Packages.Tests
+}
+
+# ./test long throughput
+# Sends 40 MB to one worker, to four, and from four. Needs mosquitto and a quiet machine.
+throughput() {
+  build tests/FlameEdge.Mqtt.Tests
+  run_explicit Mqtt.Tests -class FlameEdge.Mqtt.Tests.ThroughputTests -showLiveOutput
 }
 
 # ./test long two-builds

@@ -51,6 +51,35 @@ public sealed partial class LongTestTableTests
         Assert.Empty(unknown);
     }
 
+    [Fact]
+    public void Each_explicit_test_is_selected_by_a_row()
+    {
+        var scripts = string.Concat(Directory.EnumerateFiles(Path.Combine(s_tests, "long"), "*.sh").Select(File.ReadAllText));
+        var tests = SourceTree.Files(s_tests, "*.cs").SelectMany(ExplicitTests).ToList();
+
+        Assert.NotEmpty(tests);
+        Assert.All(tests, filters => Assert.Contains(filters, filter => scripts.Contains(filter, StringComparison.Ordinal)));
+    }
+
+    // For each such test, the texts by which a script can select it: its class, its whole project, or a trait.
+    private static IEnumerable<string[]> ExplicitTests(string path)
+    {
+        var source = File.ReadAllText(path);
+        var project = Path.GetRelativePath(s_tests, path).Split(Path.DirectorySeparatorChar)[0]["FlameEdge.".Length..];
+        var head = source.Split("\n{")[0];
+        foreach (Match test in ExplicitAttributes().Matches(source))
+        {
+            var traits = Trait().Matches(head + test.Value).Select(static trait => $"{trait.Groups["name"]}={trait.Groups["value"]}");
+            yield return [$".{Path.GetFileNameWithoutExtension(path)}", $"run_explicit {project}\n", .. traits];
+        }
+    }
+
+    [GeneratedRegex(@"Explicit = true\)\](\s+\[.*)*", RegexOptions.ExplicitCapture, SourceTree.RegexBoundMilliseconds)]
+    private static partial Regex ExplicitAttributes();
+
+    [GeneratedRegex("""Trait\("(?<name>.+)", "(?<value>.+)"\)""", RegexOptions.ExplicitCapture, SourceTree.RegexBoundMilliseconds)]
+    private static partial Regex Trait();
+
     private static IEnumerable<string> SourceFiles(string folder) =>
         Directory
             .EnumerateDirectories(folder)
