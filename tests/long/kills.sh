@@ -74,7 +74,8 @@ fleet_kills() {
 # ./test long cluster-faults [--times N] [--rabbitmq FOLDER] [--base BASE]
 # Kills and silences each node of NATS N times (10 by default; a minute each), and kills them in a secured fleet.
 # FOLDER has rabbitmq-server of version 4, erl and epmd, and adds RabbitMQ behind haproxy. BASE is a built checkout of 59fe7813,
-# and adds a fleet with its agent. Writes artifacts/reports/clusters.md. Fails if a job has other bits, or a pause exceeds 15 s.
+# and adds a fleet with its agent. Writes artifacts/reports/clusters.md.
+# Fails if a job has other bits, or a pause exceeds 15 s after a kill or 23 s after a node fell silent.
 cluster_faults() {
   local times=10 rabbitmq='' base='' traits=(-trait long=cluster-nats -trait long=cluster-secured)
   read_options '--times --rabbitmq --base' '' "$@"

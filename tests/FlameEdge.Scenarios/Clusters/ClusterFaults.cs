@@ -10,6 +10,9 @@ public sealed class ClusterFaults
 {
     private static readonly TimeSpan s_goal = TimeSpan.FromSeconds(15);
 
+    // A program needs 8 s to notice a silent node. Only then does the same happen as after a kill.
+    private static readonly TimeSpan s_silentLimit = s_goal + TimeSpan.FromSeconds(8);
+
     private static int Times => int.Parse(Setting("FLAMEEDGE_CLUSTER_TIMES") ?? "1", CultureInfo.InvariantCulture);
 
     [Theory(Explicit = true)]
@@ -137,7 +140,7 @@ public sealed class ClusterFaults
         var late = pauses.Count(static pause => pause.Job > s_goal || pause.Monitor > s_goal);
         var row = $"| {name} | {(isSilent ? "silent" : "killed")} | {pauses.Count} | {Spread(job)} | {Spread(monitor)} | {late} |";
         TestContext.Current.TestOutputHelper?.WriteLine(row);
-        Assert.True(late == 0 || hasReleased, row);
+        Assert.True(job.Concat(monitor).Max() <= (isSilent ? s_silentLimit : s_goal) || hasReleased, row);
     }
 
     private static string Spread(List<TimeSpan> times) =>
