@@ -46,6 +46,8 @@ public sealed class CheckTests
     [InlineData("…", null)]
     [InlineData("round 2/20  accuracy 0.64 …", 0)]
     [InlineData("round 1/20", 0)]
+    [InlineData("round 1/20  accuracy ≥0.6 …", null)]
+    [InlineData("round 1/20  accuracy ≥0.8 …", 0)]
     public void Shown_lines_may_differ_in_times_and_ports_alone(string shown, int? missing) =>
         Assert.Equal(
             missing,

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using FlameEdge.Testing;
 
@@ -5,6 +6,7 @@ namespace FlameEdge.Cli.Tests.Documentation;
 
 /// <summary>
 /// Compares what a page shows with what a program wrote. An ellipsis stands for anything; times, durations and ports may differ.
+/// "≥0.8" stands for a number that is at least 0.8.
 /// </summary>
 internal static partial class ShownOutput
 {
@@ -15,7 +17,7 @@ internal static partial class ShownOutput
         for (var index = 0; index < shown.Count; index++)
         {
             var line = Plain(shown[index]);
-            if (line.Trim('…', ' ').Length > 0 && !written.Exists(Pattern(line).IsMatch))
+            if (line.Trim('…', ' ').Length > 0 && !written.Exists(Fits(line)))
             {
                 return index;
             }
@@ -24,8 +26,24 @@ internal static partial class ShownOutput
         return null;
     }
 
-    private static Regex Pattern(string line) =>
-        new($"^{Regex.Escape(line).Replace("…", ".*", StringComparison.Ordinal)}$", RegexOptions.CultureInvariant, SourceTree.RegexBound);
+    private static Predicate<string> Fits(string shown)
+    {
+        var least = AtLeast().Matches(shown).Select(static bound => Number(bound.Value[1..])).ToList();
+        var text = string.Join(@"(?<number>\d+(\.\d+)?)", AtLeast().Split(shown).Select(Regex.Escape));
+        var pattern = new Regex(
+            $"^{text.Replace("…", ".*", StringComparison.Ordinal)}$",
+            RegexOptions.ExplicitCapture,
+            SourceTree.RegexBound
+        );
+        return line =>
+            pattern.Match(line) is { Success: true } match
+            && match.Groups["number"].Captures.Zip(least).All(static pair => Number(pair.First.Value) >= pair.Second);
+
+        static double Number(string digits) => double.Parse(digits, CultureInfo.InvariantCulture);
+    }
+
+    [GeneratedRegex(@"≥\d+(\.\d+)?", RegexOptions.ExplicitCapture, 60_000)]
+    private static partial Regex AtLeast();
 
     /// <summary>
     /// Without what differs from run to run: blanks between columns, the length of lines under headings, times, durations and ports.
