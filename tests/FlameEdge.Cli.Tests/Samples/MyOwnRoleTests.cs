@@ -22,11 +22,25 @@ public sealed class MyOwnRoleTests : IDisposable
     [Fact]
     public async Task Its_step_clips_what_training_changed()
     {
-        await using var cautious = RunningProgram.Start(s_program, ["run", s_job, "--out", _folder["cautious"], "--set", "rounds.count=3"]);
+        await using var cautious = RunningProgram.Start(
+            s_program,
+            ["run", s_job, "--out", _folder["cautious"], "--set", LongRounds.Setting, "--set", "rounds.count=3"]
+        );
         var clipped = await cautious.EndAsync();
         await using var bold = RunningProgram.Start(
             s_program,
-            ["run", s_job, "--out", _folder["bold"], "--set", "rounds.count=3", "--set", "topology.roles.trainer.settings.maxNorm=1000"]
+            [
+                "run",
+                s_job,
+                "--out",
+                _folder["bold"],
+                "--set",
+                LongRounds.Setting,
+                "--set",
+                "rounds.count=3",
+                "--set",
+                "topology.roles.trainer.settings.maxNorm=1000",
+            ]
         );
         var free = await bold.EndAsync();
 
@@ -43,7 +57,7 @@ public sealed class MyOwnRoleTests : IDisposable
     [Fact]
     public async Task Its_trainers_work_beside_the_plain_tool_over_its_broker()
     {
-        string[] job = ["run", s_job, "--set", "rounds.count=3", "--set", "rounds.quorum=all"];
+        string[] job = ["run", s_job, "--set", LongRounds.Setting, "--set", "rounds.count=3", "--set", "rounds.quorum=all"];
         await using var alone = RunningProgram.Start(s_program, [.. job, "--out", _folder["alone"]]);
         Assert.Equal(ExitCode.Ok, (await alone.EndAsync()).Code);
 

@@ -16,7 +16,7 @@ public sealed class MyOwnRuleTests : IDisposable
     [Fact]
     public async Task Its_aggregator_works_with_trainers_of_the_plain_tool()
     {
-        string[] job = ["run", s_job, "--set", "rounds.count=3", "--set", "rounds.quorum=all"];
+        string[] job = ["run", s_job, "--set", LongRounds.Setting, "--set", "rounds.count=3", "--set", "rounds.quorum=all"];
         await using var alone = RunningProgram.Start(s_program, [.. job, "--out", _folder["alone"]]);
         await using var other = RunningProgram.Start(s_program, [.. job, "--out", _folder["other"], "--set", "robust.trim=0"]);
         Assert.Equal((ExitCode.Ok, ExitCode.Ok), ((await alone.EndAsync()).Code, (await other.EndAsync()).Code));
