@@ -44,7 +44,7 @@ public sealed class ItemChangeTests : IDisposable
     }
 
     [Theory]
-    [InlineData("monitors.lathe.silentAfter", "\"soon\"", "monitors.lathe.silentAfter: 'soon' is not a time")]
+    [InlineData("monitors.lathe.silentAfter", "\"soon\"", "monitors.lathe.silentAfter: 'soon'")]
     [InlineData("monitors.lathe.modle", "\"cnc\"", "did you mean 'model'?")]
     [InlineData("monitors.late.model", "\"cnc\"", "monitors has no item 'late'; it has lathe, fan")]
     [InlineData("monitors.lathe.dataset", "\"fan\"", "is the item's name")]

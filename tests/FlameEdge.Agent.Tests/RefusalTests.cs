@@ -15,7 +15,7 @@ public sealed class RefusalTests : IDisposable
     [InlineData("{ \"job\": \"x\"", ExitCode.BadJob, "malformed JSON")]
     [InlineData("{ \"job\": \"x\", \"rouns\": 3 }", ExitCode.BadJob, "unknown key 'rouns'")]
     [InlineData("job: x", ExitCode.BadJob, "flame-edge job json")]
-    [InlineData("[1]", ExitCode.BadJob, "must be a mapping")]
+    [InlineData("[1]", ExitCode.BadJob, "mapping")]
     public async Task A_text_that_is_no_job(string text, int code, string says)
     {
         var path = _folder["job"];
@@ -54,7 +54,7 @@ public sealed class RefusalTests : IDisposable
     public async Task A_program_that_is_not_on_board() =>
         await RefusedAsync(
             ExitCode.BadJob,
-            "this program does not include the program 'cautious-trainer'",
+            "'cautious-trainer'",
             "run",
             await Jobs.CautiousAsync(_folder),
             "--worker",

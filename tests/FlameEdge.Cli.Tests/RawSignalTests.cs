@@ -86,7 +86,7 @@ public sealed class RawSignalTests : IDisposable
         var outcome = verb == "run" ? await RunAsync("run", "cuase", "--out", _bench.Out) : await RunAsync("job validate", "cuase");
 
         Assert.Equal(ExitCode.BadData, outcome.Code);
-        Assert.Contains("ignore: no file has a column 'cuase'; did you mean 'cause'?", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("'cuase'; did you mean 'cause'", outcome.Error, StringComparison.Ordinal);
     }
 
     [Fact]

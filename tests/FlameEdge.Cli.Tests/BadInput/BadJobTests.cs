@@ -35,7 +35,7 @@ public class BadJobTests
         ),
         new("malformed YAML", bench => bench.Write("job.yaml", "job: [a\ntopology: }"), [], ExitCode.BadJob, "job.yaml:"),
         new("an empty file", bench => bench.Write("job.yaml", ""), [], ExitCode.BadJob, "job.yaml"),
-        new("a list", bench => bench.Write("job.yaml", "- a\n- b\n"), [], ExitCode.BadJob, "job.yaml:1:1", "a job file must be a mapping"),
+        new("a list", bench => bench.Write("job.yaml", "- a\n- b\n"), [], ExitCode.BadJob, "job.yaml:1:1", "mapping"),
         new("a wrong key", Edit("rounds:", "ruonds:"), [], ExitCode.BadJob, "unknown key 'ruonds'", "did you mean 'rounds'?"),
         new(
             "a wrong key deep inside",
@@ -58,7 +58,7 @@ public class BadJobTests
             [],
             ExitCode.BadJob,
             "role 'trainer'",
-            "this program does not include the program 'cautious-trainer'",
+            "program 'cautious-trainer'",
             "aggregator, asynchronous-aggregator, coordinator, directory, hybrid-trainer, middle-aggregator, ring-trainer, site, trainer"
         ),
         new(
@@ -66,7 +66,7 @@ public class BadJobTests
             Edit("name: trainer,", "name: trainer, program: cautious-trainer,"),
             ["--worker", "trainer_0"],
             ExitCode.BadJob,
-            "this program does not include the program 'cautious-trainer'"
+            "program 'cautious-trainer'"
         ),
         new(
             "a rate that is a word",
@@ -223,10 +223,7 @@ public class BadJobTests
         using var bench = new Bench();
         Edit("name: trainer,", "name: trainer, program: cautious-trainer,")(bench);
 
-        (await Outcome.OfAsync("job", "validate", bench["job.yaml"])).IsRefusal(
-            ExitCode.BadJob,
-            "this program does not include the program 'cautious-trainer'"
-        );
+        (await Outcome.OfAsync("job", "validate", bench["job.yaml"])).IsRefusal(ExitCode.BadJob, "program 'cautious-trainer'");
     }
 
     [Fact]

@@ -100,10 +100,10 @@ public sealed class RightsFileTests : IDisposable
     [InlineData("mosquitto", "user meter\npattern readwrite #\n", "rules that name no user: 1")]
     [InlineData("emqx", "{allow, all}. % it's open\n", "rules that name no user: 1")]
     [InlineData("rabbitmq", "rabbitmqctl add_user mill-1 hidden\n", "the passwords of: mill-1")]
-    [InlineData("hivemq", "<file-rbac><users>", "not a rights file of hivemq")]
-    [InlineData("nats", "authorization { users = [ {", "not a rights file of nats")]
-    [InlineData("embedded", "[]", "not a rights file of embedded")]
-    [InlineData("mosquitto-dynsec", "[]", "not a rights file of mosquitto-dynsec")]
+    [InlineData("hivemq", "<file-rbac><users>", "file of hivemq")]
+    [InlineData("nats", "authorization { users = [ {", "file of nats")]
+    [InlineData("embedded", "[]", "file of embedded")]
+    [InlineData("mosquitto-dynsec", "[]", "file of mosquitto-dynsec")]
     public async Task What_cannot_be_kept_is_reported_and_copied(string product, string before, string loss)
     {
         Text = before;

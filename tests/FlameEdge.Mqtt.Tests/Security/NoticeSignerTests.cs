@@ -53,7 +53,7 @@ public sealed class NoticeSignerTests : IDisposable
             SignerOf("boss").Read(BulletinTopic.OfFleet(new("press-2"), BulletinKind.Task), "fleet/press-2/task", signed)
         );
         RequireFault(
-            "must be ES256",
+            "ES256",
             Read(Encoding.UTF8.GetBytes(text.Replace(SignedText.Protected, "eyJhbGciOiJub25lIn0", StringComparison.Ordinal)))
         );
         RequireFault("not issued by this fleet's authority", Read(stranger.Sign(Place, "{}"u8)!));

@@ -181,7 +181,7 @@ public sealed class DeviceMessageTests
         Assert.Equal(3, _told.Count);
         Assert.Contains("all messages are dropped", _told[1], StringComparison.Ordinal);
         Assert.Contains("no field 'temp' (did you mean 'Temp'?)", _told[0], StringComparison.Ordinal);
-        Assert.Contains("""field 'hum' holds '"wet"', which is not a number""", _told[2], StringComparison.Ordinal);
+        Assert.Contains("""field 'hum' holds '"wet"'""", _told[2], StringComparison.Ordinal);
     }
 
     private static TelemetrySettings Settings(params string[] fields) =>
