@@ -36,10 +36,8 @@ internal sealed class RetiredAgents
     /// <summary>Schedules a deletion, because the broker still has a retained message of a retired agent.</summary>
     public void Seen(string name, TimeSpan now)
     {
-        if (!_due.ContainsKey(name) && !(_cleared.TryGetValue(name, out var last) && now - last < s_pause))
-        {
-            _due[name] = now + s_notice;
-        }
+        var soonest = now + s_notice;
+        _due.TryAdd(name, _cleared.TryGetValue(name, out var last) && last + s_pause > soonest ? last + s_pause : soonest);
     }
 
     /// <summary>The agents whose retained messages must be deleted now.</summary>

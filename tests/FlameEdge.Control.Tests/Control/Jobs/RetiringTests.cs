@@ -75,6 +75,20 @@ public class RetiringTests
     }
 
     [Fact]
+    public void What_a_retired_device_posts_just_after_a_deletion_is_deleted_a_minute_later()
+    {
+        var fleet = ScriptedFleet.Running();
+        Configure(fleet, """{"forgotten":{"a":true}}""");
+        fleet.Review().Pass(3);
+
+        fleet.Up("a");
+
+        Assert.Empty(fleet.Pass(59).Last.Retired);
+        Assert.Equal(["a"], fleet.Pass(2).Last.Retired);
+        Assert.Empty(fleet.Pass(120).Last.Retired);
+    }
+
+    [Fact]
     public void Data_that_only_a_retired_device_had_leaves_a_job_that_takes_what_is_on_board()
     {
         var fleet = new ScriptedFleet().Up(ScriptedFleet.Birth("a", "line-1")).Up(ScriptedFleet.Birth("b", "line-2"));
