@@ -1,0 +1,47 @@
+using FlameEdge.Scenarios.Fleet;
+using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
+
+namespace FlameEdge.Scenarios.Released;
+
+/// <summary>An empty broker, and programs whose date is shortly after the end of a release's programs.</summary>
+internal sealed class ReleasedFleet(Mosquitto broker, PlainClient client, TimeProvider clock) : IAsyncDisposable
+{
+    private readonly TestOutput _output = new();
+    private readonly List<BackgroundLoop> _programs = [];
+
+    public PlainClient Client => client;
+
+    public string Url => $"mqtt://127.0.0.1:{broker.Port}";
+
+    public static async Task<ReleasedFleet> StartAsync(DateTimeOffset now)
+    {
+        var broker = await Mosquitto.StartAsync();
+        var client = await PlainClient.ConnectAsync(broker.Port, "people", null);
+        await client.SubscribeAsync("flameedge/#");
+        return new(broker, client, new ShiftedClock { Ahead = now - TimeProvider.System.GetUtcNow() });
+    }
+
+    public void Start(params string[] arguments) =>
+        _programs.Add(new(token => ClockedProgram.RunAsync([.. arguments, "--broker", Url], clock, _output, token)));
+
+    /// <summary>Waits for a message that has all these parts. An apostrophe in a part stands for a double quote.</summary>
+    public Task HearAsync(string topic, params string[] parts)
+    {
+        var texts = client
+            .Heard.Where(message => message.Topic == $"flameedge/{topic}")
+            .Select(static message => message.Text.Replace('"', '\''));
+        return Eventually.HoldsAsync(
+            () => texts.Any(text => parts.All(part => text.Contains(part, StringComparison.Ordinal))),
+            () => $"{texts.LastOrDefault()}\n{_output}",
+            $"{string.Join(", ", parts)} on {topic}"
+        );
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Task.WhenAll(_programs.Select(static program => program.DisposeAsync().AsTask()));
+        await client.DisposeAsync();
+        await broker.DisposeAsync();
+    }
+}

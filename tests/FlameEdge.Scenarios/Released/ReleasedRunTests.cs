@@ -1,0 +1,30 @@
+using FlameEdge.Rounds;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Scenarios.Released;
+
+/// <summary>A killed run of each release goes on in another folder.</summary>
+[Trait("Category", "Golden")]
+[Trait("group", "all")]
+public sealed class ReleasedRunTests
+{
+    [Theory]
+    [InlineData("6f28c15/federated", ".", 24, 0.85)]
+    [InlineData("59fe7813/federated", "federated", 24, 0.98)]
+    [InlineData("7779a861/trees", "out", 200, 0.96)]
+    public async Task It_keeps_its_stored_rounds_and_adds_each_later_one_once(string name, string state, int rounds, double accuracy)
+    {
+        using var folder = ReleasedFolder.Unpack(name);
+        var settings = Command.Set(LongRounds.Setting, $"rounds.count={rounds}");
+
+        var (code, output, error) = await Command.CallAsync(["run", folder["job.yaml"], "--out", folder[state], "--resume", .. settings]);
+
+        Assert.True(code == ExitCode.Ok, error);
+        Assert.DoesNotContain($" 2/{rounds} ", output, StringComparison.Ordinal);
+        Assert.Contains($" {rounds}/{rounds} ", output, StringComparison.Ordinal);
+        var result = JobResult.Read(folder[state, "result.json"]).Rounds;
+        Assert.Equal(Enumerable.Range(1, rounds), result.Select(static round => round.Round));
+        Assert.Equal(result.SkipLast(1).Select(static round => round.Model), result.Skip(1).Select(static round => round.Base));
+        Assert.InRange(result[^1].Accuracy ?? 0, accuracy, 1);
+    }
+}
