@@ -275,7 +275,8 @@ public partial class LayeringTests
     private static bool IsOf(string package, string name) => package == name || package.StartsWith(name + ".", StringComparison.Ordinal);
 
     private static bool Names(string line, string name) =>
-        Regex.IsMatch(
+        line.Contains(name, StringComparison.Ordinal)
+        && Regex.IsMatch(
             line,
             $@"(?<![\w.""-]){Regex.Escape(name)}\.[A-Z]|^\s*(global )?using (static )?{Regex.Escape(name)}\s*[.;]",
             RegexOptions.None,
