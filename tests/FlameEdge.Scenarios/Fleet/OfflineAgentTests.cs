@@ -13,7 +13,6 @@ public class OfflineAgentTests
     private const string Offline = "gw-1";
     private const int ExpirySeconds = 2;
     private static readonly string[] s_agents = ["gw-0", Offline, "gw-2"];
-    private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(40);
 
     [Fact]
     public async Task An_agent_that_comes_back_after_its_session_has_expired_delivers_what_it_owes()
@@ -27,7 +26,6 @@ public class OfflineAgentTests
         );
         await using var line = new TcpProxy(() => broker.Port);
         await using var fleet = await FleetBench.StartAsync(broker);
-        fleet.Patience = s_bound;
         fleet.StartController();
         foreach (var agent in s_agents.Except([Offline]))
         {

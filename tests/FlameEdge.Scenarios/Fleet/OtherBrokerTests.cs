@@ -87,7 +87,6 @@ public sealed class OtherBrokerTests : IDisposable
             identities,
             profile: Path.Combine(SharedData.RepositoryRoot, "brokers", kind, "profile.json")
         );
-        fleet.Patience = TimeSpan.FromSeconds(40);
         foreach (var agent in s_agents)
         {
             fleet.StartAgent(agent);
