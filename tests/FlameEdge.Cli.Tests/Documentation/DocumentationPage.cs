@@ -31,6 +31,8 @@ internal sealed partial class DocumentationPage
             :
             [
                 "README.md",
+                "CHANGELOG.md",
+                "SECURITY.md",
                 .. s_folders
                     .SelectMany(folder =>
                         Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, folder), "*.md", SearchOption.AllDirectories)

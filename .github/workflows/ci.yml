@@ -1,0 +1,34 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # The tests install Debian's brokers and browser, and mount a small disk to fill it.
+    container:
+      image: debian:12
+      options: --init --privileged
+    steps:
+      - run: apt-get update && apt-get install -y ca-certificates curl git libicu72 procps python3
+      - uses: actions/checkout@v4
+        with:
+          # The checks compare with released commits.
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - run: .ci/run
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: test-times
+          path: artifacts/test-times
