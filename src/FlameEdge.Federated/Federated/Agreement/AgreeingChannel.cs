@@ -56,8 +56,9 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
                 return null;
             }
         }
-        catch (TimeoutException) when (!_next.IsCompleted)
+        catch (TimeoutException) when (!_next.IsFaulted)
         {
+            // An event that has arrived just after the timeout stays for the next call.
             return null;
         }
 

@@ -17,6 +17,9 @@ internal sealed class QueuedChannel(ChannelEndpoint endpoint, IReadOnlyList<Chan
     /// <summary>"commit N" for N rows, and "verdict".</summary>
     public ConcurrentQueue<string> Steps { get; } = new();
 
+    /// <summary>The events wait for this.</summary>
+    public Task Opened { get; init; } = Task.CompletedTask;
+
     public ChannelEndpoint Endpoint => endpoint;
 
     public IReadOnlyList<Peer> Peers => [.. events.OfType<PeerJoined>().Select(joined => joined.Peer)];
@@ -39,6 +42,7 @@ internal sealed class QueuedChannel(ChannelEndpoint endpoint, IReadOnlyList<Chan
 
     public async IAsyncEnumerable<ChannelEvent> ReceiveAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        await Opened.ConfigureAwait(false);
         foreach (var item in events)
         {
             yield return item;
