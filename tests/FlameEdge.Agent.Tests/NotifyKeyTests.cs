@@ -51,6 +51,7 @@ public sealed class NotifyKeyTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "broker")]
     public async Task A_controller_refuses_an_address_in_the_place_of_its_file()
     {
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());

@@ -15,6 +15,7 @@ namespace FlameEdge.Agent.Tests;
 
 /// <summary>Sensors that people own, from the settings of their profile to the alarm.</summary>
 /// <remarks>The agent's clock is the test's: some of them are silent only after hours.</remarks>
+[Trait("group", "broker")]
 public sealed class OwnedSensorTests : IDisposable
 {
     private static readonly string s_profiles = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");

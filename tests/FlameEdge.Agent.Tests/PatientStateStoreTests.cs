@@ -7,6 +7,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Agent.Tests;
 
+[Trait("group", "broker")]
 public class PatientStateStoreTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Agent.Tests;
 
 /// <summary>What the service manager hears, on a real datagram socket.</summary>
+[Trait("group", "broker")]
 public sealed class SystemdTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -6,6 +6,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Cli.Tests;
 
 /// <summary>What <c>brokers/</c> says of a broker holds for the real one.</summary>
+[Trait("group", "broker")]
 public class BrokerFolderTests
 {
     private static readonly string s_folder = Path.Combine(SharedData.RepositoryRoot, "brokers");

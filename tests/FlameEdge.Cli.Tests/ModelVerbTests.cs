@@ -69,6 +69,7 @@ public class ModelVerbTests : Tool
     }
 
     [Fact]
+    [Trait("group", "broker")]
     public async Task Export_writes_what_a_run_learned_for_any_runtime()
     {
         var job = Path.Combine(SharedData.RepositoryRoot, "samples", "fine-tune-onnx", "job.yaml");

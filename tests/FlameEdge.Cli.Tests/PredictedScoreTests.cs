@@ -126,6 +126,7 @@ public class PredictedScoreTests
     }
 
     [Fact]
+    [Trait("group", "broker")]
     public async Task Telemetry()
     {
         using var bench = new Bench();

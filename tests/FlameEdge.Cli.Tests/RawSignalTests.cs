@@ -90,6 +90,7 @@ public sealed class RawSignalTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "broker")]
     public async Task A_file_and_its_samples_over_MQTT_give_equal_names_and_bits()
     {
         var token = TestContext.Current.CancellationToken;

@@ -7,6 +7,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests;
 
 /// <summary>Run folders that a released version left when it was killed; <c>./test long released-state</c> made them.</summary>
+[Trait("group", "broker")]
 public class ReleasedStateTests : Tool
 {
     // Bytes before the values of a file of parameters.

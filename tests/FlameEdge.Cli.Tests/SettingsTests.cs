@@ -3,6 +3,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests;
 
 /// <summary>Options that a file or variables give. Each command is a process of its own, since variables are a process's.</summary>
+[Trait("group", "broker")]
 public sealed class SettingsTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

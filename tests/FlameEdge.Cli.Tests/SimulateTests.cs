@@ -5,6 +5,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Cli.Tests;
 
 /// <summary><c>run --simulate</c> gives the model of a run over a broker, and stores less.</summary>
+[Trait("group", "broker")]
 public sealed class SimulateTests : IDisposable
 {
     private const string Hint = "run faster with --simulate";

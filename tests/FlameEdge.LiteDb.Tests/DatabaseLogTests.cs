@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.LiteDb.Tests;
 
 /// <summary>Commits that are in the log and not yet in the database.</summary>
+[Trait("group", "broker")]
 public sealed class DatabaseLogTests : IDisposable
 {
     private const string Data = "state.db";

@@ -8,6 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.LiteDb.Tests;
 
 /// <summary>A disk that fills up under an open database, at many places of its work, and has room again later.</summary>
+[Trait("group", "broker")]
 public sealed class FullDiskTests
 {
     private static readonly TimeSpan s_prompt = TimeSpan.FromSeconds(20);

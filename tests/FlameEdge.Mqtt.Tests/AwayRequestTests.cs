@@ -8,6 +8,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Answers and commands for an agent that restarts, and what it finds of its own at the broker.</summary>
+[Trait("group", "broker")]
 public sealed class AwayRequestTests
 {
     private static readonly AgentId s_agent = new("bakery");

@@ -9,6 +9,7 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>What a probe says of brokers that are known.</summary>
 [Collection(nameof(BrokerContract))]
+[Trait("group", "broker")]
 public sealed class BrokerProbeTests
 {
     [Fact]

@@ -9,6 +9,7 @@ using MQTTnet.Formatter;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>What is said when a broker cannot be started or reached.</summary>
+[Trait("group", "broker")]
 public sealed class BrokerStartTests
 {
     [Fact]

@@ -4,6 +4,7 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Channels keep the contract where packets go straight from agent to agent.</summary>
 [Collection(nameof(BrokerContract))]
+[Trait("group", "broker")]
 public sealed class DirectChannelTests : ChannelContract
 {
     protected override async ValueTask<IChannelBench> SetUpAsync() =>

@@ -18,6 +18,7 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Which way packets take between agents, and who is let in.</summary>
 [Collection(nameof(BrokerContract))]
+[Trait("group", "broker")]
 public sealed class DirectPathTests : IAsyncLifetime
 {
     private const int Size = 3_000_000;

@@ -4,6 +4,7 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Channels keep the contract over the embedded broker.</summary>
 [Collection(nameof(BrokerContract))]
+[Trait("group", "broker")]
 public sealed class EmbeddedBrokerChannelTests : BrokerContract
 {
     [Fact]

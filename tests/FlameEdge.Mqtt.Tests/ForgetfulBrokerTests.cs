@@ -11,6 +11,7 @@ namespace FlameEdge.Mqtt.Tests;
 /// <summary>
 /// A broker that does not tell a subscriber of what was retained in the instant it subscribed: once, it keeps each such message back.
 /// </summary>
+[Trait("group", "broker")]
 public sealed class ForgetfulBrokerTests : IAsyncLifetime
 {
     private readonly HashSet<(string Client, string Topic)> _keptBack = [];

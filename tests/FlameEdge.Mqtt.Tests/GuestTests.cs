@@ -4,6 +4,7 @@ using MQTTnet.Formatter;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Clients that leave their name to the embedded broker, as <c>mosquitto_sub</c> does.</summary>
+[Trait("group", "broker")]
 public sealed class GuestTests
 {
     [Theory]

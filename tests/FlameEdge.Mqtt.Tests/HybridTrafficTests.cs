@@ -13,6 +13,7 @@ using MQTTnet.Formatter;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>What goes over the broker where groups sum among themselves on a channel of their own.</summary>
+[Trait("group", "broker")]
 public class HybridTrafficTests
 {
     private const int Trainers = 6;

@@ -7,6 +7,7 @@ using MQTTnet.Protocol;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>The embedded broker delivers the same with its index of subscriptions as the server library does without it.</summary>
+[Trait("group", "broker")]
 public sealed class IndexedRoutesTests
 {
     private const string Last = "last";

@@ -12,6 +12,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Among many Canoe sites, help needs no more than that the two sites watch each other.</summary>
+[Trait("group", "broker")]
 public sealed class ManySitesTests
 {
     private const int Sites = ManySites.Few + 1;

@@ -13,6 +13,7 @@ using MQTTnet.Formatter;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>What somebody who reads all of the broker's traffic learns of a client's update.</summary>
+[Trait("group", "broker")]
 public class MaskedTrafficTests
 {
     private const int Clients = 4;

@@ -6,6 +6,7 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Channels keep the contract over a real mosquitto.</summary>
 [Collection(nameof(BrokerContract))]
+[Trait("group", "broker")]
 public sealed class MosquittoChannelTests : BrokerContract
 {
     [Fact]

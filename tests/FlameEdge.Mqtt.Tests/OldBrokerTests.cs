@@ -5,6 +5,7 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>The channel contract over MQTT 3.1.1: the same meaning with less help from the broker.</summary>
 [Collection(nameof(BrokerContract))]
+[Trait("group", "broker")]
 public sealed class MosquittoOldVersionTests : ChannelContract
 {
     protected override async ValueTask<IChannelBench> SetUpAsync() =>

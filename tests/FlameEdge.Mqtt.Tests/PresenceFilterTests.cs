@@ -9,6 +9,7 @@ using MQTTnet.Server;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>What the aggregator of a large group subscribes to. With a test clock it makes no recheck by itself.</summary>
+[Trait("group", "broker")]
 public sealed class PresenceFilterTests : IAsyncLifetime
 {
     private const string AnySign = "flameedge/fleet/+/alive";

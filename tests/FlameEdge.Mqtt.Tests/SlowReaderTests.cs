@@ -7,6 +7,7 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Mqtt.Tests;
 
+[Trait("group", "broker")]
 public sealed class SlowReaderTests
 {
     private const int Sent = 1100;

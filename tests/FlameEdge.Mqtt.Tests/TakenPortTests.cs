@@ -4,6 +4,7 @@ using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Mqtt.Tests;
 
+[Trait("group", "broker")]
 public class TakenPortTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Jobs that were started by hand at one broker: their workers, and so their agents, have the same names.</summary>
+[Trait("group", "broker")]
 public sealed class TwoRunsTests
 {
     private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(2);

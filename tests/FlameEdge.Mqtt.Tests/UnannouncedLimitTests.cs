@@ -8,6 +8,7 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>A broker that accepts less than it announces, with the limits of AWS IoT Core.</summary>
 [Collection(nameof(BrokerContract))]
+[Trait("group", "broker")]
 public sealed class UnannouncedLimitTests
 {
     private const int PayloadLimit = 131_072;

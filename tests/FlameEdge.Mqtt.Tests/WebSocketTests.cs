@@ -5,6 +5,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>A broker that is reached by WebSockets, which firewalls let through where they let nothing else.</summary>
+[Trait("group", "broker")]
 public sealed class WebSocketTests : IDisposable
 {
     private readonly TestIdentities _identities = new();

@@ -136,6 +136,7 @@ public class HostileModelTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void An_opened_long_chain_is_no_reason_to_refuse() => ModelBytes.WithFile(Chain(1500), path => Open(path).Dispose());
 
     private static ModelProto Chain(int length) =>

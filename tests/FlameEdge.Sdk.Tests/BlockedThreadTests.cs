@@ -5,6 +5,7 @@ namespace FlameEdge.Sdk.Tests;
 /// <summary>
 /// What a program with a user interface does that blocks its only thread: that thread then runs nothing that is posted to it.
 /// </summary>
+[Trait("group", "broker")]
 public class BlockedThreadTests
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);

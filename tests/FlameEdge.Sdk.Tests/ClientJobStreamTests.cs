@@ -7,6 +7,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Sdk.Tests;
 
 /// <summary>What a program can follow of all jobs, and of one.</summary>
+[Trait("group", "broker")]
 public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFleet>
 {
     private const string Rows =

@@ -5,6 +5,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Sdk.Tests;
 
 /// <summary>Jobs of a running fleet, as a program sees them.</summary>
+[Trait("group", "broker")]
 public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
 {
     [Fact]

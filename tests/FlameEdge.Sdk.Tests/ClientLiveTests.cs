@@ -11,6 +11,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Sdk.Tests;
 
 /// <summary>Live devices, as a program sees them.</summary>
+[Trait("group", "broker")]
 public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
 {
     private const string Sensors =

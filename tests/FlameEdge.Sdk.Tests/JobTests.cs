@@ -13,6 +13,7 @@ public sealed class JobTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("group", "broker")]
     public async Task A_run_without_a_broker_learns_the_same_model_as_one_over_a_broker()
     {
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = 0 });

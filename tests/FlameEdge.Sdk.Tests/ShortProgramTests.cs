@@ -9,6 +9,7 @@ namespace FlameEdge.Sdk.Tests;
 public class ShortProgramTests
 {
     [Fact]
+    [Trait("group", "all")]
     public async Task Seven_lines_learn_from_files_and_predict()
     {
         var job = FlameEdgeJob.FromCsv(Presses.Files, label: "state", new ModelSpec { Kind = "trees" });

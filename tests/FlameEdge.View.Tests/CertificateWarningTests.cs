@@ -7,6 +7,7 @@ using Microsoft.Extensions.Configuration;
 namespace FlameEdge.View.Tests;
 
 /// <summary>The page of a secured fleet names the certificates that end soon.</summary>
+[Trait("group", "broker")]
 public sealed class CertificateWarningTests
 {
     [Fact]

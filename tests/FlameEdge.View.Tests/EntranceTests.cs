@@ -11,6 +11,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace FlameEdge.View.Tests;
 
 /// <summary>The page with a password and TLS, as other machines need it.</summary>
+[Trait("group", "broker")]
 public sealed class EntranceTests : IDisposable
 {
     private const string Password = "pump-in-the-yard";

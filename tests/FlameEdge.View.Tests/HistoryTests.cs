@@ -8,6 +8,7 @@ using static FlameEdge.View.Tests.OpenPage;
 namespace FlameEdge.View.Tests;
 
 /// <summary>What the page gets of a device's last hours.</summary>
+[Trait("group", "broker")]
 public class HistoryTests
 {
     private const string Press1 = "line-1/presses/press-1";

@@ -9,6 +9,7 @@ using static FlameEdge.View.Tests.OpenPage;
 namespace FlameEdge.View.Tests;
 
 /// <summary>What the server sends of jobs, and what it takes.</summary>
+[Trait("group", "broker")]
 public class JobTests
 {
     [Fact]

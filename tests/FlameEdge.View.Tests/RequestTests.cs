@@ -10,6 +10,7 @@ using static FlameEdge.View.Tests.OpenPage;
 namespace FlameEdge.View.Tests;
 
 /// <summary>Who can use the page, and what a click on it does.</summary>
+[Trait("group", "broker")]
 public class RequestTests
 {
     private const string Press1 = "line-1/presses/press-1";

@@ -9,6 +9,7 @@ using static FlameEdge.View.Tests.OpenPage;
 namespace FlameEdge.View.Tests;
 
 /// <summary>What the server sends to a page.</summary>
+[Trait("group", "broker")]
 public class StreamTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Cli.Tests.BadInput;
 
 /// <summary>Brokers that are not there, or not brokers: each is waited for as long as a start may take.</summary>
+[Trait("group", "broker")]
 public class BadBrokerTests
 {
     // Side by side: each takes as long as a start waits for a broker.

@@ -93,6 +93,7 @@ public class BadStateTests
     [InlineData("memory", 4000, 1536)] // Small updates: the documents and blobs of some round find no room.
     // Updates of 4 MB, put together in files of the same disk: the model and the trainers' own copies fit, the aggregator's do not.
     [InlineData("mqtt", 40000, 22528)]
+    [Trait("group", "broker")]
     public async Task A_disk_that_fills_up_in_the_middle_stops_the_run_which_goes_on_when_there_is_room(
         string backend,
         int width,

@@ -6,6 +6,7 @@ public sealed class LargeModelTests : Tool
     [Theory]
     [InlineData("1000000", "1000005000002 parameters", "16000080 MB")]
     [InlineData("60000", "3600300002 parameters", "57604 MB")]
+    [Trait("group", "broker")]
     public async Task Validate_and_run_refuse_it_with_its_figures(string width, string parameters, string memory)
     {
         var job = Job("rows.csv", width);

@@ -1,6 +1,7 @@
 namespace FlameEdge.Cli.Tests.BadInput;
 
 /// <summary>A long text takes the place of each <c>@</c>.</summary>
+[Trait("group", "broker")]
 public sealed class LongQuoteTests : Tool
 {
     private const string Rows = "heat,state\n1,cold\n90,hot\n";

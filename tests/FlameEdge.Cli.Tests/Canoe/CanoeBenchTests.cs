@@ -43,6 +43,7 @@ public sealed class CanoeBenchTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Stored_streams_give_what_the_fresh_ones_gave()
     {
         var fresh = await BenchAsync("W3", "--seeds", "1", "--first-seed", "7", "--methods", "canoe");

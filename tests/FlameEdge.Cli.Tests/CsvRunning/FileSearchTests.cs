@@ -45,6 +45,7 @@ public sealed class FileSearchTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "broker")]
     public async Task A_job_file_may_have_the_extension_of_a_data_file()
     {
         await _files.LearnAsync(_files.Press("a.csv"), "--label", "state");

@@ -14,6 +14,7 @@ public sealed class LabelChoiceTests : IDisposable
     [InlineData("90 bar|130 bar", "130 bar|90 bar")]
     [InlineData("yes|no", "no|yes")]
     [InlineData("ok||worn", "ok|worn")]
+    [Trait("group", "all")]
     public async Task Texts_and_a_few_whole_numbers_are_classes(string cells, string classes)
     {
         var run = await _files.LearnAsync(Labelled("a.csv", cells), "--label", "y");

@@ -4,6 +4,7 @@ using FlameEdge.Cli.Operating;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary><c>fleet config</c> changes single items of lists, and names the items that a list removes.</summary>
+[Trait("group", "broker")]
 public sealed class ConfigItemTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 {
     private const string Posted = """{"monitors":[{"dataset":"a","model":"m"},{"dataset":"b"}]}""";

@@ -4,6 +4,7 @@ using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary>Devices that get no work, as operators see them.</summary>
+[Trait("group", "broker")]
 public class DrainedDeviceTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 {
     [Fact]

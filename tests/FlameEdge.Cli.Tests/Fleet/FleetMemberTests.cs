@@ -5,6 +5,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary>Sensors, people and filters in the folder of a fleet.</summary>
+[Trait("group", "all")]
 public sealed class FleetMemberTests : IDisposable
 {
     private static readonly string[] s_whole =

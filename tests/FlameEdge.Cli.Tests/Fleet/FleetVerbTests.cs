@@ -12,6 +12,7 @@ using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary>The verbs over a running fleet, as people and scripts use them.</summary>
+[Trait("group", "broker")]
 public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 {
     [Fact]

@@ -4,6 +4,7 @@ using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary>What <c>job show</c> prints of the worth of a model that a fleet has learned.</summary>
+[Trait("group", "broker")]
 public sealed class FleetWorthTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 {
     [Fact]

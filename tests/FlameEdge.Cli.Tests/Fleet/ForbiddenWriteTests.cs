@@ -6,6 +6,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary><c>doctor</c> finds out whether rights are in force.</summary>
+[Trait("group", "broker")]
 public sealed class ForbiddenWriteTests : IDisposable
 {
     private static readonly AccessList s_rights = AccessRules.For(new AccessRequest { Agents = [], Operators = [new("desk")] });

@@ -8,6 +8,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary>An agent that drops devices is <c>alert</c> until it has places for them.</summary>
+[Trait("group", "broker")]
 public sealed class FullDatasetTests
 {
     private static readonly AgentId s_edge = new("edge-1");

@@ -5,6 +5,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary>The owner of a device decides whether its history leaves it.</summary>
+[Trait("group", "broker")]
 public sealed class HistoryPolicyTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 {
     [Fact]

@@ -9,6 +9,7 @@ using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary>What a job has learned, at work on live data of devices.</summary>
+[Trait("group", "broker")]
 public sealed class LearnedModelTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 {
     private const string Sensors =

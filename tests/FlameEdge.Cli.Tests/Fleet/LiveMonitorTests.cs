@@ -9,6 +9,7 @@ using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 namespace FlameEdge.Cli.Tests.Fleet;
 
 /// <summary>Monitors of a running agent, set up and used as people do: by messages.</summary>
+[Trait("group", "broker")]
 public sealed class LiveMonitorTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 {
     private const string Sensors =

@@ -7,6 +7,7 @@ namespace FlameEdge.Cli.Tests.Fleet;
 /// Who may say what, at each broker: <c>press-1</c> is an agent, <c>boss</c> the running controller, <c>boss-2</c> a listed one,
 /// <c>desk</c> an operator. Judged by what an observer receives.
 /// </summary>
+[Trait("group", "broker")]
 public class SenderMatrixTests
 {
     private const string Hardware =

@@ -7,6 +7,7 @@ namespace FlameEdge.Cli.Tests.Fleet;
 /// A fleet whose policy requires signatures, at a broker that was taken over: it changes, moves, repeats and strips messages.
 /// </summary>
 [Collection(VirtualClock.Alone)]
+[Trait("group", "broker")]
 public partial class SignedFleetTests
 {
     [Fact]

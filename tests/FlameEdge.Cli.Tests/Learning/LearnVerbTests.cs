@@ -14,6 +14,7 @@ public sealed class LearnVerbTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Trait("group", "broker")]
     public async Task An_unknown_dataset_and_a_single_gateway_are_refused_before_a_file_is_written()
     {
         await using var plant = new Plant();
@@ -36,6 +37,7 @@ public sealed class LearnVerbTests
     }
 
     [Fact]
+    [Trait("group", "broker")]
     public async Task A_changed_file_is_submitted_as_it_is_and_a_running_job_is_only_shown()
     {
         await using var plant = new Plant();

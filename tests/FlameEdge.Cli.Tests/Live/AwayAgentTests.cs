@@ -9,6 +9,7 @@ using static FlameEdge.Cli.Tests.Live.Devices;
 namespace FlameEdge.Cli.Tests.Live;
 
 /// <summary>What people see of an agent that restarts, refuses a request, or loses its database, at real brokers.</summary>
+[Trait("group", "broker")]
 public sealed class AwayAgentTests : IDisposable
 {
     private const string Configuration = """

@@ -9,6 +9,7 @@ using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 namespace FlameEdge.Cli.Tests.Live;
 
 /// <summary><c>live</c> with a running agent whose sensors send.</summary>
+[Trait("group", "broker")]
 public sealed class LiveVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 {
     private const string Sensors =

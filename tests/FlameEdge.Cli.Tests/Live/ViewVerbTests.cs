@@ -5,6 +5,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Live;
 
 /// <summary><c>view</c> as people start and end it.</summary>
+[Trait("group", "broker")]
 public class ViewVerbTests
 {
     private static readonly string s_program = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");

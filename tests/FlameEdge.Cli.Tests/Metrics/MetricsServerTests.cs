@@ -8,6 +8,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Cli.Tests.Metrics;
 
 /// <summary>What programs on this machine read of a controller. The figures come from a meter of the same name as the real one.</summary>
+[Trait("group", "broker")]
 public sealed class MetricsServerTests
 {
     private const string Promtool = "/usr/bin/promtool";

@@ -3,6 +3,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Output;
 
 /// <summary><c>compare</c> puts the scores of finished runs side by side.</summary>
+[Trait("group", "broker")]
 public sealed class CompareTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

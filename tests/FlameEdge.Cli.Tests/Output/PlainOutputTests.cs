@@ -2,6 +2,7 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Cli.Tests.Output;
 
+[Trait("group", "broker")]
 public sealed class PlainOutputTests : Tool
 {
     private const string Odd = "\e]0;x\a\u009b2J\u202e";

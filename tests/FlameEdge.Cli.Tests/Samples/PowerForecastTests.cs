@@ -5,6 +5,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Samples;
 
 /// <summary>The sample that learns a number ahead in time: its two commands, and what its README shows of them.</summary>
+[Trait("group", "broker")]
 public class PowerForecastTests : Tool
 {
     [Fact]

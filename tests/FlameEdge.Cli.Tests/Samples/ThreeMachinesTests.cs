@@ -4,6 +4,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Samples;
 
 /// <summary>The first sample that a newcomer runs: its job file learns a model that predicts new rows.</summary>
+[Trait("group", "broker")]
 public class ThreeMachinesTests : Tool
 {
     [Fact]

@@ -10,6 +10,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Searching;
 
 /// <summary>The search and <c>watch --list</c> at a broker.</summary>
+[Trait("group", "broker")]
 public sealed class SensorSearchTests : Tool
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -6,6 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Cli.Tests.Watching;
 
+[Trait("group", "broker")]
 public sealed class ControllerVoteTests
 {
     [Fact]

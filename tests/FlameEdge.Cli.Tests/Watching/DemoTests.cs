@@ -7,6 +7,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.Watching;
 
 /// <summary><c>watch --demo</c>, with all the time that a busy machine needs.</summary>
+[Trait("group", "broker")]
 public sealed class DemoTests : IDisposable
 {
     private readonly TestOutput _output = new();

@@ -8,6 +8,7 @@ namespace FlameEdge.Tests.Data;
 
 /// <summary>Counts, sizes and statistics of the real data sets against what their folder says of them.</summary>
 [Trait("Category", "Golden")]
+[Trait("group", "all")]
 public class ReferenceDataTests
 {
     [Fact]

@@ -10,6 +10,7 @@ namespace FlameEdge.Tests.Live;
 /// One device's week is played twice: undisturbed, and with restarts, kills, reconnects, repeated and late messages.
 /// The alarms are the same, later by no more than the time in which the agent did not listen.
 /// </summary>
+[Trait("group", "all")]
 public sealed class DisturbedWeekTests
 {
     private const ulong Seeds = 3;

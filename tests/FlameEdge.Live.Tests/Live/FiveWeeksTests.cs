@@ -8,6 +8,7 @@ namespace FlameEdge.Tests.Live;
 /// Five weeks of a plant on a clock of the test's own: shifts, nights, weekends, a sensor that is replaced, a planned stop, and one machine
 /// that wears out.
 /// </summary>
+[Trait("group", "all")]
 public sealed class FiveWeeksTests
 {
     private const int Weeks = 5;

@@ -9,6 +9,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>A session at a real broker whose answers are lost, refused or late.</summary>
+[Trait("group", "broker")]
 public sealed class BadLineTests : IAsyncLifetime
 {
     private static readonly AgentId s_self = new("press-1");

@@ -11,6 +11,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>Three lines to one mosquitto play the nodes of a cluster.</summary>
+[Trait("group", "broker")]
 public sealed class ClusterModeTests : IAsyncLifetime
 {
     private const int Connections = 2;

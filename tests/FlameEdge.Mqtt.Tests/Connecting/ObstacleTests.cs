@@ -7,6 +7,7 @@ using FlameEdge.Testing.Lines;
 namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>A broker refuses the subscriptions of an agent or its second connection, as a cluster with a lost node does.</summary>
+[Trait("group", "broker")]
 public sealed class ObstacleTests : IAsyncLifetime
 {
     private const byte NoReason = 0x80;

@@ -6,6 +6,7 @@ using MQTTnet.Formatter;
 namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>What stays of a client's session at a broker of MQTT 3.1.1, which may keep it for good.</summary>
+[Trait("group", "broker")]
 public sealed class SessionLeftoverTests
 {
     private const string Id = "press-1";

@@ -7,6 +7,7 @@ using FlameEdge.Testing.Lines;
 namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>Models over a line that needs long for them.</summary>
+[Trait("group", "broker")]
 public sealed class SlowLineTests
 {
     // A chunk of usual size takes 11 s; the broker waits 3 s for a sign of life.

@@ -7,6 +7,7 @@ using MQTTnet;
 namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>What the message suggests when a proxy answers in the broker's place.</summary>
+[Trait("group", "broker")]
 public sealed class WebRefusalTests
 {
     [Theory]

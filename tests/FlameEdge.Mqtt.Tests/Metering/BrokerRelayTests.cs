@@ -7,6 +7,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Mqtt.Tests.Metering;
 
 /// <summary>Bytes written by hand, in pieces of any size, against what the relay says of them.</summary>
+[Trait("group", "broker")]
 public class BrokerRelayTests
 {
     private static readonly TimeSpan s_bound = Eventually.Limit;

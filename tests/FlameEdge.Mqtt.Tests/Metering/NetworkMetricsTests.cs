@@ -4,6 +4,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Mqtt.Tests.Metering;
 
 /// <summary>What connections leave for monitoring.</summary>
+[Trait("group", "broker")]
 public sealed class NetworkMetricsTests
 {
     [Fact]

@@ -11,6 +11,7 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Mqtt.Tests.Renewal;
 
 /// <summary>Renewals through mosquitto. The certificates of the agents and of the controller have 5 of 30 days left.</summary>
+[Trait("group", "broker")]
 public sealed class BrokerRenewalTests : IAsyncLifetime
 {
     // The lines of the released rights that matter here: press-1 may run any job, press-2 only one.

@@ -31,6 +31,7 @@ public sealed class RenewalAuthorityTests : IDisposable
     [Theory]
     [InlineData(2)]
     [InlineData(30 * 24 * 60)]
+    [Trait("group", "all")]
     public void Twenty_renewals_keep_the_length_of_life_and_leave_few_files(int minutes)
     {
         var length = TimeSpan.FromMinutes(minutes);
@@ -148,6 +149,7 @@ public sealed class RenewalAuthorityTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void No_changed_byte_of_a_request_gets_another_key_certified_or_throws()
     {
         var request = _member.Ask();

@@ -10,6 +10,7 @@ using MQTTnet.Formatter;
 namespace FlameEdge.Mqtt.Tests.Security;
 
 /// <summary>The generated access list at a real mosquitto with mutual TLS.</summary>
+[Trait("group", "broker")]
 public sealed class MosquittoAccessTests : AccessContract
 {
     private Mosquitto? _broker;
@@ -33,6 +34,7 @@ public sealed class MosquittoAccessTests : AccessContract
 }
 
 /// <summary>The same rights given to a running mosquitto by its dynamic security plugin.</summary>
+[Trait("group", "broker")]
 public sealed class DynamicSecurityTests : AccessContract
 {
     // What mosquitto_ctrl dynsec init leaves behind: an administrator, and nobody else may do anything. The observer is no user of ours.
@@ -149,6 +151,7 @@ public sealed class DynamicSecurityTests : AccessContract
 }
 
 /// <summary>The very same rights at the embedded broker.</summary>
+[Trait("group", "broker")]
 public sealed class EmbeddedAccessTests : AccessContract
 {
     private EmbeddedBroker? _broker;
@@ -203,6 +206,7 @@ public sealed class EmbeddedAccessTests : AccessContract
 }
 
 /// <summary>The same rights at the embedded broker for users with passwords, in the place of certificates.</summary>
+[Trait("group", "broker")]
 public sealed class EmbeddedPasswordTests : AccessContract
 {
     private EmbeddedBroker? _broker;

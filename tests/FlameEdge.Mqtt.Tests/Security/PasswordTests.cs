@@ -9,6 +9,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Mqtt.Tests.Security;
 
 /// <summary>User and password, for small set-ups, against a real broker.</summary>
+[Trait("group", "broker")]
 public sealed class PasswordTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

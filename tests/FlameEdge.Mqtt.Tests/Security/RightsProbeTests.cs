@@ -5,6 +5,7 @@ using FlameEdge.Testing.Lines;
 
 namespace FlameEdge.Mqtt.Tests.Security;
 
+[Trait("group", "broker")]
 public sealed class RightsProbeTests
 {
     // No other timer has this length, and no real clock reaches it within a test.

@@ -9,6 +9,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Mqtt.Tests.Security;
 
 /// <summary>Who connects to whom over TLS, against a real broker that asks for certificates.</summary>
+[Trait("group", "broker")]
 public sealed class TlsTests : IAsyncLifetime
 {
     private readonly TestIdentities _identities = new();

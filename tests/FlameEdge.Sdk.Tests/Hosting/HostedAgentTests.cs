@@ -9,6 +9,7 @@ using Microsoft.Extensions.Options;
 namespace FlameEdge.Sdk.Tests.Hosting;
 
 /// <summary>Agents and a broker that live in the host of another program.</summary>
+[Trait("group", "broker")]
 public class HostedAgentTests
 {
     [Fact]

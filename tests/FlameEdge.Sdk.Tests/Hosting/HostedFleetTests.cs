@@ -5,6 +5,7 @@ using FlameEdge.Testing.Channels;
 namespace FlameEdge.Sdk.Tests.Hosting;
 
 /// <summary>A whole fleet in one program: samples/press-host without its rule.</summary>
+[Trait("group", "broker")]
 public class HostedFleetTests
 {
     [Fact]

@@ -9,6 +9,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Data;
 
+[Trait("group", "all")]
 public sealed class ReadingBudgetTests : TemporaryFiles
 {
     // A quarter is the agent's own, so data may take 6 MB.

@@ -6,6 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Federated;
 
+[Collection(VirtualClock.Alone)]
 public sealed class ScoredRoundsTests
 {
     private static readonly TrainingSpec s_training = new()
@@ -51,7 +52,8 @@ public sealed class ScoredRoundsTests
         var state = new MemoryStateStore();
         var first = await new InMemoryJob(plan) { State = state }.RunAsync();
 
-        var again = await new InMemoryJob(plan) { State = state }.RunAsync();
+        // The aggregator may end before a trainer has started, which then waits out its patience.
+        var again = await new InMemoryJob(plan) { State = state }.RunAsync(new VirtualClock());
 
         Assert.Equal(first.End!.Rounds[^1].Matrix, again.End!.Rounds[^1].Matrix);
         Assert.NotNull(again.End.Rounds[^1].Matrix);

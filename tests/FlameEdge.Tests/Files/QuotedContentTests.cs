@@ -11,6 +11,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Files;
 
 /// <summary>What other machines read of a file that is no good: the same text, whatever secret stands in the file.</summary>
+[Trait("group", "all")]
 public class QuotedContentTests : TemporaryFiles
 {
     // Two words of one length that share no letter with the names below: files with one or the other have the same faults.

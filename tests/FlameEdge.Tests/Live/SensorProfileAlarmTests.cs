@@ -22,6 +22,7 @@ public sealed class SensorProfileAlarmTests
 
     [Theory]
     [MemberData(nameof(Sensors))]
+    [Trait("group", "all")]
     public async Task A_fault_on_the_third_day_raises_the_first_alarm_and_it_lasts(string name)
     {
         var profile = SensorProfile.Read(FileOf(name, "profile.json"));

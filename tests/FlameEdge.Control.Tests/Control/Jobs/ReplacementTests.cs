@@ -319,6 +319,7 @@ public class ReplacementTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void Whatever_happens_no_worker_is_wanted_on_two_agents_and_none_moves_within_the_lease()
     {
         var step = Gen.Select(Gen.Int[0, 4], Gen.Int[0, 3], Gen.Double[0.5, 9]);

@@ -6,6 +6,7 @@ using static FlameEdge.Tests.Live.Checks.PlayedGear;
 namespace FlameEdge.Tests.Live.Checks;
 
 /// <summary>What the daily checks have learned outlasts stops, kills and other fields.</summary>
+[Trait("group", "all")]
 public sealed class CheckRestartTests
 {
     private readonly PlayedGear _gear = new();

@@ -3,6 +3,7 @@ using static FlameEdge.Tests.Live.Checks.PlayedGear;
 namespace FlameEdge.Tests.Live.Checks;
 
 /// <summary>Oil that is 4 degrees too warm stays within its range of 30 degrees. Only the other values show it.</summary>
+[Trait("group", "all")]
 public sealed class RelationAlarmTests
 {
     private readonly PlayedGear _gear = new();

@@ -6,6 +6,7 @@ using FlameEdge.Tests.Live.Devices;
 namespace FlameEdge.Tests.Live.Checks;
 
 /// <summary>One value every half hour, so that a single window is enough for an alarm.</summary>
+[Trait("group", "all")]
 public sealed class SlowSensorTests
 {
     private static readonly TimeSpan s_hour = TimeSpan.FromHours(1);

@@ -3,6 +3,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Tests.Live.Notifying;
 
 /// <summary>The way of messages to a server: order, retries, limits and restarts.</summary>
+[Trait("group", "broker")]
 public sealed class NotifierTests : IAsyncDisposable
 {
     private readonly WebhookServer _server = new();

@@ -7,6 +7,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Tests.Live.Notifying;
 
 /// <summary>What arrives at a server, compared with what the documentation of each service demands.</summary>
+[Trait("group", "broker")]
 public sealed class WebhookFormatTests
 {
     private const string Markup = "<!channel> <https://a.example|b> *c* & [d](https://e.example) {{DATE(2026-01-01T00:00:00Z)}} \"ü\\";

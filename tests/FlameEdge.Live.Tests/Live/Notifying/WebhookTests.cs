@@ -6,6 +6,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Tests.Live.Notifying;
 
 /// <summary>One attempt: what each response means, and that no result reveals the address.</summary>
+[Trait("group", "broker")]
 public sealed class WebhookTests : IAsyncDisposable
 {
     private readonly TemporaryFolder _folder = new();

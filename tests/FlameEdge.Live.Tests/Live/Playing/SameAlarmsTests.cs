@@ -9,6 +9,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Tests.Live.Playing;
 
 /// <summary>A replay skips most of an agent's turns, and must still raise the same alarms.</summary>
+[Trait("group", "all")]
 public sealed class SameAlarmsTests
 {
     private const int Hours = 80;

@@ -8,6 +8,7 @@ using static FlameEdge.Tests.Collaborative.Relative.Compressor;
 namespace FlameEdge.Tests.Collaborative.Relative;
 
 /// <summary>How soon a young site's monitor names a fault, with a neighbour's help and without. All settings are defaults.</summary>
+[Trait("group", "all")]
 public sealed class AlarmDelayTests
 {
     private const int Seeds = 10;

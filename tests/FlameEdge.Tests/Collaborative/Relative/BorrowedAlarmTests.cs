@@ -60,6 +60,7 @@ public sealed class BorrowedAlarmTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Another_mode_raises_no_alarm_in_three_weeks_and_the_fault_is_found_in_both()
     {
         _site.Borrow(TestSite.Knowing(0, 30));

@@ -8,6 +8,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Tests.Collaborative.Roles;
 
 [Trait("Category", "Golden")]
+[Trait("group", "all")]
 public class LockstepTests
 {
     [Theory]

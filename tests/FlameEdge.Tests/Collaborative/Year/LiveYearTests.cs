@@ -5,6 +5,7 @@ namespace FlameEdge.Tests.Collaborative.Year;
 
 /// <summary>Live sites for a long time: they restart, come and go, their sensors are replaced, and people answer late.</summary>
 [Collection(VirtualClock.Alone)]
+[Trait("group", "all")]
 public class LiveYearTests(ITestOutputHelper output)
 {
     private const double MostGrowth = 1.05;

@@ -63,6 +63,7 @@ public class OddNoticeTests
 
     [Theory]
     [MemberData(nameof(OfFleet))]
+    [Trait("group", "all")]
     public void A_controller_goes_on_after_any_notice_of_an_agent(BulletinKind kind, string sound) => AssertGoesOn(sound, (fleet, odd) =>
         {
             fleet.Post("a", kind, odd);
@@ -71,6 +72,7 @@ public class OddNoticeTests
 
     [Theory]
     [MemberData(nameof(OfJob))]
+    [Trait("group", "all")]
     public void A_controller_goes_on_after_any_notice_on_a_job(BulletinKind kind, string sound) =>
         AssertGoesOn(sound, (fleet, odd) => fleet.PostOfJob("demo", "a", kind, Encoding.UTF8.GetString(odd)));
 

@@ -6,6 +6,7 @@ namespace FlameEdge.Tests.Control.Month;
 
 /// <summary>Ten equal devices that come and go, with real agents and a real controller. A round takes an hour.</summary>
 [Collection(VirtualClock.Alone)]
+[Trait("group", "all")]
 public class MonthTests
 {
     private const int Days = 30;

@@ -5,6 +5,7 @@ using FlameEdge.Tests.Control.Jobs;
 namespace FlameEdge.Tests.Control.Slices;
 
 /// <summary>A controller and real agents run a job with whole documents, and again with slices.</summary>
+[Trait("group", "all")]
 public sealed class SlicedRunTests
 {
     private const int Devices = 6;

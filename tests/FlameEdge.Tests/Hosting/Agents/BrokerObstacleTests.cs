@@ -35,6 +35,7 @@ public sealed class BrokerObstacleTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void A_worker_whose_subscription_is_refused_for_now_tries_again_after_growing_pauses()
     {
         int[] pauses = [1, 2, 4, 8, 16, 32, 64, 128, 256, 300, 300];

@@ -68,6 +68,7 @@ public class JobModelTests
     [InlineData(5, "healthy", "does not know the class 'bearing'")]
     [InlineData(float.NaN, "healthy bearing", "has no answer")]
     [InlineData(5, "", "takes other values")]
+    [Trait("group", "all")]
     public async Task A_spoiled_model_never_takes_over(float limit, string classes, string why)
     {
         var spoiled = LimitModel.File(limit, classes.Split(' ', StringSplitOptions.RemoveEmptyEntries));

@@ -73,6 +73,7 @@ public sealed class SurveyLimitTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void Any_messages_give_settings_that_the_agent_accepts_and_nothing_is_proposed_twice()
     {
         var level = Gen.OneOf<string>("a", "cnc-1", "cnc-2", "temp", "state", "7", "", "Küche 1", "x.y", "fleet");

@@ -10,6 +10,7 @@ namespace FlameEdge.Tests.Federated.Aggregation.Corrections;
 
 /// <summary>Whole curves on real data: every algorithm, both sides, 20 rounds.</summary>
 [Trait("Category", "Golden")]
+[Trait("group", "all")]
 public class RealDataGoldenTests
 {
     public static TheoryData<string, int> Runs => Cases("real-data", "runs");

@@ -1,0 +1,2 @@
+// These tests need the packages, and most of them start the compiler.
+[assembly: Trait("group", "all")]
