@@ -32,8 +32,8 @@ public class TestFleet : IAsyncLifetime
         Directory.CreateDirectory(PathOf("data"));
         _broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = FreePort.Find() });
 
-        // With another prefix the fleet does not see it.
-        _observer = await MqttSession.ConnectAsync(new MqttOptions { Broker = _broker.Uri, Prefix = "outside" }, new("observer"));
+        // With another prefix the fleet does not see it. A client of the same name would keep it from the broker for a minute.
+        _observer = await MqttSession.ConnectAsync(new MqttOptions { Broker = _broker.Uri, Prefix = "outside" }, new("fixture-observer"));
         string[] controller = ["controller", "--broker", Url, "--state", PathOf("controller")];
         _running = Task.WhenAll(ObserveAsync(), FlameEdgeHost.RunAsync(controller, null, null, _output, _output, _stopping.Token));
         _agent = await StartAsync("edge-1", PathOf("agent"), []);

@@ -182,7 +182,7 @@ public class HybridJobTests
         await using var second = await backend.OpenAsync(EndOf(plan, 1), cancellationToken);
         await first.JoinAsync(new(80), cancellationToken);
         await second.JoinAsync(new(80), cancellationToken);
-        var job = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[0].Id] }.RunAsync(cancellationToken);
+        var job = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[0].Id] }.RunAsync(_clock);
 
         Assert.Contains("\"counted\"", await AnswerAsync(first, [(0, 40), (2, 40)], lostReports: 1), StringComparison.Ordinal);
         Assert.Contains(

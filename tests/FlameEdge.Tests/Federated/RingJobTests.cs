@@ -186,7 +186,7 @@ public class RingJobTests
         await using var liar = await backend.OpenAsync(EndOf(plan, 2), cancellationToken);
         await liar.JoinAsync(new(40), cancellationToken);
 
-        var job = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[0].Id, plan.Workers[1].Id] }.RunAsync(cancellationToken);
+        var job = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[0].Id, plan.Workers[1].Id] }.RunAsync(_clock);
         await foreach (var item in liar.ReceiveAsync(cancellationToken))
         {
             if (item is MessageArrived { Message.Kind: MessageKind.Ring } arrived && arrived.Worker == plan.Workers[0].Id)
