@@ -23,7 +23,7 @@ public class HybridTrafficTests
     private static readonly RoundSpec s_spec = new()
     {
         Count = Rounds,
-        Deadline = TimeSpan.FromSeconds(30),
+        Deadline = LongRounds.Deadline,
         Patience = TimeSpan.FromSeconds(30),
     };
     private static readonly TrainingSpec s_training = new()

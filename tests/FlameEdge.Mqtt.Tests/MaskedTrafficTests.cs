@@ -62,7 +62,7 @@ public class MaskedTrafficTests
         var rounds = new RoundSpec
         {
             Count = 1,
-            Deadline = TimeSpan.FromSeconds(30),
+            Deadline = LongRounds.Deadline,
             Patience = TimeSpan.FromSeconds(30),
         };
         var plan = TestJobs.Flat(

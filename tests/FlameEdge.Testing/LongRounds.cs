@@ -5,4 +5,7 @@ public static class LongRounds
 {
     /// <summary>The value for <c>--set</c>. A later value for the same key replaces it.</summary>
     public const string Setting = "rounds.deadline=10m";
+
+    /// <summary>The same for a plan that a test makes in code.</summary>
+    public static readonly TimeSpan Deadline = TimeSpan.FromMinutes(10);
 }

@@ -18,7 +18,7 @@ public class CodecRoundsTests
     private static readonly RoundSpec s_rounds = new()
     {
         Count = 6,
-        Deadline = TimeSpan.FromSeconds(30),
+        Deadline = LongRounds.Deadline,
         Patience = TimeSpan.FromSeconds(30),
     };
     private static readonly CodecSpec s_float16 = new() { Values = ValueKind.Float16 };

@@ -25,7 +25,7 @@ public sealed class DivergenceTests : TemporaryFiles
                 Count = 3,
                 MaxFailures = 2,
                 LargestValue = 64,
-                Deadline = TimeSpan.FromSeconds(20),
+                Deadline = LongRounds.Deadline,
                 Patience = TimeSpan.FromSeconds(20),
             },
             new()

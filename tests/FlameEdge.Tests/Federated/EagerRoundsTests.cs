@@ -17,7 +17,7 @@ public class EagerRoundsTests
     {
         Count = 1,
         Eager = true,
-        Deadline = TimeSpan.FromSeconds(20),
+        Deadline = LongRounds.Deadline,
         Patience = TimeSpan.FromSeconds(20),
     };
 

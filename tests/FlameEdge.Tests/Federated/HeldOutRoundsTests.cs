@@ -17,7 +17,7 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
     private static readonly RoundSpec s_rounds = new()
     {
         Count = 4,
-        Deadline = TimeSpan.FromSeconds(20),
+        Deadline = LongRounds.Deadline,
         Patience = TimeSpan.FromSeconds(20),
     };
     private static readonly TrainingSpec s_training = new()

@@ -18,7 +18,7 @@ public class PersonalJobTests
     private static readonly RoundSpec s_rounds = new()
     {
         Count = 4,
-        Deadline = TimeSpan.FromSeconds(20),
+        Deadline = LongRounds.Deadline,
         Patience = TimeSpan.FromSeconds(20),
     };
 

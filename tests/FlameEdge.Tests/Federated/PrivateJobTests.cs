@@ -230,7 +230,7 @@ public class PrivateJobTests
         var rounds = new RoundSpec
         {
             Count = count,
-            Deadline = TimeSpan.FromSeconds(30),
+            Deadline = LongRounds.Deadline,
             Patience = TimeSpan.FromSeconds(30),
         };
         var plan = isTree ? TestJobs.Tree(Clients, 2, rounds, training) : TestJobs.Flat(Clients, rounds, training);

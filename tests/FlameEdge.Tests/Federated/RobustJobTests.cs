@@ -18,7 +18,7 @@ public class RobustJobTests
     {
         Count = 4,
         Quorum = 5,
-        Deadline = TimeSpan.FromSeconds(30),
+        Deadline = LongRounds.Deadline,
         Patience = TimeSpan.FromSeconds(30),
         LargestValue = 1e6,
     };

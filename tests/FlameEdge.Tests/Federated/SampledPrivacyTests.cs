@@ -92,7 +92,7 @@ public class SampledPrivacyTests
             new()
             {
                 Count = count,
-                Deadline = TimeSpan.FromSeconds(30),
+                Deadline = LongRounds.Deadline,
                 Patience = TimeSpan.FromSeconds(30),
             },
             s_training

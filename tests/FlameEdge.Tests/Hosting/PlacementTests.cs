@@ -111,7 +111,7 @@ public sealed class PlacementTests
         new()
         {
             Count = count,
-            Deadline = TimeSpan.FromSeconds(30),
+            Deadline = LongRounds.Deadline,
             Patience = TimeSpan.FromSeconds(30),
         };
 

@@ -19,7 +19,7 @@ public sealed class RoundMetricsTests
     private static readonly RoundSpec s_rounds = new()
     {
         Count = 4,
-        Deadline = TimeSpan.FromSeconds(30),
+        Deadline = LongRounds.Deadline,
         Patience = TimeSpan.FromSeconds(30),
     };
 

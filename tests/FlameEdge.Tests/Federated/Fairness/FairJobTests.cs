@@ -19,7 +19,7 @@ public class FairJobTests
     private static readonly RoundSpec s_rounds = new()
     {
         Count = 12,
-        Deadline = TimeSpan.FromSeconds(20),
+        Deadline = LongRounds.Deadline,
         Patience = TimeSpan.FromSeconds(20),
     };
     private static readonly OptimizerSpec s_fair = new()
