@@ -22,5 +22,7 @@ internal static class MainJob
         var result = JobResult.Read(user["result", "result.json"]);
         Assert.Equal(Rounds, result.Rounds.Count);
         Assert.True(File.Exists(user["result", "predictor.onnx"]));
+        Assert.True(File.Exists(user["result", "accuracy.png"]));
+        Assert.True(File.Exists(user["result", "confusion.png"]));
     }
 }
