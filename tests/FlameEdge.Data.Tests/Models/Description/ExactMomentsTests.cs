@@ -31,9 +31,11 @@ public sealed class ExactMomentsTests
             var moments = Assert.Single(TableMoments.Of(table, Rows(values)));
 
             // Two passes in double lose digits of the deviation where the mean is large beside it; the sums lose none.
-            var lost = Math.Abs(expected.Mean[0]) / expected.Deviation[0] * 1e-15;
+            // For equal values, two passes can leave the rounding error of their mean in the place of 1.
+            var deviation = values.Where(double.IsFinite).Distinct().Count() == 1 ? 1 : expected.Deviation[0];
+            var lost = Math.Abs(expected.Mean[0]) / deviation * 1e-15;
             Assert.Equal(0, (moments.Mean - expected.Mean[0]) / Math.Max(1e-300, Math.Abs(expected.Mean[0])), 1e-12);
-            Assert.Equal(1, moments.Deviation / expected.Deviation[0], 1e-12 + lost);
+            Assert.Equal(1, moments.Deviation / deviation, 1e-12 + lost);
         });
 
     [Fact]
