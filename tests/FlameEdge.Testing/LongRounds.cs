@@ -1,6 +1,6 @@
 namespace FlameEdge.Testing;
 
-/// <summary>The deadline for jobs of tests that are not about deadlines. A busy machine reaches the usual one, which changes the bits.</summary>
+/// <summary>The deadline in tests that are not about deadlines. A busy machine reaches the usual one, which changes the bits.</summary>
 public static class LongRounds
 {
     /// <summary>The value for <c>--set</c>. A later value for the same key replaces it.</summary>

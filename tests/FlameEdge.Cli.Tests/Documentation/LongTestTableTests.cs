@@ -52,6 +52,14 @@ public sealed partial class LongTestTableTests
     }
 
     [Fact]
+    public void Each_row_is_in_the_table_of_last_runs()
+    {
+        var page = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "reports", "README.md"));
+
+        Assert.All(s_filesByRow.Keys, row => Assert.Contains($"`{row}`", page, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void Each_explicit_test_is_selected_by_a_row()
     {
         var scripts = string.Concat(Directory.EnumerateFiles(Path.Combine(s_tests, "long"), "*.sh").Select(File.ReadAllText));
