@@ -14,6 +14,7 @@ public sealed class FullDiskTests
     private static readonly TimeSpan s_prompt = TimeSpan.FromSeconds(20);
 
     [Fact]
+    [Trait("long", "reaction-times")]
     public async Task Nothing_acknowledged_is_lost_and_the_same_store_goes_on_when_there_is_room()
     {
         for (var kilobytes = 160; kilobytes <= 480; kilobytes += 20)
@@ -67,12 +68,12 @@ public sealed class FullDiskTests
                     TestContext.Current.CancellationToken
                 )
                 .AsTask()
-                .WaitAsync(s_prompt);
+                .WaitAsync(Eventually.Limit);
             kept[key] = $"\"{text}\"";
         }
         finally
         {
-            Assert.InRange(Stopwatch.GetElapsedTime(began), TimeSpan.Zero, s_prompt);
+            TimeTaken.AtMost(s_prompt, began);
         }
     }
 

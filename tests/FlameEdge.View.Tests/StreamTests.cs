@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Live;
+using FlameEdge.Testing;
 using FlameEdge.View.Serving;
 using static FlameEdge.View.Tests.OpenPage;
 
@@ -82,6 +83,7 @@ public class StreamTests
     }
 
     [Fact]
+    [Trait("long", "reaction-times")]
     public async Task A_lost_broker_shows_within_10_seconds()
     {
         await using var page = await OpenAsync(Showing("Press 1", "healthy"));
@@ -95,7 +97,7 @@ public class StreamTests
             // It was still there.
         }
 
-        Assert.InRange(TimeProvider.System.GetElapsedTime(before), TimeSpan.Zero, TimeSpan.FromSeconds(10));
+        TimeTaken.AtMost(TimeSpan.FromSeconds(10), before);
     }
 
     [Fact]

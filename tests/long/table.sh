@@ -40,6 +40,7 @@ mode-kills          kills      Kills workers in every topology and algorithm
 number-figures      learning   Errors of learned numbers, now and ahead in time
 packages            table      Builds each package into each template of the SDK, and updates projects of 0.1.0
 publish-profiles    profiles   Publishes, installs and removes every firmware profile
+reaction-times      table      How soon hosts stop, and how soon a full disk, a lost broker and a timeout are reported
 released-state      released   Makes the killed runs of a released version, which ReleasedStateTests resumes
 released-surface    released   Lists the public members of a release, which ReleasedSurfaceTests checks
 released-telemetry  released   Makes the telemetry stores of a released version, which ReleasedTelemetryTests opens
@@ -96,6 +97,16 @@ packages() {
   [ $# = 0 ] || usage
   build tests/FlameEdge.Packages.Tests
   run_explicit Packages.Tests
+}
+
+# ./test long reaction-times
+# ./test all runs the same tests without their limits on the real clock. Needs a quiet machine.
+reaction_times() {
+  local project
+  build FlameEdge.sln
+  for project in Sdk LiteDb View Cli; do
+    FLAMEEDGE_TIMED=1 run_tests "$project.Tests" -trait long=reaction-times || return
+  done
 }
 
 # ./test long throughput

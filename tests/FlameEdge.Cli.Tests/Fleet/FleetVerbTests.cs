@@ -469,15 +469,17 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     }
 
     [Fact]
+    [Trait("long", "reaction-times")]
     public async Task A_controller_that_does_not_answer_is_waited_for_as_long_as_was_said()
     {
-        var start = System.Diagnostics.Stopwatch.StartNew();
+        var start = TimeProvider.System.GetTimestamp();
         (await fleet.AskAsync("job", "stop", "demo", "--controller", "nobody", "--timeout", "0.5")).IsRefusal(
             ExitCode.TimedOut,
             "'nobody' did not answer within 0.5 s",
             "--controller"
         );
-        Assert.InRange(start.Elapsed.TotalSeconds, 0.4, 10);
+        Assert.True(TimeProvider.System.GetElapsedTime(start).TotalSeconds >= 0.4);
+        TimeTaken.AtMost(TimeSpan.FromSeconds(10), start);
     }
 
     [Fact]

@@ -13,6 +13,7 @@ namespace FlameEdge.Sdk.Tests.Hosting;
 public class HostedAgentTests
 {
     [Fact]
+    [Trait("long", "reaction-times")]
     public async Task An_agent_joins_with_its_host_and_leaves_with_it_within_five_seconds()
     {
         var port = FreePort.Find();
@@ -51,7 +52,7 @@ public class HostedAgentTests
         );
         var start = Stopwatch.GetTimestamp();
         await host.Program.StopAsync(TestContext.Current.CancellationToken);
-        Assert.InRange(Stopwatch.GetElapsedTime(start), TimeSpan.Zero, TimeSpan.FromSeconds(5));
+        TimeTaken.AtMost(TimeSpan.FromSeconds(5), start);
     }
 
     [Fact]

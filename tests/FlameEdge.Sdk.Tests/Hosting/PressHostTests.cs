@@ -16,6 +16,7 @@ public sealed class PressHostTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("long", "reaction-times")]
     public async Task It_stops_within_five_seconds_and_finds_its_job_again()
     {
         var port = FreePort.Find();
@@ -35,7 +36,7 @@ public sealed class PressHostTests : IDisposable
             var start = Stopwatch.GetTimestamp();
             first.Signal("TERM");
             Assert.Equal(ExitCode.Ok, (await first.EndAsync()).Code);
-            Assert.InRange(Stopwatch.GetElapsedTime(start), TimeSpan.Zero, TimeSpan.FromSeconds(5));
+            TimeTaken.AtMost(TimeSpan.FromSeconds(5), start);
         }
 
         await using var second = Start(port);
