@@ -23,6 +23,7 @@ public sealed class ExchangeTests
     [Fact]
     public void A_send_survives_loss_repetition_disorder_and_damage() =>
         Gen.Select(Gen.Int, Gen.Double[0, 0.3], Gen.Double[0, 0.3], Gen.Double[0, 1], Gen.Int[0, 60_000])
+            .Seeded()
             .Sample(
                 (seed, loss, repeats, reorders, bytes) => SendAsync(seed, loss, repeats, reorders, bytes).GetAwaiter().GetResult(),
                 iter: 30,
@@ -32,6 +33,7 @@ public sealed class ExchangeTests
     [Fact]
     public void A_broadcast_survives_loss_repetition_disorder_and_damage() =>
         Gen.Select(Gen.Int, Gen.Double[0, 0.3], Gen.Double[0, 0.3], Gen.Double[0, 1], Gen.Int[0, 60_000])
+            .Seeded()
             .Sample(
                 (seed, loss, repeats, reorders, bytes) => BroadcastAsync(seed, loss, repeats, reorders, bytes).GetAwaiter().GetResult(),
                 iter: 20,

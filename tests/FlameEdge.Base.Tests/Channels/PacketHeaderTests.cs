@@ -64,13 +64,14 @@ public sealed class PacketHeaderTests
 
     [Fact]
     public void Random_bytes_are_refused_and_nothing_else_happens() =>
-        Gen.Byte.Array[0, 300].Sample(bytes => Assert.Throws<PayloadException>(() => PacketHeader.Read(bytes, out _)));
+        Gen.Byte.Array[0, 300].Seeded().Sample(bytes => Assert.Throws<PayloadException>(() => PacketHeader.Read(bytes, out _)));
 
     [Fact]
     public void Headers_with_a_true_checksum_but_senseless_numbers_are_refused_or_make_sense()
     {
         var numbers = Gen.Int;
         Gen.Select(Gen.Byte, numbers, numbers, numbers, Gen.Long)
+            .Seeded()
             .Sample(
                 (kind, index, count, chunkBytes, bodyBytes) =>
                 {
@@ -107,6 +108,7 @@ public sealed class PacketHeaderTests
     public void Requests_read_back_what_was_asked_for() =>
         Gen.Int[0, 999]
             .HashSet[0, 200]
+            .Seeded()
             .Sample(wanted =>
             {
                 var map = new ChunkMap(1000);
@@ -125,6 +127,7 @@ public sealed class PacketHeaderTests
     [Fact]
     public void Random_requests_name_only_chunks_that_exist_or_are_refused() =>
         Gen.Select(Gen.Byte.Array[0, 64], Gen.Int[1, 200])
+            .Seeded()
             .Sample(
                 (bytes, count) =>
                 {

@@ -1,5 +1,6 @@
 using CsCheck;
 using FlameEdge.Models;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Models;
 
@@ -8,6 +9,7 @@ public class PortableNumbersTests
     [Fact]
     public void Functions_agree_with_those_of_the_runtime() =>
         Gen.Double[-50, 50]
+            .Seeded()
             .Sample(x =>
             {
                 Assert.Equal(Math.Sin(2 * Math.PI * x), PortableMath.SinTurns(x), 2e-13); // 2πx itself is rounded: 300 × 2⁻⁵³ × a few.

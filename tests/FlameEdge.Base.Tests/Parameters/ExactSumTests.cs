@@ -32,6 +32,7 @@ public class ExactSumTests
                         Gen.Shuffle(Enumerable.Range(0, clients).ToArray())
                     )
             )
+            .Seeded()
             .Sample(
                 (vectors, weights, order) =>
                 {
@@ -53,6 +54,7 @@ public class ExactSumTests
     [Fact]
     public void Every_vector_path_gives_the_bits_of_the_scalar_one() =>
         Gen.Select(s_value.Array[0, 70], Gen.Int[-60, 40])
+            .Seeded()
             .Sample(
                 (values, exponent) =>
                 {
@@ -118,6 +120,7 @@ public class ExactSumTests
     [Fact]
     public void The_mean_is_rounded_once_against_whole_number_arithmetic() =>
         Gen.Select(Gen.Float[-4f, 4f].Array[3], Gen.Long[1, 100000].Array[3])
+            .Seeded()
             .Sample(
                 (values, weights) =>
                 {
@@ -146,6 +149,7 @@ public class ExactSumTests
                     ),
                 Gen.Long[1, 1_000_000]
             )
+            .Seeded()
             .Sample(
                 (values, weight) =>
                 {
@@ -172,6 +176,7 @@ public class ExactSumTests
     [Fact]
     public void Means_in_or_beside_the_middle_between_two_floats_are_rounded_as_each_alone() =>
         Gen.Select(Gen.Select(Gen.Int[1 << 23, (1 << 24) - 1], Gen.Int[-3, 3], Gen.Bool).Array[24], Gen.Int[1, 1 << 29])
+            .Seeded()
             .Sample(
                 (picks, weight) =>
                 {

@@ -2,6 +2,7 @@ using System.Text.Json;
 using CsCheck;
 using FlameEdge.Models;
 using FlameEdge.Rounds;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Rounds;
@@ -46,6 +47,7 @@ public sealed class ConfusionMatrixTests
     public void Json_reads_back_to_the_same_matrix_and_sums_do_not_depend_on_the_order() =>
         Gen.Int[1, 6]
             .SelectMany(size => Gen.Select(Counts(size), Counts(size), Gen.Bool))
+            .Seeded()
             .Sample(
                 (a, b, isTable) =>
                 {

@@ -1,4 +1,5 @@
 using CsCheck;
+using FlameEdge.Testing;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Tests.Topology;
@@ -36,5 +37,6 @@ public class ComposedTextTests
         Gen.OneOf(Gen.Char['a', 'u'], Gen.Char['\u0300', '\u0345'], Gen.Char['\u1100', '\u11C2'], Gen.Char)
             .Array[0, 12]
             .Select(static characters => ComposedText.Of(new string(characters)))
-            .Sample(static once => ReferenceEquals(once, ComposedText.Of(once)), seed: "0000KfQ2_M34", iter: 2000, threads: 1);
+            .Seeded()
+            .Sample(static once => ReferenceEquals(once, ComposedText.Of(once)), iter: 2000, threads: 1);
 }

@@ -15,53 +15,60 @@ public class ExpansionPropertyTests
 
     [Fact]
     public void Workers_count_up_to_datasets_plus_replicas_times_associations() =>
-        s_shapes.Sample(
-            shape =>
-            {
-                var plan = Expansion.Expand(Job(shape));
+        s_shapes
+            .Seeded()
+            .Sample(
+                shape =>
+                {
+                    var plan = Expansion.Expand(Job(shape));
 
-                Assert.Equal(shape.Sizes.Sum() + (shape.Replica * shape.Groups) + 1, plan.Workers.Count);
-                Assert.Equal(plan.Workers.Count, plan.Workers.Select(worker => worker.Id).Distinct().Count());
-            },
-            iter: 200
-        );
+                    Assert.Equal(shape.Sizes.Sum() + (shape.Replica * shape.Groups) + 1, plan.Workers.Count);
+                    Assert.Equal(plan.Workers.Count, plan.Workers.Select(worker => worker.Id).Distinct().Count());
+                },
+                iter: 200
+            );
 
     [Fact]
     public void Expansion_is_the_same_every_time_and_shares_the_groups_of_an_association() =>
-        s_shapes.Sample(
-            shape =>
-            {
-                var first = Expansion.Expand(Job(shape));
-                var second = Expansion.Expand(Job(shape));
+        s_shapes
+            .Seeded()
+            .Sample(
+                shape =>
+                {
+                    var first = Expansion.Expand(Job(shape));
+                    var second = Expansion.Expand(Job(shape));
 
-                Assert.Equal(JobTexts.Lines(first), JobTexts.Lines(second));
-                Assert.Equal(
-                    (2 * shape.Groups) + 1,
-                    first.Workers.Select(worker => worker.Groups).Distinct(ReferenceEqualityComparer.Instance).Count()
-                );
-            },
-            iter: 50
-        );
+                    Assert.Equal(JobTexts.Lines(first), JobTexts.Lines(second));
+                    Assert.Equal(
+                        (2 * shape.Groups) + 1,
+                        first.Workers.Select(worker => worker.Groups).Distinct(ReferenceEqualityComparer.Instance).Count()
+                    );
+                },
+                iter: 50
+            );
 
     [Fact]
     public void Members_are_those_who_joined() =>
-        s_shapes.Sample(
-            shape =>
-            {
-                var plan = Expansion.Expand(Job(shape));
-
-                for (var group = 0; group < shape.Groups; group++)
+        s_shapes
+            .Seeded()
+            .Sample(
+                shape =>
                 {
-                    Assert.Equal(shape.Sizes[group], plan.Members(new("param"), new($"g{group}"), new("t")).Count);
-                    Assert.Equal(shape.Replica, plan.Members(new("param"), new($"g{group}"), new("m")).Count);
-                }
-            },
-            iter: 50
-        );
+                    var plan = Expansion.Expand(Job(shape));
+
+                    for (var group = 0; group < shape.Groups; group++)
+                    {
+                        Assert.Equal(shape.Sizes[group], plan.Members(new("param"), new($"g{group}"), new("t")).Count);
+                        Assert.Equal(shape.Replica, plan.Members(new("param"), new($"g{group}"), new("m")).Count);
+                    }
+                },
+                iter: 50
+            );
 
     [Fact]
     public void A_hostile_name_never_becomes_a_topic_level() =>
         Gen.String[Gen.Char["ab9-_ /+#$.\0\n\u00e9\u65e5\ud83d"], 0, 60]
+            .Seeded()
             .Sample(
                 name =>
                 {
@@ -80,6 +87,7 @@ public class ExpansionPropertyTests
     [Fact]
     public void A_hostile_name_in_a_job_is_refused_or_made_safe() =>
         Gen.String[Gen.Char["ab9-_ /+#$.é"], 1, 20]
+            .Seeded()
             .Sample(
                 name =>
                 {

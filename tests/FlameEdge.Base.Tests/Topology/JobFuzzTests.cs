@@ -33,6 +33,7 @@ public class JobFuzzTests
     public void A_file_with_other_bytes_never_throws() =>
         Gen.Select(Gen.Int[0, JobTexts.ThreeTiers.Length - 1], Gen.Byte, Gen.Int[0, 40])
             .Array[1, 4]
+            .Seeded()
             .Sample(
                 edits =>
                 {
@@ -53,6 +54,7 @@ public class JobFuzzTests
     public void A_file_with_other_values_never_throws() =>
         Gen.Select(Gen.Int[0, 10_000], Gen.Int[0, s_pieces.Length - 1])
             .Array[1, 3]
+            .Seeded()
             .Sample(
                 edits =>
                 {

@@ -2,6 +2,7 @@ using System.Text;
 using CsCheck;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Loading;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Data;
@@ -19,12 +20,14 @@ public class LoadingFuzzTests : TemporaryFiles
     public void Random_text_of_csv_letters_never_crashes_the_reader() =>
         Gen.Char[",\"\r\n01a.-\u00e9 "]
             .Array[0, 60]
+            .Seeded()
             .Sample(text => Survives(Csv(Encoding.UTF8.GetBytes("a,label\n" + new string(text)), ".csv")));
 
     [Fact]
     public void Random_bytes_never_crash_any_reader() =>
         Gen
             .Byte.Array[0, 200]
+            .Seeded()
             .Sample(
                 bytes =>
                 {
@@ -40,6 +43,7 @@ public class LoadingFuzzTests : TemporaryFiles
     [Fact]
     public void Mutated_files_never_crash_any_reader() =>
         Gen.Select(Gen.Int[0, 3], Gen.Select(Gen.Int[0, 500], Gen.Byte).Array[1, 4], Gen.Int[0, 500])
+            .Seeded()
             .Sample(
                 (kind, changes, length) =>
                 {

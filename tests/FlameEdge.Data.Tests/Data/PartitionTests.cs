@@ -1,5 +1,6 @@
 using CsCheck;
 using FlameEdge.Data;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Data;
@@ -122,6 +123,7 @@ public class PartitionTests : TemporaryFiles
                 Gen.ULong
             )
             .Where(cut => cut.Item3 * cut.Item4 <= cut.Item2.Length)
+            .Seeded()
             .Sample(
                 (kind, labels, parts, shards, alpha, seed) =>
                 {

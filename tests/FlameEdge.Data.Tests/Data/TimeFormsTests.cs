@@ -1,5 +1,6 @@
 using CsCheck;
 using FlameEdge.Data.Csv.Times;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Data;
 
@@ -109,9 +110,9 @@ public class TimeFormsTests : TimedFiles
         Gen.Int[0, pieces.Length - 1]
             .Array[0, 9]
             .Select(places => string.Concat(places.Select(place => pieces[place])))
+            .Seeded()
             .Sample(
                 text => !TimeStamps.IsTime(text) || text.Any(char.IsAsciiDigit) || text.Contains("PM", StringComparison.Ordinal),
-                seed: "0000KfQ2_M34",
                 iter: 2000,
                 threads: 1
             );

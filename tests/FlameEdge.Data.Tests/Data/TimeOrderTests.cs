@@ -1,5 +1,6 @@
 using CsCheck;
 using FlameEdge.Models.Loading.Csv;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Data;
 
@@ -36,7 +37,8 @@ public class TimeOrderTests : TimedFiles
         Gen.Int[0, 59]
             .Array[0, 30]
             .SelectMany(again => Gen.Shuffle<int>((int[])[.. s_all, .. again]))
-            .Sample(steps => Assert.Equal(Following(s_all[..^1]), Pairs(Source(Steps(steps)))), seed: "e_1iAd5QcEw7", iter: 40, threads: 1);
+            .Seeded()
+            .Sample(steps => Assert.Equal(Following(s_all[..^1]), Pairs(Source(Steps(steps)))), iter: 40, threads: 1);
 
     [Fact]
     public void Warnings_name_the_lines_of_a_step_back_and_of_a_repeated_row()

@@ -2,6 +2,7 @@ using System.Globalization;
 using CsCheck;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Payloads;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Telemetry;
 
@@ -122,6 +123,7 @@ public sealed class InfluxPayloadTests
     {
         var names = Gen.String[Gen.Char["ab ,=\\\"ü"], 1, 6].Select(static name => $"k{name}z");
         Gen.Select(names, names, names, Gen.Double[-1e30, 1e30])
+            .Seeded()
             .Sample(
                 (measurement, key, device, value) =>
                 {
@@ -154,6 +156,7 @@ public sealed class InfluxPayloadTests
     public void Any_other_text_makes_finite_samples_or_a_fault() =>
         Gen.OneOf<string>("m", "x", "x=", "m x=1", ",", " ", "=", "\"", "\\", "\n", "#", "1", "i", "1e99", "\0")
             .Array[0, 20]
+            .Seeded()
             .Sample(
                 parts =>
                 {

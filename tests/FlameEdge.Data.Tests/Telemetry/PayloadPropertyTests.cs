@@ -3,6 +3,7 @@ using System.Text;
 using CsCheck;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Payloads;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Telemetry;
 
@@ -81,6 +82,7 @@ public sealed class PayloadPropertyTests
     [Fact]
     public void Json_that_was_written_in_any_form_comes_back() =>
         Gen.Select(s_numbers.Array[1, 20], Gen.Int[0, 3])
+            .Seeded()
             .Sample(
                 (values, form) =>
                 {
@@ -99,6 +101,7 @@ public sealed class PayloadPropertyTests
         s_members
             .Array[0, 5]
             .Array[1, 4]
+            .Seeded()
             .Sample(
                 objects =>
                 {
@@ -127,6 +130,7 @@ public sealed class PayloadPropertyTests
         s_numbers
             .Array[1, 20]
             .Where(static values => !values.All(double.IsNaN))
+            .Seeded()
             .Sample(
                 values =>
                 {
@@ -151,6 +155,7 @@ public sealed class PayloadPropertyTests
     [Fact]
     public void Any_other_bytes_make_bounded_samples_of_finite_numbers_or_a_fault() =>
         Gen.OneOf(s_texts, Gen.Byte.Array[0, 60])
+            .Seeded()
             .Sample(
                 payload =>
                 {

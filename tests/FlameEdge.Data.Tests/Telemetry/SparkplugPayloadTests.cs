@@ -2,6 +2,7 @@ using CsCheck;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
+using FlameEdge.Testing;
 using static FlameEdge.Tests.Telemetry.SparkplugBytes;
 
 namespace FlameEdge.Tests.Telemetry;
@@ -236,6 +237,7 @@ public sealed class SparkplugPayloadTests
     [Fact]
     public void What_was_written_comes_back() =>
         Gen.Select(Gen.ULong, Gen.Int, s_exactLongs, Gen.Double[-1e30, 1e30])
+            .Seeded()
             .Sample(
                 (alias, small, large, real) =>
                 {
@@ -269,6 +271,7 @@ public sealed class SparkplugPayloadTests
         var sound = Message(Noon, Metric(Name("a"), Alias(1), DoubleValue(1)), template);
         Gen.Select(Gen.Int[0, sound.Length - 1], Gen.Byte)
             .Array[1, 4]
+            .Seeded()
             .Sample(
                 changes =>
                 {

@@ -1,6 +1,7 @@
 using System.Text;
 using CsCheck;
 using FlameEdge.Telemetry.Payloads;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Telemetry;
 
@@ -153,6 +154,7 @@ public sealed class TagListTests
         var listed = 0;
         var tags = Gen.Select(s_keys, Trees(1), static (name, value) => $$"""{"n":"{{name}}","v":{{value}}}""").Array[1, 3];
         Gen.OneOf(Objects(3), tags.Select(static items => $"[{string.Join(',', items)}]"))
+            .Seeded()
             .Sample(
                 payload =>
                 {
@@ -167,7 +169,6 @@ public sealed class TagListTests
                         Assert.True(isFound, $"'{name}' in {payload}");
                     }
                 },
-                seed: "0000KOIPe402",
                 iter: 1500,
                 threads: 1
             );

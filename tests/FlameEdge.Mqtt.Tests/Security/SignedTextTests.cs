@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using CsCheck;
 using FlameEdge.Mqtt.Signing;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Mqtt.Tests.Security;
 
@@ -86,19 +87,20 @@ public class SignedTextTests
             .Select(members =>
                 $"{{{string.Join(",", members.Select(member => $"{member.Item3}{JsonSerializer.Serialize(member.Item1)}:{member.Item2}{member.Item3}"))}}}"
             );
-        objects.Sample(
-            text =>
-            {
-                var body = SignedText.Body(Encoding.UTF8.GetBytes(text))!;
-                var (back, signature) = SignedText.Split(SignedText.Join(body, s_signature))!.Value;
-                return back.AsSpan().SequenceEqual(body) && signature?.Signature == s_signature.Signature;
-            },
-            iter: 500,
-            seed: "0000KOIPe036"
-        );
+        objects
+            .Seeded()
+            .Sample(
+                text =>
+                {
+                    var body = SignedText.Body(Encoding.UTF8.GetBytes(text))!;
+                    var (back, signature) = SignedText.Split(SignedText.Join(body, s_signature))!.Value;
+                    return back.AsSpan().SequenceEqual(body) && signature?.Signature == s_signature.Signature;
+                },
+                iter: 500
+            );
     }
 
     [Fact]
     public void Any_bytes_are_read_without_a_fault() =>
-        Gen.Byte.Array[0, 60].Sample(bytes => SignedText.Split(bytes) is null || bytes.Length > 0, iter: 2000, seed: "0000KOIPe036");
+        Gen.Byte.Array[0, 60].Seeded().Sample(bytes => SignedText.Split(bytes) is null || bytes.Length > 0, iter: 2000);
 }

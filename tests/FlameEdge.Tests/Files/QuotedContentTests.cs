@@ -5,6 +5,7 @@ using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
+using FlameEdge.Testing;
 using FlameEdge.Tests.Data;
 using FlameEdge.Topology;
 
@@ -77,6 +78,7 @@ public class QuotedContentTests : TemporaryFiles
     [Fact]
     public void Texts_for_others_do_not_depend_on_what_a_csv_file_holds() =>
         Gen.Select(Gen.Int[0, s_pieces.Length - 1].Select(piece => s_pieces[piece]).Array[0, 40], Gen.Int[0, s_jobs.Length - 1], Gen.Bool)
+            .Seeded()
             .Sample(
                 (pieces, job, isPacked) =>
                 {
@@ -100,6 +102,7 @@ public class QuotedContentTests : TemporaryFiles
                 ).Array[0, 6],
                 Gen.Bool
             )
+            .Seeded()
             .Sample(
                 (pieces, isPacked) =>
                 {

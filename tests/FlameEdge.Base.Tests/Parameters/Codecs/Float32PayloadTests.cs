@@ -3,6 +3,7 @@ using CsCheck;
 using FlameEdge.Diagnostics;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Parameters.Codecs;
 
@@ -29,6 +30,7 @@ public class Float32PayloadTests
     [Fact]
     public void Decoding_what_was_encoded_gives_it_back_however_it_is_cut() =>
         Gen.Select(Gen.Float.Where(float.IsFinite).Array[6], Gen.Int[1, 71])
+            .Seeded()
             .Sample(
                 (values, cut) =>
                 {
@@ -42,6 +44,7 @@ public class Float32PayloadTests
     [Fact]
     public void Truncated_prolonged_or_changed_bytes_never_pass_as_something_else() =>
         Gen.Select(Gen.Int[0, 71], Gen.Byte[1, 255], Gen.Int[0, 2])
+            .Seeded()
             .Sample(
                 (position, change, kind) =>
                 {

@@ -1,5 +1,6 @@
 using CsCheck;
 using FlameEdge.Parameters.Codecs;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Parameters.Codecs;
 
@@ -9,6 +10,7 @@ public class LargestValuesTests
     public void They_are_those_a_full_sort_finds_ties_by_the_lower_index() =>
         Gen.Select(Gen.Int[1, 400], Gen.Int[0, 400], Gen.Int[1, 12])
             .SelectMany((length, count, kinds) => Gen.Select(Gen.Int[-kinds, kinds].Array[length], Gen.Const(Math.Min(count, length))))
+            .Seeded()
             .Sample(
                 (values, count) =>
                     Expected([.. values.Select(value => value / 4f)], count)

@@ -4,6 +4,7 @@ using CsCheck;
 using FlameEdge.Diagnostics;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Parameters.Codecs;
 
@@ -29,6 +30,7 @@ public class PayloadTests
     [MemberData(nameof(Names))]
     public void What_was_decoded_encodes_to_the_same_bytes_and_values_however_it_is_cut(string name) =>
         Gen.Select(s_vector, Gen.Int[1, 500])
+            .Seeded()
             .Sample(
                 (values, piece) =>
                 {
@@ -110,6 +112,7 @@ public class PayloadTests
     [MemberData(nameof(Names))]
     public void Truncated_prolonged_or_changed_bytes_end_in_a_refusal_or_in_finite_values(string name) =>
         Gen.Select(Gen.Int[0, 200], Gen.Byte[1, 255], Gen.Int[0, 2])
+            .Seeded()
             .Sample(
                 (at, change, kind) =>
                 {

@@ -1,5 +1,6 @@
 using CsCheck;
 using FlameEdge.Collaborative.Packets;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Collaborative.Packets;
 
@@ -11,6 +12,7 @@ public class SparseValuesTests
     public void The_largest_values_survive_within_half_a_step_and_the_others_are_zero() =>
         s_vectors
             .SelectMany(vector => Gen.Int[0, vector.Length].Select(count => (vector, count)))
+            .Seeded()
             .Sample(
                 sample =>
                 {
@@ -49,6 +51,7 @@ public class SparseValuesTests
     public void Any_refresh_comes_back() =>
         s_vectors
             .SelectMany(vector => Gen.Int[0, vector.Length].Select(count => (vector, count)))
+            .Seeded()
             .Sample(
                 sample =>
                 {

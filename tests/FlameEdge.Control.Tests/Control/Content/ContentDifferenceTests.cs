@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using CsCheck;
 using FlameEdge.Control.Content;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Control.Content;
 
@@ -18,6 +19,7 @@ public class ContentDifferenceTests
     [Fact]
     public void A_difference_gives_the_content_again() =>
         Gen.Select(s_text, s_text, s_text, s_text)
+            .Seeded()
             .Sample(
                 (start, common, known, content) =>
                 {
@@ -31,6 +33,7 @@ public class ContentDifferenceTests
     [Fact]
     public void A_stretch_that_both_have_may_be_left_out_of_both() =>
         Gen.Select(s_text, s_text, s_text, s_text, s_text)
+            .Seeded()
             .Sample(
                 (start, head, shared, known, content) =>
                 {
@@ -57,6 +60,7 @@ public class ContentDifferenceTests
                     Gen.Int[-2, 9].Array[0, 15].Select(numbers => numbers.SelectMany(BitConverter.GetBytes).Prepend((byte)0).ToArray())
                 )
             )
+            .Seeded()
             .Sample(
                 (known, difference) =>
                     ContentDifference.Apply(new(known), difference) is not { } content

@@ -3,6 +3,7 @@ using CsCheck;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Control.Jobs;
 
@@ -324,6 +325,7 @@ public class ReplacementTests
     {
         var step = Gen.Select(Gen.Int[0, 4], Gen.Int[0, 3], Gen.Double[0.5, 9]);
         step.Array[1, 60]
+            .Seeded()
             .Sample(
                 steps =>
                 {

@@ -2,6 +2,7 @@ using System.Globalization;
 using CsCheck;
 using FlameEdge.Data.Csv;
 using FlameEdge.Models.Description;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Data.Csv;
 
@@ -65,6 +66,7 @@ public class NumberTests
         );
         texts
             .Array[0, 300]
+            .Seeded()
             .Sample(
                 cells =>
                 {
@@ -90,7 +92,6 @@ public class NumberTests
                         read.Where((_, place) => place % 2 == 0).Select(BitConverter.DoubleToInt64Bits)
                     );
                 },
-                seed: "0000KfQ2_M34",
                 iter: 500
             );
     }

@@ -3,6 +3,7 @@ using System.Text;
 using CsCheck;
 using FlameEdge.Data.Csv;
 using FlameEdge.Models.Description;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Data.Csv;
 
@@ -22,6 +23,7 @@ public class ReaderPropertyTests
     [Fact]
     public void Cells_are_read_as_they_were_quoted() =>
         Gen.Select(Gen.Int[2, 5], Gen.Char["a1 ,;\"\n\u00e9"].Array[0, 6].Select(cell => new string(cell)).Array[1, 30], Gen.Char[",;\t|"])
+            .Seeded()
             .Sample(
                 (width, cells, separator) =>
                 {
@@ -51,6 +53,7 @@ public class ReaderPropertyTests
     [Fact]
     public void Text_is_decoded_in_pieces_of_any_size() =>
         Gen.Select(Gen.OneOf("a", "\u00e9", "\u20ac", "\U0001F600", "\n").Array[1, 60], Gen.OneOf(s_encodings), Gen.Int[1, 5])
+            .Seeded()
             .Sample(
                 (characters, encoding, size) =>
                 {
@@ -78,6 +81,7 @@ public class ReaderPropertyTests
                 Gen.OneOf("", "%", " \u00b0C", " mm/s"),
                 Gen.OneOf("-{0}", "\u2212{0}", "({0})", "{0}-")
             )
+            .Seeded()
             .Sample(
                 (digits, decimals, hasComma, unit, sign) =>
                 {

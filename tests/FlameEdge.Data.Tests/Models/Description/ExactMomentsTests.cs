@@ -4,6 +4,7 @@ using CsCheck;
 using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Models.Description;
 
@@ -23,24 +24,27 @@ public sealed class ExactMomentsTests
 
     [Fact]
     public void Mean_and_deviation_are_those_of_two_passes_over_the_rows() =>
-        s_columns.Sample(values =>
-        {
-            var table = new Column(values);
-            var expected = FeatureStatistics.Of([(table, Rows(values))]);
+        s_columns
+            .Seeded()
+            .Sample(values =>
+            {
+                var table = new Column(values);
+                var expected = FeatureStatistics.Of([(table, Rows(values))]);
 
-            var moments = Assert.Single(TableMoments.Of(table, Rows(values)));
+                var moments = Assert.Single(TableMoments.Of(table, Rows(values)));
 
-            // Two passes in double lose digits of the deviation where the mean is large beside it; the sums lose none.
-            // For equal values, two passes can leave the rounding error of their mean in the place of 1.
-            var deviation = values.Where(double.IsFinite).Distinct().Count() == 1 ? 1 : expected.Deviation[0];
-            var lost = Math.Abs(expected.Mean[0]) / deviation * 1e-15;
-            Assert.Equal(0, (moments.Mean - expected.Mean[0]) / Math.Max(1e-300, Math.Abs(expected.Mean[0])), 1e-12);
-            Assert.Equal(1, moments.Deviation / deviation, 1e-12 + lost);
-        });
+                // Two passes in double lose digits of the deviation where the mean is large beside it; the sums lose none.
+                // For equal values, two passes can leave the rounding error of their mean in the place of 1.
+                var deviation = values.Where(double.IsFinite).Distinct().Count() == 1 ? 1 : expected.Deviation[0];
+                var lost = Math.Abs(expected.Mean[0]) / deviation * 1e-15;
+                Assert.Equal(0, (moments.Mean - expected.Mean[0]) / Math.Max(1e-300, Math.Abs(expected.Mean[0])), 1e-12);
+                Assert.Equal(1, moments.Deviation / deviation, 1e-12 + lost);
+            });
 
     [Fact]
     public void Any_order_and_any_grouping_give_the_same_bits() =>
         Gen.Select(Gen.OneOf(s_columns, Gen.Double.Where(double.IsFinite).Array[0, 50]), Gen.Int[0, 1000])
+            .Seeded()
             .Sample(
                 (values, seed) =>
                 {

@@ -21,6 +21,7 @@ public sealed class ReadingOrderTests
     public void Slightly_late_and_repeated_messages_give_the_same_windows_and_signs_of_life(string window) =>
         Gen.Select(Gen.Double[0, 3.9], Gen.Int[0, 5], Gen.Double[0, 20])
             .Array[60]
+            .Seeded()
             .Sample(
                 disturbances =>
                 {
@@ -41,7 +42,6 @@ public sealed class ReadingOrderTests
                     Assert.Equal(calm.Heard, disturbed.Heard);
                     Assert.Equal(arrivals.Count - 65, disturbed.Intake.Drops.ByReason.GetValueOrDefault("repeated"));
                 },
-                seed: "0N0XIzNsQ0O2",
                 iter: 40,
                 threads: 1
             );

@@ -2,6 +2,7 @@ using System.Text;
 using CsCheck;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Readings;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Telemetry.Readings;
 
@@ -152,12 +153,12 @@ public sealed class SignsOfLifeTests
     [Fact]
     public void Any_bytes_are_read_as_a_report_without_an_error() =>
         Gen.OneOf(Gen.Byte.Array[0, 40], Gen.Byte.Array[0, 20].Select(static rest => (byte[])[.. "{\"state\":\""u8, .. rest, .. "\"}"u8]))
+            .Seeded()
             .Sample(
                 static bytes =>
                 {
                     OfflineText.IsOffline(bytes);
                 },
-                seed: "0N0XIzNsQ0O2",
                 iter: 2000,
                 threads: 1
             );

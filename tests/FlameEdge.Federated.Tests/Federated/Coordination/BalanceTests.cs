@@ -1,6 +1,7 @@
 using CsCheck;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Coordination;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Federated.Coordination;
 
@@ -16,49 +17,57 @@ public class BalanceTests
 
     [Fact]
     public void Every_trainer_has_one_aggregator() =>
-        s_fleets.Sample(fleet =>
-        {
-            var assignment = Balance.Assign(Guests(fleet.Work, fleet.Ready), Hosts(fleet.Pace));
+        s_fleets
+            .Seeded()
+            .Sample(fleet =>
+            {
+                var assignment = Balance.Assign(Guests(fleet.Work, fleet.Ready), Hosts(fleet.Pace));
 
-            Assert.Equal(fleet.Pace.Length, assignment.Count);
-            Assert.Equal(
-                fleet.Work.Select((_, at) => $"t_{at}").Order(StringComparer.Ordinal),
-                assignment.Values.SelectMany(members => members).Select(member => member.Value).Order(StringComparer.Ordinal)
-            );
-        });
+                Assert.Equal(fleet.Pace.Length, assignment.Count);
+                Assert.Equal(
+                    fleet.Work.Select((_, at) => $"t_{at}").Order(StringComparer.Ordinal),
+                    assignment.Values.SelectMany(members => members).Select(member => member.Value).Order(StringComparer.Ordinal)
+                );
+            });
 
     [Fact]
     public void Aggregators_of_one_pace_are_done_within_Grahams_bound_of_the_best() =>
-        s_fleets.Sample(fleet =>
-        {
-            var guests = Guests(fleet.Work, new double[fleet.Work.Length]);
-            var hosts = Hosts([.. fleet.Pace.Select(_ => 1.0)]);
+        s_fleets
+            .Seeded()
+            .Sample(fleet =>
+            {
+                var guests = Guests(fleet.Work, new double[fleet.Work.Length]);
+                var hosts = Hosts([.. fleet.Pace.Select(_ => 1.0)]);
 
-            Assert.True(EndOf(guests, hosts) <= Best(guests, hosts) * ((4.0 / 3) - (1.0 / (3 * hosts.Count))) * (1 + 1e-12));
-        });
+                Assert.True(EndOf(guests, hosts) <= Best(guests, hosts) * ((4.0 / 3) - (1.0 / (3 * hosts.Count))) * (1 + 1e-12));
+            });
 
     [Fact]
     public void Aggregators_of_several_paces_are_done_within_the_bound_for_uniform_machines() =>
-        s_fleets.Sample(fleet =>
-        {
-            var guests = Guests(fleet.Work, new double[fleet.Work.Length]);
-            var hosts = Hosts(fleet.Pace);
+        s_fleets
+            .Seeded()
+            .Sample(fleet =>
+            {
+                var guests = Guests(fleet.Work, new double[fleet.Work.Length]);
+                var hosts = Hosts(fleet.Pace);
 
-            Assert.True(EndOf(guests, hosts) <= Best(guests, hosts) * 2 * hosts.Count / (hosts.Count + 1) * (1 + 1e-12));
-        });
+                Assert.True(EndOf(guests, hosts) <= Best(guests, hosts) * 2 * hosts.Count / (hosts.Count + 1) * (1 + 1e-12));
+            });
 
     [Fact]
     public void The_order_of_the_lists_changes_nothing() =>
-        s_fleets.Sample(fleet =>
-        {
-            var guests = Guests(fleet.Work, fleet.Ready);
-            var hosts = Hosts(fleet.Pace);
+        s_fleets
+            .Seeded()
+            .Sample(fleet =>
+            {
+                var guests = Guests(fleet.Work, fleet.Ready);
+                var hosts = Hosts(fleet.Pace);
 
-            var forward = Balance.Assign(guests, hosts);
-            var backward = Balance.Assign([.. guests.AsEnumerable().Reverse()], [.. hosts.AsEnumerable().Reverse()]);
+                var forward = Balance.Assign(guests, hosts);
+                var backward = Balance.Assign([.. guests.AsEnumerable().Reverse()], [.. hosts.AsEnumerable().Reverse()]);
 
-            Assert.All(hosts, host => Assert.Equal(forward[host.Worker].ToHashSet(), backward[host.Worker].ToHashSet()));
-        });
+                Assert.All(hosts, host => Assert.Equal(forward[host.Worker].ToHashSet(), backward[host.Worker].ToHashSet()));
+            });
 
     [Fact]
     public void Updates_wait_for_each_other_and_not_for_those_that_train_longer()

@@ -1,6 +1,7 @@
 using CsCheck;
 using FlameEdge.Channels;
 using FlameEdge.Telemetry.Finding;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Telemetry.Finding;
@@ -103,6 +104,7 @@ public sealed class SurveyLimitTests
         );
         Gen.Select(level.Array[1, 4], piece.Array[1, 3])
             .Array[1, 12]
+            .Seeded()
             .Sample(
                 static messages =>
                 {
@@ -125,6 +127,7 @@ public sealed class SurveyLimitTests
     public void Each_machine_that_the_user_names_and_no_other_agent_watches_is_read_exactly_once() =>
         Gen.Select(Gen.Int[0, 2], Gen.Int[0, 3])
             .Array[1, 12]
+            .Seeded()
             .Sample(
                 static machines =>
                 {

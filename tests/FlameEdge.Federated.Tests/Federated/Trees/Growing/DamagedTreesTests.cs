@@ -2,6 +2,7 @@ using CsCheck;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Trees.Growing;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Federated.Trees.Growing;
 
@@ -51,6 +52,7 @@ public sealed class DamagedTreesTests
 
         Gen.Select(Gen.Int[0, run.Model.Length - 1], values)
             .Array[1, 3]
+            .Seeded()
             .Sample(
                 changes =>
                 {
@@ -78,6 +80,7 @@ public sealed class DamagedTreesTests
         var shape = new TreeShape(2, 2, 70, 2);
 
         Gen.Select(s_finite.Array[shape.Sums.Length], AnyOf(1, 100, 9e18), AnyOf(0.2, 1e300))
+            .Seeded()
             .Sample(
                 (mean, rows, rate) =>
                 {
