@@ -44,7 +44,11 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
             var isFast = rows.Pace > TimeSpan.Zero && rows.Pace < TimeSpan.FromSeconds(1);
             var settings = agent is not null ? early : Assumed(name, FieldsOf(rows), isFast).With(request.Changes);
             string[] devices = [.. rows.Devices.Select(static device => device.Name)];
-            var plan = new ReplayPlan(Playable(settings.ReadDataset()), monitor, devices) { HasWindows = hasWindows };
+            var plan = new ReplayPlan(Playable(settings.ReadDataset()), monitor, devices)
+            {
+                HasWindows = hasWindows,
+                Zone = options.Zone ?? TimeZoneInfo.Utc,
+            };
             if (!hasWindows && !plan.Dataset.NumberFields.SequenceEqual(rows.Fields))
             {
                 throw new TopologyException("a measured label needs the list of fields too; add --set 'fields=[…]'");

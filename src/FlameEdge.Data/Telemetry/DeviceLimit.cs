@@ -24,6 +24,9 @@ internal static class DeviceLimit
     private const int BytesOfValue = 2 << 10;
     private const int BytesOfTimes = 24 << 10;
 
+    // Four weeks of hours, for each field and for the scores.
+    private const int BytesOfWeeks = 3 << 10;
+
     /// <summary>The default limit for a dataset, given the agent's memory. Null means that memory is unlimited.</summary>
     public static int Within(long? memoryBytes, TelemetrySettings settings) =>
         (int)Math.Clamp(memoryBytes / PartsOfMemory / BytesOf(settings) ?? Default, Few, Default);
@@ -38,6 +41,7 @@ internal static class DeviceLimit
         return BytesOfDevice
             + (settings.HasTimes ? BytesOfTimes : 0)
             + ((long)WindowFeatures.CountOf(settings) * BytesOfValue)
+            + ((settings.Fields.Count + 1L) * BytesOfWeeks)
             + (samples * settings.Fields.Count * sizeof(double));
     }
 }

@@ -132,7 +132,7 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
 public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> Usual)
 {
     /// <summary>
-    /// The check that found the value: <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c> or <c>stuck</c>.
+    /// The check that found the value, such as <c>range</c>, <c>relation</c> or <c>week</c>.
     /// </summary>
     public string? Check { get; init; }
 

@@ -18,6 +18,12 @@ internal enum Check
     /// <summary>A value is unusual for the time of day.</summary>
     Clock,
 
+    /// <summary>A value is unusual for the day of the week.</summary>
+    Week,
+
+    /// <summary>A value has moved in one direction for weeks.</summary>
+    Drift,
+
     /// <summary>A window is far from all operating modes.</summary>
     Range,
 }

@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Detecting;
 internal readonly record struct CheckSet(int Bits)
 {
     /// <summary>The names, in the order of <see cref="Check"/>.</summary>
-    public static readonly string[] Names = ["stuck", "relation", "record", "jump", "clock", "range"];
+    public static readonly string[] Names = ["stuck", "relation", "record", "jump", "clock", "week", "drift", "range"];
 
     /// <summary>Every check.</summary>
     public static CheckSet All => new((1 << Names.Length) - 1);

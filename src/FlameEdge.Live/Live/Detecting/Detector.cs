@@ -23,6 +23,10 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
 
     // The other checks stop learning when `range` has been on for this many hours. Otherwise the repair would raise a new alarm.
     private const int LastingHours = 6;
+
+    // The checks that do not know the week.
+    private static readonly Check[] s_brief = [Check.Stuck, Check.Relation, Check.Record, Check.Jump, Check.Clock, Check.Range];
+
     private readonly double[] _ofLimit = Row.Unknown<double>(CheckSet.Names.Length);
     private int _windowsAbove;
     private TimeSpan _calmFrom;
@@ -85,6 +89,11 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
             var isOn = alarms[Check.Range].IsOn;
             range.Count(found.Score, age, isOn, keepsLimit: isOn && IsSlow);
         }
+
+        if (settings.Checks.Has(Check.Week))
+        {
+            ExcuseHabit(isLearned);
+        }
     }
 
     /// <summary>Discards the last window's scores. If a window is given, <c>range</c> judges it again.</summary>
@@ -108,6 +117,24 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
 
     /// <summary>True if the last window's score keeps an active check on.</summary>
     public bool Keeps(Check check) => settings.Checks.Has(check) && _ofLimit[(int)check] > EndOf(check);
+
+    // A habit begins no alarm. It does not end one either.
+    private void ExcuseHabit(bool isLearned)
+    {
+        var highest = 0.0;
+        foreach (var check in s_brief)
+        {
+            highest = double.MaxNumber(highest, ShareOf(check));
+        }
+
+        if (highest > SlowEnd && Daily?.IsHabit(highest, isLearned) == true && !alarms.IsOn)
+        {
+            foreach (var check in s_brief)
+            {
+                _ofLimit[(int)check] = Math.Min(_ofLimit[(int)check], SlowEnd);
+            }
+        }
+    }
 
     private double ShareOf(Check check) =>
         settings.Checks.Has(check) && (check != Check.Range || DoesRangeCount()) ? _ofLimit[(int)check] : double.NaN;

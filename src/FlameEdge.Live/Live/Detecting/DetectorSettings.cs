@@ -24,6 +24,9 @@ internal sealed record DetectorSettings
     /// <summary>How long a cause must be over before its check goes off; null to follow the time between windows.</summary>
     public TimeSpan? ClearAfter { get; init; }
 
+    /// <summary>The time zone in which days and weeks repeat.</summary>
+    public TimeZoneInfo Zone { get; init; } = TimeZoneInfo.Utc;
+
     /// <summary>The checks that may raise an alarm.</summary>
     public CheckSet Checks { get; init; } = CheckSet.All;
 

@@ -22,6 +22,9 @@ internal sealed record Finding(Check Check, string Value, double Is, double Low,
     /// </summary>
     public IReadOnlyList<(string Value, bool IsPeers)> From { get; init; } = [];
 
+    /// <summary>The day of the week, for <see cref="Check.Week"/>.</summary>
+    public DayOfWeek Day { get; init; }
+
     /// <summary>How long the value has not changed, and the longest such time of the last weeks.</summary>
     public (TimeSpan Lasted, TimeSpan Longest) Stillness { get; init; }
 }

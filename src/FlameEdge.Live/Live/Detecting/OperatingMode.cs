@@ -7,10 +7,6 @@ namespace FlameEdge.Live.Detecting;
 /// <param name="isKept">True if a person marked the mode as usual, so that it is kept.</param>
 internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bool isKept)
 {
-    // The smallest range, for a value that never changed: the sensor's resolution as a fraction of the value, or a tiny constant for 0.
-    private const double LeastPart = 3e-3;
-    private const double Least = 3e-6;
-
     // A cap on scores, far beyond every limit.
     private const double MaxScore = 1e6;
 
@@ -88,6 +84,19 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         return score < 0 ? null : Math.Min(score, MaxScore);
     }
 
+    /// <summary>How little a window resembles the mode. Each value counts at most 1, so one faulty value cannot decide.</summary>
+    public double Misfit(ReadOnlySpan<float> window)
+    {
+        var sum = 0.0;
+        for (var value = 0; value < Math.Min(window.Length, lows.Length); value++)
+        {
+            var distance = Math.Abs((2.0 * window[value]) - lows[value] - highs[value]) / ((double)highs[value] - lows[value]);
+            sum += distance > 1 ? 1 - (1 / distance) : 0;
+        }
+
+        return sum;
+    }
+
     private static (float Low, float High) RangeOf(float[] column, double outside)
     {
         if (column.Length == 0)
@@ -108,7 +117,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         }
 
         var deviation = Math.Sqrt(squares / column.Length);
-        var half = Math.Max(Math.Max((high - low) / 2, deviation / 4), Math.Max(LeastPart * Math.Abs(middle), Least));
+        var half = Math.Max(Math.Max((high - low) / 2, deviation / 4), SensorStep.Of(column));
         return ((float)Math.Max(middle - half, float.MinValue), (float)Math.Min(middle + half, float.MaxValue));
     }
 }

@@ -173,11 +173,11 @@ internal sealed class UsualBehaviour
         _modes = Array.FindAll(_modes, mode => !mode.IsKept || windows.Count(window => mode.Score(window) <= 1) * 2 <= windows.Count);
 
     /// <summary>The usual range and the current alarm limits of each value.</summary>
-    /// <param name="window">Selects the nearest mode; empty for the most common mode.</param>
+    /// <param name="window">Selects the mode that most of its values fit; empty for the most common mode.</param>
     /// <returns>One range for each value that the mode has; none while nothing is known.</returns>
     public IReadOnlyList<UsualRange> Ranges(ReadOnlySpan<float> window)
     {
-        var mode = Nearest(window) is { } nearest ? _modes[nearest.Mode] : MostCommon;
+        var mode = Nearest(window) is { } nearest ? Likest(window, _modes[nearest.Mode]) : MostCommon;
         var ranges = new List<UsualRange>();
         for (var value = 0; mode is not null && value < _valueCount; value++)
         {
@@ -241,6 +241,19 @@ internal sealed class UsualBehaviour
         var isGross = windows.ConvertAll(IsGross);
         var stretches = isGross.Where((gross, at) => gross && (at == 0 || !isGross[at - 1])).Count();
         return stretches == 1 ? [.. windows.Where((_, at) => !isGross[at])] : windows;
+    }
+
+    private OperatingMode Likest(ReadOnlySpan<float> window, OperatingMode nearest)
+    {
+        foreach (var mode in _modes)
+        {
+            if (mode.Score(window) is not null && mode.Misfit(window) < nearest.Misfit(window))
+            {
+                nearest = mode;
+            }
+        }
+
+        return nearest;
     }
 
     private bool IsGross(float[] window) => IsSettled && Nearest(window)?.Score > GrossLimits * Limit;

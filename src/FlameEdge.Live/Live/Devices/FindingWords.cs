@@ -23,6 +23,10 @@ internal static class FindingWords
                 $"{name} is {texts[0]}, on most days {texts[1]} to {texts[2]}",
             Check.Jump => Jump(name, finding.Is - expected, finding.Is > expected ? finding.High - expected : expected - finding.Low),
             Check.Clock when Numbers(finding.Is, expected) is var texts => $"{name} is {texts[0]}, at this hour usually {texts[1]}",
+            Check.Week when Numbers(finding.Is, expected) is var texts =>
+                $"{name} is {texts[0]}, on {finding.Day}s at this hour usually {texts[1]}",
+            Check.Drift when Numbers(finding.Is, expected) is var texts =>
+                $"{name} {(finding.Is > expected ? "rises" : "falls")} steadily, from {texts[1]} to {texts[0]} in two weeks",
             _ => null,
         };
     }

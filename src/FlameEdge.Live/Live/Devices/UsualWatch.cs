@@ -31,7 +31,7 @@ internal sealed class UsualWatch
     public UsualWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
     {
         _terms = terms;
-        _settings = terms.Detector;
+        _settings = terms.Detector with { Zone = terms.Zone };
         _differences = memory?.Usual?.Differences ?? [];
         _usual = new(_settings, Names.Length, memory?.Usual?.For(terms.Values, TimeSpan.FromSeconds(memory.WatchedSeconds)));
         var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
@@ -183,7 +183,7 @@ internal sealed class UsualWatch
 
         if (wasAlarm)
         {
-            _detector.Daily?.Accept(answer.From, answer.To, isRelationOn: isPresent && _alarms[Check.Relation].IsOn);
+            _detector.Daily?.Accept(answer.From, answer.To, isPresent ? _alarms.On : default);
             _isChanged = true;
         }
 

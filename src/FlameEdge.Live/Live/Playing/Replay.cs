@@ -23,7 +23,7 @@ internal sealed class Replay
     {
         _clock = new(start);
         _turnedAt = start;
-        Terms = MonitorRules.Of(plan.Monitor, plan.Dataset) with { Model = null, HasDevices = true, IsReplayed = true };
+        Terms = MonitorRules.Of(plan.Monitor, plan.Dataset) with { Model = null, HasDevices = true, IsReplayed = true, Zone = plan.Zone };
         _monitor = new(Terms, _clock);
         _intake = new(plan, _monitor, report);
         _devices = [.. plan.Devices.Select((name, place) => new PlayedDevice(place, name, takeWindow))];

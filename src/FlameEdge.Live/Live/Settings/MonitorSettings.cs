@@ -56,7 +56,7 @@ public sealed class AlarmSettings
 
     /// <summary>
     /// Checks that raise an alarm for unusual behaviour. By default all:
-    /// <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c> and <c>stuck</c>.
+    /// <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c>, <c>stuck</c>, <c>week</c> and <c>drift</c>.
     /// </summary>
     public List<string>? Checks { get; set; }
 

@@ -35,7 +35,7 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         var clocks = Of(BandSignal.Clock);
         var levels = Of(BandSignal.Level);
         var records = Of(BandSignal.Record);
-        _profile.At(moment.Utc, clocks);
+        _profile.At(moment.PlantTicks, clocks);
         for (var value = 0; value < count; value++)
         {
             var number = values[value];
@@ -66,7 +66,7 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
 
         if (moment.IsLearned)
         {
-            _profile.Note(values, moment.Utc);
+            _profile.Note(values, moment.PlantTicks);
         }
     }
 

@@ -4,8 +4,8 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <remarks>A window allocates nothing. Missing values (NaN) are neither judged nor learned.</remarks>
 internal sealed class DailyChecks
 {
-    // The version of the binary state. A later version must still read this one.
-    private const int Version = 1;
+    // The version of the binary state. Version 1 has no weeks.
+    private const int Version = 2;
 
     // On the first day after a start, the state is also stored after each quarter, because a gateway may lose its power every evening.
     private const int Quarters = 4;
@@ -16,6 +16,9 @@ internal sealed class DailyChecks
     private readonly DailyBands _bands;
     private readonly StuckValues _stuck;
     private readonly Relation? _relation;
+    private readonly PlantClock _clock;
+    private readonly WeeklyChecks _weeks;
+    private DateTimeOffset _utc;
     private long _quarter;
     private long _quartersOfRun;
 
@@ -27,6 +30,8 @@ internal sealed class DailyChecks
         _cover = new(settings.Day);
         _bands = new(settings, names);
         _stuck = new(settings, _means.Names);
+        _clock = new(settings.Zone);
+        _weeks = new(settings, _means.Names);
         _relation = _means.Names.Length >= (settings.HasPeers ? 1 : 2) ? new(settings, _means.Names) : null;
     }
 
@@ -65,6 +70,8 @@ internal sealed class DailyChecks
         {
             Check.Stuck => _stuck.IsReady,
             Check.Relation => _relation?.IsReady == true,
+            Check.Week => _weeks.Week.IsReady,
+            Check.Drift => !double.IsNaN(_weeks.Drift.OfLimit),
             _ => _bands.IsReady(SignalOf(check)),
         };
 
@@ -74,6 +81,8 @@ internal sealed class DailyChecks
         {
             Check.Stuck => _stuck.OfLimit,
             Check.Relation => _relation?.IsReady == true ? _relation.OfLimit : double.NaN,
+            Check.Week => _weeks.Week.OfLimit,
+            Check.Drift => _weeks.Drift.OfLimit,
             _ => _bands.OfLimit(SignalOf(check)),
         };
 
@@ -83,17 +92,22 @@ internal sealed class DailyChecks
         {
             Check.Stuck => _stuck.Findings(),
             Check.Relation => _relation?.Findings() ?? [],
+            Check.Week => _weeks.Week.Findings(TimeZoneInfo.ConvertTime(_utc, _settings.Zone).DayOfWeek),
+            Check.Drift => _weeks.Drift.Findings(),
             _ => _bands.Findings(SignalOf(check), check),
         };
 
     /// <summary>Judges a window. At the first window of a day, the checks learn from the previous day.</summary>
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
-    public void Take(ReadOnlySpan<float> window, ReadOnlySpan<float> peers, in Moment moment)
+    public void Take(ReadOnlySpan<float> window, ReadOnlySpan<float> peers, Moment moment)
     {
+        moment = moment with { PlantTicks = _clock.TicksAt(moment.Utc) };
+        _utc = moment.Utc;
         Advance(moment.Age.Ticks / (_settings.Day.Ticks / Quarters));
         var means = _means.Pick(window);
         _bands.Take(window, moment);
         _stuck.Take(means, moment);
+        _weeks.Take(means, moment);
         _relation?.Take(means, peers, moment);
         if (moment.IsLearned)
         {
@@ -101,22 +115,35 @@ internal sealed class DailyChecks
         }
     }
 
+    /// <inheritdoc cref="WeeklyHabits.Take"/>
+    public bool IsHabit(double ofLimit, bool isLearned) => _weeks.Habits.Take(ofLimit, isLearned);
+
     /// <summary>Handles an alarm that people marked as usual.</summary>
     /// <param name="from">When the alarm's cause began.</param>
     /// <param name="to">When the cause ended.</param>
-    /// <param name="isRelationOn">True makes <c>relation</c> learn again from the start.</param>
-    public void Accept(DateTimeOffset from, DateTimeOffset to, bool isRelationOn)
+    /// <param name="on">The checks that are on. <c>relation</c> learns again from the start if it is one of them.</param>
+    public void Accept(DateTimeOffset from, DateTimeOffset to, CheckSet on)
     {
         _bands.Accept(from, to);
         _stuck.Accept();
-        if (isRelationOn)
+        _weeks.Week.Accept();
+        if (on.Has(Check.Drift))
+        {
+            _weeks.Drift.Accept();
+        }
+
+        if (on.Has(Check.Relation))
         {
             _relation?.Restart();
         }
     }
 
     /// <inheritdoc cref="DailyBands.Reject"/>
-    public void Reject(DateTimeOffset from, DateTimeOffset to, IReadOnlyList<float[]> windows) => _bands.Reject(from, to, windows);
+    public void Reject(DateTimeOffset from, DateTimeOffset to, IReadOnlyList<float[]> windows)
+    {
+        _bands.Reject(from, to, windows);
+        _weeks.Reject(_clock.TicksAt(from), _clock.TicksAt(to));
+    }
 
     /// <summary>Returns the whole state of the checks, for storing on disk.</summary>
     public byte[] Save()
@@ -130,7 +157,8 @@ internal sealed class DailyChecks
     /// <summary>Writes the state, or reads it.</summary>
     internal void Walk(StateWalk state)
     {
-        if (state.Count(Version, int.MaxValue) != Version || !state.Values([_sampling]))
+        var version = state.Count(Version, int.MaxValue);
+        if (version is not (1 or Version) || !state.Values([_sampling]))
         {
             return;
         }
@@ -139,6 +167,12 @@ internal sealed class DailyChecks
         _cover.Walk(state);
         _bands.Walk(state);
         _stuck.Walk(state);
+        if (version > 1)
+        {
+            _clock.Walk(state);
+            _weeks.Walk(state);
+        }
+
         if (state.Count(_relation is null ? 0 : 1, 1) == 1)
         {
             _relation?.Walk(state);
@@ -170,6 +204,7 @@ internal sealed class DailyChecks
             _cover.EndDay();
             _bands.EndDay();
             _stuck.EndDay();
+            _weeks.EndDay();
             _relation?.EndDay();
         }
     }

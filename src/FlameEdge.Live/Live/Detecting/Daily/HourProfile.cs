@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>The usual level of each value at each hour of the day, in UTC. It changes only at the end of a day.</summary>
+/// <summary>The usual level of each value at each hour of the day. It changes only at the end of a day.</summary>
 /// <param name="count">The number of values.</param>
 /// <param name="day">The length of a day.</param>
 internal sealed class HourProfile(int count, TimeSpan day)
@@ -16,9 +16,9 @@ internal sealed class HourProfile(int count, TimeSpan day)
     /// <summary>
     /// Writes the usual values for this time, interpolated between the middles of two hours. NaN for a value with no learned day.
     /// </summary>
-    public void At(DateTimeOffset utc, Span<float> usual)
+    public void At(long plantTicks, Span<float> usual)
     {
-        var place = HourOf(utc) + Hours - 0.5;
+        var place = HourOf(plantTicks) + Hours - 0.5;
         var part = (float)(place - (int)place);
         var before = _means.AsSpan((int)place % Hours * count, count);
         var after = _means.AsSpan(((int)place + 1) % Hours * count, count);
@@ -29,9 +29,9 @@ internal sealed class HourProfile(int count, TimeSpan day)
     }
 
     /// <summary>Notes a window.</summary>
-    public void Note(ReadOnlySpan<float> values, DateTimeOffset utc)
+    public void Note(ReadOnlySpan<float> values, long plantTicks)
     {
-        var start = (int)HourOf(utc) * count;
+        var start = (int)HourOf(plantTicks) * count;
         for (var value = 0; value < count; value++)
         {
             if (!float.IsNaN(values[value]))
@@ -72,5 +72,5 @@ internal sealed class HourProfile(int count, TimeSpan day)
         state.OfValues<float>(_means, Hours);
     }
 
-    private double HourOf(DateTimeOffset utc) => (double)(utc.UtcTicks % day.Ticks) * Hours / day.Ticks;
+    private double HourOf(long plantTicks) => (double)(plantTicks % day.Ticks) * Hours / day.Ticks;
 }

@@ -14,4 +14,8 @@ internal readonly record struct Moment(
     TimeSpan Passed,
     bool IsLearned = true,
     bool IsCalm = true
-);
+)
+{
+    /// <summary>The time on the <see cref="PlantClock"/>.</summary>
+    public long PlantTicks { get; init; } = Utc.UtcTicks;
+}

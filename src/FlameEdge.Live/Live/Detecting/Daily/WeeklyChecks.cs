@@ -1,0 +1,93 @@
+namespace FlameEdge.Live.Detecting.Daily;
+
+/// <summary>Keeps the mean of each hour of four weeks, and runs the checks that need them.</summary>
+internal sealed class WeeklyChecks
+{
+    private readonly long _hourTicks;
+    private readonly string[] _names;
+    private readonly PastHours _hours;
+    private readonly double[] _sums;
+    private readonly double[] _counts;
+
+    /// <param name="names">The means.</param>
+    public WeeklyChecks(DetectorSettings settings, string[] names)
+    {
+        _hourTicks = settings.Hour.Ticks;
+        _names = names;
+        _hours = new(names.Length);
+        _sums = new double[names.Length];
+        _counts = new double[names.Length];
+        Week = new(settings, names, _hours);
+        Drift = new(names, _hours);
+    }
+
+    public WeekProfile Week { get; }
+
+    public SteadyDrift Drift { get; }
+
+    public WeeklyHabits Habits { get; } = new();
+
+    /// <summary>Takes the means of a window.</summary>
+    public void Take(ReadOnlySpan<float> means, in Moment moment)
+    {
+        if (moment.PlantTicks / _hourTicks is var hour && hour != _hours.Present)
+        {
+            Begin(hour, moment.Age);
+        }
+
+        Drift.Note(means);
+        for (var value = 0; value < means.Length; value++)
+        {
+            if (!float.IsNaN(means[value]))
+            {
+                _sums[value] += means[value];
+                _counts[value]++;
+            }
+        }
+    }
+
+    /// <summary>Learns the day.</summary>
+    public void EndDay()
+    {
+        _hours.Open();
+        Habits.Open();
+        Week.EndDay();
+    }
+
+    /// <summary>Keeps a fault from becoming a habit. The times are ticks of the <see cref="PlantClock"/>.</summary>
+    public void Reject(long from, long to) => Habits.Forget(from / _hourTicks, to / _hourTicks);
+
+    /// <inheritdoc cref="DailyChecks.Walk"/>
+    public void Walk(StateWalk state)
+    {
+        state.Values(_names);
+        state.OfValues<double>(_sums);
+        state.OfValues<double>(_counts);
+        _hours.Walk(state);
+        Week.Walk(state);
+        Drift.Walk(state);
+        Habits.Walk(state);
+    }
+
+    private void Begin(long hour, TimeSpan age)
+    {
+        for (var value = 0; value < _names.Length; value++)
+        {
+            _hours[0, value] = (float)(_sums[value] / _counts[value]);
+        }
+
+        Array.Clear(_sums);
+        Array.Clear(_counts);
+        Week.EndHour(age);
+
+        // Summer time skips one hour.
+        if (hour - _hours.Present is not (1 or 2))
+        {
+            Week.Interrupt();
+        }
+
+        _hours.MoveTo(hour);
+        Habits.MoveTo(hour);
+        Drift.BeginHour();
+    }
+}

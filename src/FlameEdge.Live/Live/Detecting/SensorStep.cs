@@ -1,0 +1,46 @@
+namespace FlameEdge.Live.Detecting;
+
+/// <summary>Estimates the resolution of a sensor from its numbers.</summary>
+internal static class SensorStep
+{
+    // Sensors hardly resolve less than this part of a value. For a value of 0, the constant is a little above a float's resolution near 1.
+    private const double LeastPart = 3e-3;
+    private const double Least = 3e-6;
+
+    // A larger step is a change of the machine, such as from 0 to 1.
+    private const double LargestPart = 0.1;
+    private const double Tolerance = 1e-3;
+
+    private static readonly double[] s_steps = [1, 0.5, 0.25, 0.1, 0.0625, 0.01, 0.001];
+
+    /// <summary>The smallest meaningful difference from a number of this size.</summary>
+    public static double Near(double number) => Math.Max(LeastPart * Math.Abs(number), Least);
+
+    /// <summary>The smallest meaningful difference between sorted numbers. It is a step such as 0.5 if all are multiples of that.</summary>
+    public static double Of(ReadOnlySpan<float> sorted)
+    {
+        var size = Math.Abs(sorted[sorted.Length / 2]);
+        foreach (var step in s_steps)
+        {
+            if (step <= LargestPart * size && step > Near(size) && AreMultiples(sorted, step))
+            {
+                return step;
+            }
+        }
+
+        return Near(size);
+    }
+
+    private static bool AreMultiples(ReadOnlySpan<float> numbers, double step)
+    {
+        foreach (var number in numbers)
+        {
+            if (Math.Abs((number / step) - Math.Round(number / step)) > Tolerance)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+}
