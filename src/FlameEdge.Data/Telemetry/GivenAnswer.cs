@@ -13,6 +13,9 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
     /// <summary>True for usual behaviour, false for unusual; null if the class implies neither.</summary>
     public bool? IsUsual { get; init; }
 
+    /// <summary>True if the answer comes from <c>acceptAfter</c>, and not from a person.</summary>
+    public bool IsByTime { get; init; }
+
     /// <summary>True if the answer is only about the last window of the period.</summary>
     public bool IsAboutLast { get; init; }
 

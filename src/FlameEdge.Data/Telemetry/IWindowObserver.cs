@@ -20,8 +20,16 @@ internal interface IWindowObserver
     /// </summary>
     bool Preview(string device, int field, double value) => false;
 
-    /// <summary>A device, or the broker for it, reports that it is offline.</summary>
-    void NoteOffline(string device) { }
+    /// <summary>A device, or the broker for it, reports whether it is connected.</summary>
+    void NoteAvailability(string device, Availability state) { }
+
+    /// <summary>Receives the value of a state.</summary>
+    /// <param name="state">The place in the dataset's <c>states</c>.</param>
+    /// <param name="isNews">False for a repetition, which is no sign of life.</param>
+    void NoteState(string device, int state, string text, bool isNews) { }
+
+    /// <summary>Receives the newest samples of a field, for fixed limits. Those of a counter are its increase per hour.</summary>
+    void NoteSamples(string device, int field, ReadOnlySpan<double> samples) { }
 
     /// <summary>
     /// Reports why the whole dataset cannot be watched, such as "200 of 210 messages are dropped"; null when it works again.

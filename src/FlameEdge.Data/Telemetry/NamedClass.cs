@@ -13,6 +13,9 @@ internal readonly record struct NamedClass(string Class, double Confidence, stri
     /// <summary>Set while the class is known from a neighbour only, and no label here has confirmed it.</summary>
     public Resemblance? Resemblance { get; init; }
 
+    /// <summary>True if specialists have compared the window with the usual ones of its device.</summary>
+    public bool IsRelative { get; init; }
+
     /// <summary>Wraps a prediction of the site's own model.</summary>
     public static implicit operator NamedClass((string Class, double Confidence) named) => new(named.Class, named.Confidence);
 }

@@ -50,7 +50,7 @@ internal static class TelemetryChecks
         var labels = settings.LearnsNumbers
             ? NumberLabelChecks.Of(settings)
             : Labels(settings).Concat(NumberLabelChecks.OfClasses(settings));
-        var messages = General(settings).Concat(Topics(settings)).Concat(Devices(settings));
+        var messages = General(settings).Concat(States(settings)).Concat(Topics(settings)).Concat(Devices(settings));
         foreach (var (key, isSound, why) in messages.Concat(WindowChecks.Of(settings)).Concat(labels).Concat(Bounds(settings)))
         {
             if (!isSound)
@@ -66,6 +66,7 @@ internal static class TelemetryChecks
         IEnumerable<object?>[] lists =
         [
             settings.Fields,
+            settings.States ?? [],
             settings.Columns,
             settings.Features,
             settings.Classes,
@@ -90,7 +91,7 @@ internal static class TelemetryChecks
         yield return ("format", settings.Format is "json" or "csv" or "influx" or "sparkplug", "it must be json, csv, influx or sparkplug");
         yield return (
             "fields",
-            settings.Fields.Count is > 0 and <= MaximumFields
+            (settings.Fields.Count is > 0 and <= MaximumFields || settings.HasOnlyStates)
                 && settings.Fields.TrueForAll(IsName)
                 && settings.Fields.Distinct().Count() == settings.Fields.Count,
             $"name 1 to {MaximumFields} different fields"
@@ -125,6 +126,27 @@ internal static class TelemetryChecks
         );
     }
 
+    private static IEnumerable<(string Key, bool IsSound, string Why)> States(TelemetrySettings settings)
+    {
+        var states = settings.States ?? [];
+        var measured = states.Find(settings.NumberFields.Contains);
+        yield return (
+            "states",
+            states.Count <= MaximumFields && states.TrueForAll(IsName) && states.Distinct().Count() == states.Count,
+            $"name at most {MaximumFields} different fields"
+        );
+        yield return (
+            "states",
+            measured is null,
+            $"'{measured}' is also read as a number; name it in 'states' or in 'fields', not in both"
+        );
+        yield return (
+            "label",
+            !settings.HasOnlyStates || !settings.Label.IsGiven,
+            "states give no rows to label; add 'fields', or remove it"
+        );
+    }
+
     private static IEnumerable<(string Key, bool IsSound, string Why)> Topics(TelemetrySettings settings)
     {
         var isShared = settings.Filter.Length > 0;
@@ -140,8 +162,8 @@ internal static class TelemetryChecks
         {
             yield return (
                 $"topics.{field}",
-                settings.NumberFields.Contains(field),
-                "it must be one of the fields, or the field of a rule or of measured values"
+                settings.ReadFields.Contains(field),
+                "it must be one of the fields or states, or the field of a rule or of measured values"
             );
             yield return ($"topics.{field}", TopicFilter.Problem(topic) is null, TopicFilter.Problem(topic) ?? string.Empty);
         }
@@ -242,7 +264,7 @@ internal static class TelemetryChecks
     /// <summary>All fields that are read from the messages on the filter's topics.</summary>
     private static IEnumerable<string> Read(TelemetrySettings settings) =>
         settings
-            .NumberFields.Where(field => !settings.Topics.ContainsKey(field))
+            .ReadFields.Where(field => !settings.Topics.ContainsKey(field))
             .Concat(new[] { settings.TimeField, settings.ClassField }.OfType<string>());
 
     /// <summary>True if the text is a valid field or class name.</summary>

@@ -32,6 +32,13 @@ public sealed class TelemetrySettings
     public List<string> Fields { get; set; } = [];
 
     /// <summary>
+    /// Fields with yes and no, or with a few texts, such as <c>water_leak</c>. A monitor shows them, and its <c>alarm.when</c> raises alarms
+    /// for them. Nothing learns from them. A dataset with only states needs no <c>fields</c> and no <c>window</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public List<string>? States { get; set; }
+
+    /// <summary>
     /// Topics of fields that come in messages of their own, such as <c>{ "temperature": "home/+/temperature" }</c>. A row has the latest
     /// value of each.
     /// </summary>
@@ -150,6 +157,12 @@ public sealed class TelemetrySettings
 
     /// <summary>True if messages name their device; false if all are of one.</summary>
     internal bool HasDevices => DeviceLevels.Count > 0 || DeviceFields.Count > 0 || Format == "sparkplug";
+
+    /// <summary>True if the dataset has states and no measurements, and so makes no windows.</summary>
+    internal bool HasOnlyStates => Fields.Count == 0 && States is { Count: > 0 };
+
+    /// <summary>All that is read from a message: the <see cref="NumberFields"/>, and then the states.</summary>
+    internal IEnumerable<string> ReadFields => NumberFields.Concat(States ?? []);
 
     /// <summary>True if readings bring their own time.</summary>
     internal bool HasTimes => TimeField is not null || Format is "influx" or "sparkplug";

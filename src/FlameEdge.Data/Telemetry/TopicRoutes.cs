@@ -30,11 +30,8 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
                 settings.Label.Topic is { } label && TopicFilter.Matches(label, topic),
                 settings.OfflineTopic is { } offline && TopicFilter.Matches(offline, topic),
                 settings.Filter.Length > 0 && TopicFilter.Matches(settings.Filter, topic),
-                [
-                    .. Enumerable
-                        .Range(0, fields.Count)
-                        .Where(field => settings.Topics.TryGetValue(fields[field], out var own) && TopicFilter.Matches(own, topic)),
-                ]
+                PlacesOf(fields, topic),
+                PlacesOf(settings.States ?? [], topic)
             );
             if (_known.Count == settings.MostNames)
             {
@@ -46,6 +43,13 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
 
         return route;
     }
+
+    private int[] PlacesOf(IReadOnlyList<string> names, string topic) =>
+        [
+            .. Enumerable
+                .Range(0, names.Count)
+                .Where(at => settings.Topics.TryGetValue(names[at], out var own) && TopicFilter.Matches(own, topic)),
+        ];
 }
 
 /// <summary>The kinds of content on a topic.</summary>
@@ -53,8 +57,9 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
 /// <param name="IsOffline">Reports that a device is offline or online.</param>
 /// <param name="IsShared">Messages with several fields.</param>
 /// <param name="Own">The indices of the fields that have this topic as their own.</param>
-internal sealed record TopicRoute(bool IsLabel, bool IsOffline, bool IsShared, int[] Own)
+/// <param name="OwnStates">The same for states.</param>
+internal sealed record TopicRoute(bool IsLabel, bool IsOffline, bool IsShared, int[] Own, int[] OwnStates)
 {
     /// <summary>True if the topic carries values of any field.</summary>
-    public bool HasReadings => IsShared || Own.Length > 0;
+    public bool HasReadings => IsShared || Own.Length + OwnStates.Length > 0;
 }

@@ -23,6 +23,11 @@ internal static class WindowChecks
     public static IEnumerable<(string Key, bool IsSound, string Why)> OfLength(TelemetrySettings settings)
     {
         var window = settings.Window;
+        if (settings.HasOnlyStates && window is { Samples: null, Seconds: null })
+        {
+            yield break;
+        }
+
         if ((window.Samples is null) == (window.Seconds is null))
         {
             yield return ("window", false, "give samples, or seconds");

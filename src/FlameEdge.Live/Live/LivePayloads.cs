@@ -38,6 +38,18 @@ public sealed record LiveState
     /// <summary>At most eight values of the last window, the most unusual first. Missing if metered, or without <c>history</c>.</summary>
     public IReadOnlyDictionary<string, double>? Values { get; init; }
 
+    /// <summary>The last value of each of the dataset's <c>states</c>. Missing if metered, or without <c>history</c>.</summary>
+    public IReadOnlyDictionary<string, string>? States { get; init; }
+
+    /// <summary>The fixed limits that apply to the device, such as <c>oil above 80</c>. Missing without any.</summary>
+    public IReadOnlyList<string>? Limits { get; init; }
+
+    /// <summary>Fields and states that are not checked at present, because they have no value. Missing if all are checked.</summary>
+    public IReadOnlyList<string>? Unchecked { get; init; }
+
+    /// <summary>Why the last alarm since the agent's start has ended. Missing if the device was found normal, and during an alarm.</summary>
+    public LiveAlarmEnd? Ended { get; init; }
+
     /// <summary><c>true</c> if the device sends no values.</summary>
     public bool Silent { get; init; }
 
@@ -47,7 +59,7 @@ public sealed record LiveState
     /// <summary><c>true</c> if the alarm of the device <c>all</c> replaces this device's alarm. Missing otherwise.</summary>
     public bool? Covered { get; init; }
 
-    /// <summary>The alarm in words.</summary>
+    /// <summary>The alarm in words, with all its causes.</summary>
     public string Text { get; init; } = string.Empty;
 
     /// <summary>Identifier of the open question. Missing without one.</summary>
@@ -105,12 +117,12 @@ public sealed record LiveNumber
 /// <param name="Text">The alarm in words, with the device.</param>
 /// <param name="Severity"><c>major</c> or <c>warning</c>.</param>
 /// <param name="Time">When the alarm began.</param>
-/// <param name="Kind"><c>silent</c>, <c>class</c>, <c>unusual</c> or <c>test</c>.</param>
+/// <param name="Kind">One of <see cref="Kinds"/>.</param>
 /// <param name="Because">The values that led to it.</param>
 public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time, string Kind, IReadOnlyList<LiveReason> Because)
 {
-    /// <summary>The kinds of alarm, the most important first. A device has one alarm at a time.</summary>
-    public static readonly IReadOnlyList<string> Kinds = ["silent", "class", "unusual", "test"];
+    /// <summary>The kinds of alarm, the most important first. An alarm shows its most important cause.</summary>
+    public static readonly IReadOnlyList<string> Kinds = ["state", "limit", "silent", "class", "unusual", "test"];
 
     /// <summary>Identifier of an alarm for a class or for unusual behaviour. An answer can refer to it.</summary>
     public string? Id { get; init; }
@@ -118,11 +130,25 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
     /// <summary>Classes that are valid answers to this alarm.</summary>
     public IReadOnlyList<string>? Classes { get; init; }
 
-    /// <summary>When another check last published the alarm again with its own text. Missing if none has.</summary>
+    /// <summary>When a further check, field or device last joined the alarm. Missing if none has.</summary>
     public DateTimeOffset? Renewed { get; init; }
 
     /// <summary>In a test alarm, the checks that have learned enough to raise an alarm.</summary>
     public IReadOnlyList<string>? Checks { get; init; }
+
+    /// <summary>The device's other causes of an alarm, without their values. Missing if it has none.</summary>
+    public IReadOnlyList<LiveAlarm>? Others { get; init; }
+
+    /// <summary>This cause, and then the others.</summary>
+    internal IEnumerable<LiveAlarm> Causes => (Others ?? []).Prepend(this);
+
+    internal static LiveAlarm Of(CauseKind kind, string text, string severity, DateTimeOffset time) =>
+        new(text, severity, time, Kinds[(int)kind], []);
+
+    internal bool Is(CauseKind kind) => Kind == Kinds[(int)kind];
+
+    /// <summary>The text without the name of its device.</summary>
+    internal string TextWithout(string name) => Text.StartsWith($"{name}: ", StringComparison.Ordinal) ? Text[(name.Length + 2)..] : Text;
 }
 
 /// <summary>A value that led to an alarm or a question.</summary>
@@ -201,6 +227,9 @@ public sealed record LiveModel
 
     /// <summary>The dataset's <c>fields</c>.</summary>
     public IReadOnlyList<string>? Fields { get; init; }
+
+    /// <summary>The dataset's <c>states</c>. Missing without any.</summary>
+    public IReadOnlyList<string>? States { get; init; }
 
     /// <summary>The dataset's <c>window</c>.</summary>
     public LiveWindowLength? Window { get; init; }

@@ -278,6 +278,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         return new(name, naming.Confidence, naming.From is { } neighbour ? NameOf(neighbour) : null, naming.IsGuess || isLent)
         {
             Hint = HintOf(naming),
+            IsRelative = naming.Relative is not null,
             Resemblance = naming is { KnownFrom: { } helper, Relative.Row: var row }
                 ? new(AgentOf(helper), MovedValues.Of(rows.Names, row))
                 : null,

@@ -47,6 +47,7 @@ internal sealed class DeviceReadings(
 
         // The arrival time of a retained value is not the time of its measurement.
         value = device.Counters[field]?.Of(message.IsRetained ? double.NaN : value, message.Arrival, isArrival: true) ?? value;
+        rows.Observer?.NoteSamples(device.Name, field, [value]);
         if (device.Latest.Take(field, value, isReading: true) is { } sample && settings.Filter.Length == 0)
         {
             AddToWindow(device, new(new(null, sample), message.Topic, message.Arrival));
@@ -68,6 +69,7 @@ internal sealed class DeviceReadings(
             {
                 NoteRise(device, field, reading.Behind == 0 ? samples.Fields[field][^1] : double.NaN, reading.Seconds);
                 device.Counters[field]?.Convert(samples.Fields[field], reading, settings.RateHz);
+                rows.Observer?.NoteSamples(device.Name, field, reading.Behind == 0 ? samples.Fields[field] : []);
             }
         }
 

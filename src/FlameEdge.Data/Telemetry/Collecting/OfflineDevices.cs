@@ -7,77 +7,92 @@ namespace FlameEdge.Telemetry.Collecting;
 /// </param>
 internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
 {
-    // True while the device is offline; false once it has sent readings again without reporting that it is online.
-    private readonly Dictionary<string, bool> _reported = new(StringComparer.Ordinal);
+    private const double LongestWakeSeconds = 60;
+
+    private readonly Dictionary<string, Report> _reported = new(StringComparer.Ordinal);
 
     /// <summary>Takes a report.</summary>
-    public void Take(string name, bool isOffline, bool isRetained)
+    /// <param name="maySleep">False for the death message of Sparkplug.</param>
+    public void Take(string name, bool isOffline, ArrivedMessage message, bool maySleep = true)
     {
-        if (!isOffline)
-        {
-            _reported.Remove(name);
-            return;
-        }
+        var isKnown = _reported.TryGetValue(name, out var last);
 
         // The broker repeats a retained report at each connection, even if the device has sent readings since.
-        var isKnown = _reported.TryGetValue(name, out var isStillOffline);
-        if (isRetained && isKnown && !isStillOffline)
+        if (message.IsRetained && isOffline && isKnown && last.State is null)
         {
             return;
         }
 
+        var now = message.IsRetained ? double.NaN : message.Arrival;
+        var state = (isOffline, now - last.WokeAt) switch
+        {
+            (false, _) => Availability.Online,
+            _ when !maySleep => Availability.Lost,
+            (_, <= LongestWakeSeconds) => Availability.Asleep,
+            (_, > LongestWakeSeconds) => Availability.Lost,
+            _ => Availability.Offline,
+        };
+
+        // Some devices repeat that they are online. Only the first report is a waking.
         if (isKnown || _reported.Count < mostNames)
         {
-            _reported[name] = true;
+            _reported[name] = new(state, isOffline ? null : last.WokeAt ?? now);
         }
 
-        Announce(name);
+        Announce(name, state);
     }
 
     /// <summary>
     /// Records a device's message. A retained message may be older than the offline report, so it does not end the report.
     /// </summary>
-    public void NoteMessage(TelemetryDevice device, bool isRetained)
+    public void NoteMessage(string device, ArrivedMessage message)
     {
-        NoteMessage(device, device.Name, isRetained);
-        if (device.TopicName != device.Name)
+        NoteMessage(device, device, message);
+        if (message.Name != device)
         {
-            NoteMessage(device, device.TopicName, isRetained);
+            NoteMessage(device, message.Name, message);
         }
     }
 
-    /// <summary>Passes all current offline reports to a new monitor, because retained ones arrive before it starts.</summary>
+    /// <summary>Passes all current reports to a new monitor, because retained ones arrive before it starts.</summary>
     public void AnnounceAll()
     {
-        foreach (var name in _reported.Where(static report => report.Value).Select(static report => report.Key))
+        foreach (var (name, report) in _reported)
         {
-            Announce(name);
+            if (report.State is { } state)
+            {
+                Announce(name, state);
+            }
         }
     }
 
-    private void NoteMessage(TelemetryDevice device, string name, bool isRetained)
+    private void NoteMessage(string device, string name, ArrivedMessage message)
     {
-        if (!_reported.GetValueOrDefault(name))
+        if (_reported.GetValueOrDefault(name).State is not { } state)
         {
             return;
         }
 
-        if (isRetained)
+        // The monitor may not have known the device when the report came.
+        if (message.IsRetained || state == Availability.Online)
         {
-            places.Observer?.NoteOffline(device.Name);
+            places.Observer?.NoteAvailability(device, state);
         }
         else
         {
-            _reported[name] = false;
+            _reported[name] = new(null, message.Arrival);
         }
     }
 
-    private void Announce(string name)
+    private void Announce(string name, Availability state)
     {
         var names = places.Under(name).Select(static device => device.Name).Append(name).Distinct(StringComparer.Ordinal);
         foreach (var device in names.Where(places.Knows))
         {
-            places.Observer?.NoteOffline(device);
+            places.Observer?.NoteAvailability(device, state);
         }
     }
+
+    // The state is null once an offline device has sent readings. The time of waking is NaN if it is not known, and null while offline.
+    private readonly record struct Report(Availability? State, double? WokeAt);
 }

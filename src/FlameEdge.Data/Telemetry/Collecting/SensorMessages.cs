@@ -72,7 +72,7 @@ internal sealed class SensorMessages(
             return hasFields;
         }
 
-        if (Admit(name, message) is { } device && NoteMessage(device, signs, message))
+        if (!settings.HasOnlyStates && Admit(name, message) is { } device && NoteMessage(device, signs, message))
         {
             device.Latest.Forget(signs.Missing);
             var isFault = damage != MessageDamage.None || signs.Missing != 0 || device.WithoutFields > MaxWithoutFields;
@@ -185,7 +185,7 @@ internal sealed class SensorMessages(
 
         if (signs.Valued != 0)
         {
-            offline.NoteMessage(device, message.IsRetained);
+            offline.NoteMessage(device.Name, message);
         }
 
         return true;

@@ -14,6 +14,9 @@ internal sealed class TakenReadings(int mostTopics)
     private const int EntryBytes = 2 * sizeof(ulong);
     private readonly Dictionary<ulong, ulong> _last = [];
 
+    /// <summary>True if the dataset has never had a reading.</summary>
+    public bool IsEmpty => _last.Count == 0;
+
     /// <summary>Notes a message; true if the broker repeats one that was taken before.</summary>
     public bool IsRepeated(TopicMessage message)
     {

@@ -37,6 +37,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     private readonly ConcurrentDictionary<string, AddedClasses> _addedClasses = new(StringComparer.Ordinal);
     private Running[] _running = [];
 
+    /// <summary>Returns the last messages of a search; null without one. New datasets then wait for <see cref="StartFoundAsync"/>.</summary>
+    internal Func<IReadOnlyList<TopicMessage>>? Found { get; init; }
+
     /// <summary>
     /// Applies new settings. Unchanged datasets continue without interruption. Removed datasets stop, and their rows stay on disk.
     /// </summary>
@@ -71,11 +74,26 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                     await source.FollowAsync(learner, withPast: false, cancellationToken);
                 }
 
-                source.Start(feed);
-                kept.Add(new(text, source));
+                if (Found is null)
+                {
+                    source.Start(feed);
+                }
+
+                kept.Add(new(text, source) { IsWaiting = Found is not null });
             }
 
             _running = [.. kept];
+        }
+    }
+
+    /// <summary>Starts the waiting datasets with the messages of the search. Call it once their monitors are attached.</summary>
+    internal async Task StartFoundAsync(CancellationToken cancellationToken)
+    {
+        foreach (var one in _running.Where(static one => one.IsWaiting))
+        {
+            await one.Source.BeginWithAsync(Found?.Invoke() ?? [], cancellationToken);
+            one.Source.Start(feed);
+            one.IsWaiting = false;
         }
     }
 
@@ -279,5 +297,8 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
     private TelemetrySource? Find(DatasetId dataset) => _running.FirstOrDefault(one => one.Source.Settings.Name == dataset.Value)?.Source;
 
-    private sealed record Running(string Text, TelemetrySource Source);
+    private sealed record Running(string Text, TelemetrySource Source)
+    {
+        public bool IsWaiting { get; set; }
+    }
 }

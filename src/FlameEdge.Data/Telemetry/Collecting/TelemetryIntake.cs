@@ -26,6 +26,7 @@ internal sealed class TelemetryIntake
     private readonly OfflineDevices _offline;
     private readonly SensorMessages _messages;
     private readonly MessageSigns _signs;
+    private readonly DeviceStates _states;
 
     public TelemetryIntake(TelemetrySettings settings, TimeProvider time, Action<string> report)
     {
@@ -43,6 +44,7 @@ internal sealed class TelemetryIntake
         Health = new(Drops, _places);
         _readings = new(settings, _reader.Fields, _rows, Drops, Health.Recent);
         _offline = new(_places, settings.MostNames);
+        _states = new(_reader, _places, _offline, settings.MostNames);
         _messages = new(settings, _places, _readings, _offline, Drops, Health);
         Devices = new(_places, NewDevice, _rows.Labels);
     }
@@ -61,6 +63,7 @@ internal sealed class TelemetryIntake
                 _rows.Observer = _places.Observer = value;
                 Health.Update();
                 value?.Impair(Health.Impairment);
+                _states.AnnounceAll();
                 _offline.AnnounceAll();
             }
         }
@@ -108,7 +111,7 @@ internal sealed class TelemetryIntake
 
     /// <summary>Describes the progress towards the first window or row; null if the dataset is not waiting for time or samples.</summary>
     public string? Waiting =>
-        Windows > 0
+        Windows > 0 || _settings.HasOnlyStates
             ? _rows.Numbers?.Waiting
             : FirstWindow.Progress(_settings, _places.All.Select(static device => device.Windows.Filled).DefaultIfEmpty().Max());
 
@@ -137,6 +140,16 @@ internal sealed class TelemetryIntake
 
         return Finish();
     }
+
+    /// <summary>Chooses the messages of a search that a new dataset begins with: the last reading of each topic, and reports of availability.</summary>
+    public IEnumerable<TopicMessage> FirstOf(IReadOnlyList<TopicMessage> found) =>
+        found
+            .Index()
+            .Reverse()
+            .Where(one => _routes.Of(one.Item.Topic) is { HasReadings: true } or { IsOffline: true })
+            .DistinctBy(one => (one.Item.Topic, _routes.Of(one.Item.Topic).HasReadings ? 0 : one.Index))
+            .Reverse()
+            .Select(static one => one.Item);
 
     /// <summary>Handles timeouts, and returns the rows that they complete.</summary>
     /// <param name="isEnding">True to use all readings that wait for a missing one.</param>
@@ -173,6 +186,7 @@ internal sealed class TelemetryIntake
         var route = _routes.Of(message.Topic);
         var arrived = new ArrivedMessage(message.Topic, _names.Of(message.Topic), now, message.IsRetained);
         var payload = message.Payload.Span;
+        _reader.States.Clear();
         if (route.IsLabel)
         {
             TakeLabel(arrived, payload);
@@ -210,7 +224,7 @@ internal sealed class TelemetryIntake
     {
         if (isOffline is not null || payload.IsEmpty)
         {
-            _offline.Take(message.Name, isOffline == true, message.IsRetained);
+            _offline.Take(message.Name, isOffline == true, message);
             return;
         }
 
@@ -225,6 +239,12 @@ internal sealed class TelemetryIntake
     private void TakeRepeated(ArrivedMessage message, TopicRoute route, ReadOnlySpan<byte> payload)
     {
         Drops.Count(DropReason.Repeated);
+        if (route.IsShared && _settings is { States.Count: > 0, Format: not "sparkplug" })
+        {
+            _reader.Read(message.Topic, payload, new());
+        }
+
+        _states.Take(message, route, payload, new(), isNews: false);
         foreach (var field in route.Own)
         {
             if (
@@ -253,7 +273,9 @@ internal sealed class TelemetryIntake
 
         var faults = new PayloadFaults();
         var samples = route.IsShared ? _reader.Read(message.Topic, payload, faults) : [];
-        var isUsed = samples.Count > 0;
+        var isUsed = _states.Take(message, route, payload, faults, isNews: true);
+        Health.Recent.Use(isUsed && samples.Count == 0 ? 1 : 0);
+        isUsed |= samples.Count > 0;
         var unreadable = default(FieldSigns);
         foreach (var field in route.Own)
         {
@@ -316,7 +338,7 @@ internal sealed class TelemetryIntake
             isOfDataset |= _messages.TakeWithoutSample(message, name, signs, damage, faults.Reason);
         }
 
-        faults.Offline.ForEach(device => _offline.Take(device, isOffline: true, message.IsRetained));
+        faults.Offline.ForEach(device => _offline.Take(device, isOffline: true, message, maySleep: false));
         if (!isOfDataset)
         {
             Health.CountForeignMessage();

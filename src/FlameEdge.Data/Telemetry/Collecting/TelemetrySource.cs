@@ -134,6 +134,16 @@ internal sealed class TelemetrySource : IAsyncDisposable
         return source;
     }
 
+    /// <summary>Begins a dataset that has never had a reading with the messages by which a search has found it.</summary>
+    public async Task BeginWithAsync(IReadOnlyList<TopicMessage> found, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        foreach (var message in _intake.Taken.IsEmpty ? _intake.FirstOf(found) : [])
+        {
+            Keep(_intake.Take(message));
+        }
+    }
+
     /// <summary>Collects until it is disposed. A refused subscription may be allowed later, so it is tried again.</summary>
     public void Start(ITopicFeed feed) =>
         _tasks.StartAndRestart(s_restartAfter, _time, token =>

@@ -13,6 +13,7 @@ internal sealed class FieldTrace(string name)
     private int _dates;
     private int _since1970;
     private int _words;
+    private int _flags;
 
     public string Name => name;
 
@@ -33,6 +34,12 @@ internal sealed class FieldTrace(string name)
 
     /// <summary>True if no value had a fraction.</summary>
     public bool IsWhole { get; private set; } = true;
+
+    /// <summary>True if all numbers were 0 or 1.</summary>
+    public bool IsZeroOrOne => Count > 0 && _flags == Count;
+
+    /// <summary>The different values that were neither numbers nor yes and no.</summary>
+    public HashSet<string> Texts { get; } = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>True if most values were numbers.</summary>
     public bool HasNumbers => Count > _texts;
@@ -56,6 +63,7 @@ internal sealed class FieldTrace(string name)
         if ((seen.Number ?? ReadingValue.TimeOf(seen.Text)?.Value) is not { } value)
         {
             _texts++;
+            Texts.Add(seen.Text);
             return;
         }
 
@@ -65,6 +73,7 @@ internal sealed class FieldTrace(string name)
         }
 
         Count++;
+        _flags += value is 0 or 1 ? 1 : 0;
         Samples = seen.Samples;
         IsWhole &= double.IsInteger(value);
         _dates += seen.Number is null ? 1 : 0;

@@ -188,7 +188,7 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
                 continue;
             }
 
-            if (NumberIn(cell) is { } value)
+            if ((maker.States.Has(field) ? maker.States.CodeOf(Encoding.UTF8.GetString(cell)) : NumberIn(cell)) is { } value)
             {
                 row.Values[field] = value;
                 continue;

@@ -100,6 +100,13 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
             if (_fields[field] is { } name && IndexOf(name, line) is >= 0 and var index)
             {
                 var (_, text, number) = line.Fields[index];
+                if (maker.States.Has(field))
+                {
+                    // Line protocol also writes 17i and t.
+                    var isWord = number is null or double.NaN || ReadingValue.Of(text) is not null;
+                    number = maker.States.CodeOf(isWord ? text : FormattableString.Invariant($"{number}"));
+                }
+
                 part.Values[field] = [number ?? double.NaN];
                 if (number is null)
                 {

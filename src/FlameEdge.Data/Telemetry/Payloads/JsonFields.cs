@@ -30,6 +30,10 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         {
             reading.Values[field] = [double.NaN];
         }
+        else if (maker.States.Has(field))
+        {
+            reading.Values[field] = [maker.States.CodeOf(StateText.Of(hit.Element))];
+        }
         else if (hit.Element.ValueKind == JsonValueKind.Array)
         {
             reading.Values[field] = SamplesIn(hit.Element, reading, field);

@@ -27,8 +27,8 @@ internal sealed class PayloadReader
     {
         _settings = settings;
         Fields = [.. settings.NumberFields];
-        _values = [.. Fields.Select(OwnReaderOf)];
-        _maker = new(settings, [.. Fields.Select(field => settings.Topics.ContainsKey(field) ? null : field)]);
+        _maker = new(settings, [.. settings.ReadFields.Select(field => settings.Topics.ContainsKey(field) ? null : field)]);
+        _values = [.. settings.ReadFields.Select(OwnReaderOf)];
         _format = settings.Format switch
         {
             "csv" => new CsvPayload(settings, _maker),
@@ -37,11 +37,14 @@ internal sealed class PayloadReader
             _ => new JsonPayload(settings, _maker),
         };
         var needsNames = settings.TimeField is not null || settings.ClassField is not null || settings.DeviceFields.Count > 0;
-        _only = _format is JsonPayload && _maker.Fields is [{ } field] && !needsNames ? new(field, isAlone: true) : null;
+        _only = _format is JsonPayload && _maker.Fields is [{ } field] && !needsNames ? new(field, isAlone: true, StatesAt(0)) : null;
     }
 
     /// <summary>The fields that are read: first those for features, then those that only labels and rules need.</summary>
     public IReadOnlyList<string> Fields { get; }
+
+    /// <summary>The states that were read. The caller clears them before each message.</summary>
+    public MessageStates States => _maker.States;
 
     /// <inheritdoc cref="SampleMaker.Units"/>
     public TimeUnits Units => _maker.Units;
@@ -76,9 +79,24 @@ internal sealed class PayloadReader
     public double? ReadValue(int field, ReadOnlySpan<byte> payload, PayloadFaults faults) =>
         TryFit(ref payload, faults) && _values[field] is { } own ? ValueIn(own, Fields[field], payload, faults) : null;
 
-    private ValuePayload? OwnReaderOf(string field) =>
+    /// <summary>Reads a message on the own topic of a state into <see cref="States"/>.</summary>
+    /// <param name="state">The place in <c>states</c>.</param>
+    public void ReadState(int state, string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
+    {
+        var field = States.First + state;
+        if (TryFit(ref payload, faults) && _values[field]?.Read(payload) is { } code)
+        {
+            var reading = new Reading(_values.Length);
+            reading.Values[field] = [code];
+            States.TakeFrom(reading, _maker.Devices.Of(topic));
+        }
+    }
+
+    private MessageStates? StatesAt(int field) => States.Has(field) ? States : null;
+
+    private ValuePayload? OwnReaderOf(string field, int place) =>
         _settings.Topics.TryGetValue(field, out var topic)
-            ? new(field, isAlone: _settings.Topics.Values.Append(_settings.Filter).Count(other => other == topic) == 1)
+            ? new(field, isAlone: _settings.Topics.Values.Append(_settings.Filter).Count(other => other == topic) == 1, StatesAt(place))
             : null;
 
     private IReadOnlyList<TelemetrySamples> ReadText(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)

@@ -23,17 +23,21 @@ internal sealed class SampleMaker
     public SampleMaker(TelemetrySettings settings, IReadOnlyList<string?> fields)
     {
         Fields = [.. fields];
+        States = new(Fields.Length - (settings.States?.Count ?? 0));
         Devices = new(settings);
         Series = new(settings, Fields);
         _signCount = Math.Min(settings.Fields.Count, TelemetryChecks.MaximumFields);
         Units = new(settings);
         _first = Math.Max(0, Array.FindIndex(Fields, static field => field is not null));
         _measured = settings.LearnsNumbers ? settings.Label.Field : null;
-        _awaited = [.. fields.Select(static field => field is null ? 0 : ReadingsBeforeWarning)];
+        _awaited = [.. fields.Take(States.First).Select(static field => field is null ? 0 : ReadingsBeforeWarning)];
     }
 
     /// <summary>The fields in order; null for one that has a topic of its own.</summary>
     public string?[] Fields { get; }
+
+    /// <summary>The states of the present message.</summary>
+    public MessageStates States { get; }
 
     /// <summary>Names the devices.</summary>
     public DeviceNames Devices { get; }
@@ -53,6 +57,11 @@ internal sealed class SampleMaker
     public TelemetrySamples? Make(string topic, Reading reading, Func<IEnumerable<string>> names, PayloadFaults faults)
     {
         var device = reading.Device ?? Devices.Of(topic);
+        if (States.TakeFrom(reading, device) && reading.IsEmpty)
+        {
+            return null;
+        }
+
         var count = 0;
         var hasValue = false;
         foreach (var values in reading.Values)
@@ -130,9 +139,9 @@ internal sealed class SampleMaker
     }
 
     // A single value, such as a temperature next to an array, is repeated for all samples. Absent fields are filled with NaN.
-    private static TelemetrySamples SamplesOf(Reading reading, double? seconds, int count)
+    private TelemetrySamples SamplesOf(Reading reading, double? seconds, int count)
     {
-        var fields = reading.Values;
+        var fields = States.First == Fields.Length ? reading.Values : reading.Values[..States.First];
         bool[]? absent = null;
         for (var field = 0; field < fields.Length; field++)
         {

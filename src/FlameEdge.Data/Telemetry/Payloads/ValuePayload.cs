@@ -8,17 +8,28 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <param name="isAlone">
 /// True if no other field shares the topic. <c>{"value":21.5}</c> is then also accepted as this field's value.
 /// </param>
-internal sealed class ValuePayload(string field, bool isAlone)
+/// <param name="states">Gives codes to texts if the field is a state; otherwise null.</param>
+internal sealed class ValuePayload(string field, bool isAlone, MessageStates? states)
 {
     private const int LongestNumber = 64;
     private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 16, AllowTrailingCommas = true };
     private readonly JsonPath _path = new(field);
 
     /// <summary>Reads the value. Returns NaN for a missing value, and null if the payload is not a value.</summary>
-    public double? Read(ReadOnlySpan<byte> payload) =>
-        payload[0] == (byte)'{' ? InObject(payload)
-        : payload.Length <= LongestNumber ? ReadingValue.Of(Encoding.UTF8.GetString(payload).Trim('"'))
-        : null;
+    public double? Read(ReadOnlySpan<byte> payload)
+    {
+        if (payload[0] == (byte)'{')
+        {
+            return InObject(payload);
+        }
+
+        if (states is not null)
+        {
+            return states.CodeOf(Encoding.UTF8.GetString(payload));
+        }
+
+        return payload.Length <= LongestNumber ? ReadingValue.Of(Encoding.UTF8.GetString(payload).Trim('"')) : null;
+    }
 
     /// <summary>The error text for a payload that is not a value.</summary>
     public string Fault(ReadOnlySpan<byte> payload) =>
@@ -31,11 +42,13 @@ internal sealed class ValuePayload(string field, bool isAlone)
             var reader = new Utf8JsonReader(payload, s_bounds);
             using var document = JsonDocument.ParseValue(ref reader);
             var found = _path.Locate(document.RootElement) ?? (isAlone ? new JsonHit(document.RootElement) : null);
-            return found?.Unwrapped is { } hit
-                ? hit.IsBad
-                    ? double.NaN
-                    : ReadingValue.Of(hit.Element)
-                : null;
+            return found?.Unwrapped switch
+            {
+                null => null,
+                { IsBad: true } => double.NaN,
+                { Element: { ValueKind: not JsonValueKind.Object } value } when states is not null => states.CodeOf(StateText.Of(value)),
+                { Element: var value } => ReadingValue.Of(value),
+            };
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
         {

@@ -27,6 +27,9 @@ internal sealed class CheckAlarms
     /// <summary>True if any check is on or about to go on.</summary>
     public bool IsInDoubt => Array.Exists(_states, static state => state.IsOn || state.IsConditionMet);
 
+    /// <summary>True if the last window keeps no check on, and turns none on.</summary>
+    public bool IsEnding => !Array.Exists(_states, static state => state.IsConditionMet);
+
     /// <summary>True while checks wait for the first window after a silence.</summary>
     public bool IsSuspended => _suspended.Length > 0;
 

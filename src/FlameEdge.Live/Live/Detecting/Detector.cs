@@ -115,6 +115,9 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         _isLasting = now - alarms[Check.Range].Since >= settings.Hour * LastingHours;
     }
 
+    /// <summary>True if a check has judged the last window.</summary>
+    public bool HasJudged(Check check) => !double.IsNaN(_ofLimit[(int)check]);
+
     /// <summary>True if the last window's score keeps an active check on.</summary>
     public bool Keeps(Check check) => settings.Checks.Has(check) && _ofLimit[(int)check] > EndOf(check);
 

@@ -37,10 +37,7 @@ internal sealed class UsualBehaviour
         }
 
         _limit = new(settings, memory);
-        _modes = Array.ConvertAll(memory.Modes, mode => new OperatingMode(mode.Lows, mode.Highs, mode.Windows, mode.IsKept)
-        {
-            LastSeen = ++_judged,
-        });
+        Restore(memory.Modes);
     }
 
     /// <summary>The score above which a window is unusual; null on the first day, which has no such alarm.</summary>
@@ -171,6 +168,18 @@ internal sealed class UsualBehaviour
     /// <summary>Handles windows that a person marked as unusual: removes a mode that an earlier answer made of such windows.</summary>
     public void Reject(IReadOnlyList<float[]> windows) =>
         _modes = Array.FindAll(_modes, mode => !mode.IsKept || windows.Count(window => mode.Score(window) <= 1) * 2 <= windows.Count);
+
+    /// <summary>Replaces the modes by stored ones, unless those have another number of values.</summary>
+    public void Restore(ModeMemory[] modes)
+    {
+        if (Array.TrueForAll(modes, mode => mode.Lows.Length == _valueCount))
+        {
+            _modes = Array.ConvertAll(modes, mode => new OperatingMode(mode.Lows, mode.Highs, mode.Windows, mode.IsKept)
+            {
+                LastSeen = ++_judged,
+            });
+        }
+    }
 
     /// <summary>The usual range and the current alarm limits of each value.</summary>
     /// <param name="window">Selects the mode that most of its values fit; empty for the most common mode.</param>

@@ -20,7 +20,9 @@ internal sealed record AlarmPeriod(string Id, DateTimeOffset From, DateTimeOffse
 
     /// <summary>The id by which answers refer to an alarm for a class or for unusual behaviour; null for other kinds.</summary>
     public static string? IdOf(LiveAlarm alarm) =>
-        alarm.Kind is "class" or "unusual" ? string.Create(CultureInfo.InvariantCulture, $"a{alarm.Time.ToUnixTimeSeconds()}") : null;
+        alarm.Is(CauseKind.Class) || alarm.Is(CauseKind.Behaviour)
+            ? string.Create(CultureInfo.InvariantCulture, $"a{alarm.Time.ToUnixTimeSeconds()}")
+            : null;
 
     /// <summary>True if the answer's period overlaps this one.</summary>
     public bool Overlaps(GivenAnswer answer) => answer.From <= To && answer.To >= From;

@@ -19,6 +19,7 @@ internal static class AlarmWords
     private const int FewestDigits = 3;
     private const int MaxFields = 3;
     private const int LongestField = 60;
+    private const int LongestPart = 160;
 
     /// <summary>The text for a device that sends nothing.</summary>
     public static string Silent(TimeSpan lasted) => $"silent for {TimeWords.Of(lasted)}";
@@ -59,9 +60,16 @@ internal static class AlarmWords
         return $"{reason.Value} is {value}, usually {NumberWords.Of(reason.Usual[0], digits)} to {NumberWords.Of(reason.Usual[1], digits)}";
     }
 
-    private static string Lacking(IReadOnlyList<string> fields)
+    /// <summary>The first few of some texts, and how many more there are.</summary>
+    public static string Some(IReadOnlyList<string> texts, int most = MaxFields, string between = ", ")
     {
-        var named = string.Join(", ", fields.Take(MaxFields).Select(static field => $"no {RetainedForm.Cut(field, LongestField)}"));
-        return fields.Count > MaxFields ? $"{named} and {fields.Count - MaxFields} more" : named;
+        var named = string.Join(between, texts.Take(most).Select(static text => RetainedForm.Cut(text, LongestPart)));
+        return texts.Count > most ? $"{named} and {texts.Count - most} more" : named;
     }
+
+    /// <summary>The classes of an alarm, such as <c>leak or bearing</c>.</summary>
+    public static string Either(IReadOnlyList<string> names) => Some(names, between: " or ");
+
+    private static string Lacking(IReadOnlyList<string> fields) =>
+        Some([.. fields.Select(static field => $"no {RetainedForm.Cut(field, LongestField)}")]);
 }

@@ -81,7 +81,7 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorRules terms)
     // An answer cannot refer to an alarm or question that began after the answer was given.
     private static GivenAnswer Earlier(WatchedDevice device, bool isUsual, DateTimeOffset given)
     {
-        var asked = device.HasBehaviourAlarm ? device.Alarm?.Time : device.Question?.Text.Time;
+        var asked = (device.Causes[CauseKind.Class] ?? device.Causes[CauseKind.Behaviour])?.Time ?? device.Question?.Text.Time;
         return asked <= given
             ? device.Present(isUsual, given)
             : new(device.Level, given - LiveHistory.Remembered, given, []) { IsAboutLast = true };

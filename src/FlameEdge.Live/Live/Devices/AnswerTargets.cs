@@ -1,3 +1,5 @@
+using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.History;
 using FlameEdge.Live.Questions;
 using FlameEdge.Telemetry;
 
@@ -5,7 +7,7 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>The things that an answer for one device can refer to: its alarm, its open question, or its last window.</summary>
 /// <param name="level">The device's topic level.</param>
-internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch changes)
+internal sealed class AnswerTargets(string level, AlarmPeriods periods, ChangeWatch changes, LevelAcceptance acceptance)
 {
     // An answer to an alarm always covers the newest windows, including those from before the alarm was raised.
     private const int MaxRecentWindows = 16;
@@ -19,6 +21,11 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
 
     /// <summary>The newest window, also of an earlier run; null for none.</summary>
     public HistoryRow? Newest => Last ?? _recent.FirstOrDefault();
+
+    /// <summary>True without an open question, or if it is too old: a day, or a week for an accepted level.</summary>
+    public bool CanBeAsked(DateTimeOffset utc) =>
+        Question is not { Text: var open }
+        || (utc - open.Time).Duration() >= (open.Id == acceptance.Last?.Id ? LiveHistory.Remembered : TimeSpan.FromDays(1));
 
     /// <summary>Takes the newest window.</summary>
     public void Add(HistoryRow row)
@@ -56,6 +63,12 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
     /// <summary>Resolves an answer's id to the open question, the last change or the last alarm; null if none has this id.</summary>
     public GivenAnswer? Asked(string id, bool isUsual, DateTimeOffset utc)
     {
+        // The windows since an acceptance were learned as usual, so taking it back covers them too.
+        if (acceptance.Last is { Series: var series } accepted && accepted.Id == id)
+        {
+            return new(level, series.From, isUsual ? series.To : utc, []);
+        }
+
         if (ChangeOf(id) is { } change)
         {
             return About(change, utc);
@@ -66,13 +79,13 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
             return About(open);
         }
 
-        return alarm.Period is { } period && id == period.Id ? About(period, isUsual, utc) : null;
+        return periods.Find(id) is { } period ? About(period, isUsual, utc) : null;
     }
 
     /// <summary>Resolves an answer without a time: to the alarm, else to the open question, else to the last window.</summary>
     public GivenAnswer Present(bool isUsual, DateTimeOffset utc)
     {
-        if (alarm is { IsForBehaviour: true, Period: { } period })
+        if (periods.Present is { } period)
         {
             return About(period, isUsual, utc);
         }
@@ -99,7 +112,7 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
     // An alarm outlasts its cause. Those healthy windows must not get a fault's label, but they are usual.
     private GivenAnswer About(AlarmPeriod period, bool isUsual, DateTimeOffset utc)
     {
-        var to = isUsual && alarm.IsForBehaviour ? utc : period.To;
+        var to = isUsual && periods.Present is not null ? utc : period.To;
         var answer = new GivenAnswer(level, period.From, to, [.. _recent.Where(row => row.Time >= period.From && row.Time <= to)]);
 
         // A model may detect a fault long after it began. The earlier part of the fault must not count as healthy time.

@@ -12,8 +12,17 @@ internal sealed class BlindSpots(MonitorRules terms, WatchedDevices devices, Dev
     // The slowest sensors send once a day.
     private static readonly TimeSpan s_refusalLasts = TimeSpan.FromHours(25);
     private readonly string _noPlace = DeviceLimit.Exceeded(terms.MaxDevices);
+    private readonly string _noValue = $"no value has come on {terms.Filter}; check the topic, the rights at the broker and the sensors";
+    private readonly TimeSpan _emptyAfter = new SilenceRule(terms.SilentAfter)
+    {
+        First = terms.Fields.Count == 0 ? SilenceWatch.OfEvents : terms.FirstSilentAfter,
+    }.Limit;
     private string? _ofIntake;
     private TimeSpan? _refusedAt;
+    private TimeSpan _emptySince;
+
+    /// <summary>True if the dataset has had no device for longer than its limit for silence. A start restores it.</summary>
+    public bool IsEmpty { get; set; }
 
     /// <summary>Lines for the log.</summary>
     public RequestQueue<string> Lines { get; } = new(DeviceLimit.Few);
@@ -29,7 +38,7 @@ internal sealed class BlindSpots(MonitorRules terms, WatchedDevices devices, Dev
                 return null;
             }
 
-            var first = _refusedAt is null ? RetainedForm.Cut(blind[0].Alarm?.Text, LongestText) : _noPlace;
+            var first = _refusedAt is null ? RetainedForm.Cut(blind[0].Causes[CauseKind.Silence]?.Text, LongestText) : _noPlace;
             var more = blind.Count - (_refusedAt is null ? 1 : 0);
             return more == 0 ? first : $"{first}; {more} more cannot be seen";
         }
@@ -56,19 +65,28 @@ internal sealed class BlindSpots(MonitorRules terms, WatchedDevices devices, Dev
 
     /// <summary>Logs that a device's alarm for missing values has begun or has a new cause.</summary>
     public void Report(WatchedDevice device) =>
-        Log($"cannot see {ReceivedText.Quote(device.Shown)}: {device.AlarmText}; check the sensor and what it sends");
+        Log(
+            $"cannot see {ReceivedText.Quote(device.Shown)}: {device.Causes[CauseKind.Silence]?.TextWithout(device.Shown)}; "
+                + "check the sensor and what it sends"
+        );
 
-    /// <summary>Stops reporting a full monitor when a place is free, or when no rejected device has sent for a long time.</summary>
+    /// <summary>Finds an empty dataset. A full one is reported until a place is free, or no rejected device has sent for long.</summary>
     public void Tick(TimeSpan now)
     {
         if (_refusedAt is { } at && (!devices.IsFull || now - at > s_refusalLasts))
         {
             _refusedAt = null;
-            Post();
         }
+
+        _emptySince = devices.All.Count > 0 ? now : _emptySince;
+        IsEmpty = devices.All.Count == 0 && _emptyAfter != TimeSpan.MaxValue && (IsEmpty || now - _emptySince > _emptyAfter);
+        Post();
     }
+
+    /// <summary>Excludes a time in which the agent could not listen.</summary>
+    public void Excuse(TimeSpan length) => _emptySince += length;
 
     private void Log(string text) => Lines.TryAdd($"the monitor of '{terms.Dataset}' {text}");
 
-    private void Post() => posts.Impairment = _ofIntake ?? (_refusedAt is null ? null : _noPlace);
+    private void Post() => posts.Impairment = _ofIntake ?? (IsEmpty ? _noValue : null) ?? (_refusedAt is null ? null : _noPlace);
 }

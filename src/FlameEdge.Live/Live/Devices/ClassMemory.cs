@@ -15,7 +15,7 @@ internal sealed record ClassMemory
     /// <summary>The neighbour whose model named the class; null for the device's own model.</summary>
     public string? From { get; init; }
 
-    /// <summary>The number of consecutive windows that showed the class.</summary>
+    /// <summary>The number of consecutive windows that showed a fault.</summary>
     public int InRow { get; init; }
 
     /// <summary>The classes that raise an alarm, or are about to.</summary>
@@ -25,4 +25,14 @@ internal sealed record ClassMemory
 /// <summary>
 /// A class that raises an alarm or is about to. While only a neighbour knows the class, it also holds why a window resembled it.
 /// </summary>
-internal sealed record HeldClass(string Name, HeldMemory State, Resemblance? Resemblance = null);
+internal sealed record HeldClass(string Name, HeldMemory State, Resemblance? Resemblance = null)
+{
+    /// <summary>True if people have rejected the class.</summary>
+    public bool IsCorrected { get; init; }
+
+    /// <inheritdoc cref="NamedClass.IsRelative"/>
+    public bool? IsRelative { get; init; }
+
+    /// <summary>The number of values that the last window of the class lacked; null in older states.</summary>
+    public int? Missing { get; init; }
+}

@@ -3,19 +3,21 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>
-/// Tracks the class that a model predicts for a device, and whether an alarm class has lasted long enough to raise an alarm.
-/// </summary>
+/// <summary>Tracks the class that a model predicts for a device, and which faults have lasted long enough to raise an alarm.</summary>
 internal sealed class ClassWatch
 {
     // On a slow sensor one window lasts longer than raiseAfter, and a borrowed specialist sometimes misclassifies a healthy window.
     private const int FewestUnconfirmed = 3;
-    private readonly MonitorRules _terms;
-    private readonly Dictionary<string, HeldState> _states = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Resemblance?> _resemblances = new(StringComparer.Ordinal);
-    private int _inRow;
 
-    /// <summary>After a start the device counts as showing its last class, until a window shows another or the device is silent.</summary>
+    // Of faults that take turns, an alarm names those with at least this share of the windows of the commonest one.
+    private const double NamedShare = 1.0 / 3;
+
+    private readonly MonitorRules _terms;
+    private readonly List<ShownClass> _faults = [];
+    private int _faultsInRow;
+    private TimeSpan? _faultsSince;
+
+    /// <summary>After a start each fault stays as it was, until a window shows something else.</summary>
     /// <param name="terms">Defines which classes raise an alarm.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>, like all other times here.</param>
@@ -25,19 +27,28 @@ internal sealed class ClassWatch
         var last = memory is null ? new() : memory.Classes ?? OfReleased(memory);
         foreach (var held in (last.Held ?? []).Where(held => terms.AlarmClasses.Contains(held.Name)))
         {
-            _states[held.Name] = HeldState.Of(terms.RaiseAfter, terms.ClearAfter, held.State, now);
-            _resemblances[held.Name] = held.Resemblance;
+            var state = HeldState.Of(terms.RaiseAfter, terms.ClearAfter, held.State, now);
+            _faults.Add(
+                new(held.Name)
+                {
+                    State = state,
+                    IsShown = state.IsConditionMet,
+                    Resemblance = held.Resemblance,
+                    IsRelative = held.IsRelative ?? held.Resemblance is not null,
+                    Missing = held.Missing,
+                    IsCorrected = held.IsCorrected || held.Name == memory?.CorrectedClass,
+                }
+            );
         }
 
-        Corrected = memory?.CorrectedClass is { } wrong && _states.ContainsKey(wrong) ? wrong : null;
         Class = last.Class;
         Confidence = last.Confidence;
         From = last.From;
-        _inRow = last.InRow;
+        _faultsInRow = last.InRow;
     }
 
-    /// <summary>The class that people have corrected: it raises no alarm before the device has shown another one. Null for none.</summary>
-    public string? Corrected { get; private set; }
+    /// <summary>A class that people have corrected: it raises no alarm before the device has shown another one. Null for none.</summary>
+    public string? Corrected => _faults.Find(static fault => fault.IsCorrected)?.Name;
 
     /// <summary>The class; null while the model is not sure.</summary>
     public string? Class { get; private set; }
@@ -52,64 +63,85 @@ internal sealed class ClassWatch
     public string? From { get; private set; }
 
     /// <summary>The earliest time at which a pending start or end of a class alarm began; null if none is pending.</summary>
-    public TimeSpan? ChangingSince => _states.Count == 0 ? null : _states.Values.Min(static state => state.ChangingSince);
+    public TimeSpan? ChangingSince => _faults.Count == 0 ? null : _faults.Min(static fault => fault.State.ChangingSince);
 
-    /// <summary>The class that has lasted and raises an alarm, the newest of several; null for none.</summary>
-    public string? Alarmed =>
-        _states
-            .Where(state => state.Value.IsOn && state.Key != Corrected)
-            .OrderByDescending(static state => state.Value.Since)
-            .Select(static state => state.Key)
-            .FirstOrDefault();
+    /// <summary>The classes that have lasted and raise an alarm, the newest first.</summary>
+    public IReadOnlyList<string> Alarmed => IsOn ? [.. Alarms.Select(static fault => fault.Name)] : [];
+
+    /// <summary>False if the last window can neither confirm nor rule out any class of the alarm.</summary>
+    public bool CanTell => _faults.Exists(static fault => fault is { IsAlarm: true, IsShown: not null });
+
+    /// <summary>Why windows resemble the newest class of the alarm, while only neighbours know its classes; otherwise null.</summary>
+    public Resemblance? Resemblance =>
+        Alarms.All(static fault => fault.Resemblance is not null) ? Alarms.FirstOrDefault()?.Resemblance : null;
 
     /// <summary>True if the last window shows a class that raises an alarm, however briefly.</summary>
-    public bool ShowsFault => Class is { } name && name != Corrected && _terms.AlarmClasses.Contains(name);
+    public bool ShowsFault => Class is { } name && Find(name)?.IsCorrected != true && _terms.AlarmClasses.Contains(name);
 
-    /// <summary>How long the class that raises the alarm has lasted.</summary>
-    public TimeSpan Lasted(TimeSpan at) => Alarmed is { } name ? at - (_states[name].Since ?? at) : TimeSpan.Zero;
+    private bool IsOn => _faults.Exists(static fault => fault.IsAlarm);
+
+    private IEnumerable<ShownClass> Alarms =>
+        _faults.Where(static fault => fault.IsAlarm).OrderByDescending(static fault => fault.State.Since);
+
+    /// <summary>How long the newest class of the alarm has lasted.</summary>
+    public TimeSpan Lasted(TimeSpan at) => at - (Alarms.FirstOrDefault()?.State.Since ?? at);
+
+    /// <summary>True if the device has shown this class, and the model can still name it.</summary>
+    public bool Follows(string name) => Find(name) is not null;
 
     /// <summary>Records the model's prediction for a window.</summary>
     /// <param name="named">The class and its probability; null if there is none.</param>
-    /// <param name="sureAbove">The confidence above which the class counts.</param>
-    public void Take(NamedClass? named, double sureAbove)
+    /// <param name="missing">The number of values that the window lacks.</param>
+    public void Take(NamedClass? named, ModelInUse model, int missing)
     {
         // A guess of a neighbour's model raises no alarm until that model has been right at this site.
-        var before = Class;
-        Class = named is { IsGuess: false } known && known.Confidence > sureAbove ? known.Class : null;
-        _inRow = Class == before ? Math.Min(_inRow + 1, FewestUnconfirmed) : 1;
-        Confidence = named?.Confidence;
-        Named = named;
-        From = Class is null ? null : named?.From;
-        if (Class is { } name)
+        Show(named, named is { IsGuess: false } known && known.Confidence > model.SureAbove ? known.Class : null);
+        if (Class is { } name && Find(name) is null && _terms.AlarmClasses.Contains(name))
         {
-            _resemblances[name] = named?.Resemblance;
+            _faults.Add(new(name) { State = new(_terms.RaiseAfter, _terms.ClearAfter) });
+        }
+
+        for (var at = _faults.Count - 1; at >= 0; at--)
+        {
+            _faults[at].Take(named, Class, missing);
+            if (!model.MayName(_faults[at].Name, _terms))
+            {
+                _faults.RemoveAt(at);
+            }
         }
     }
 
-    /// <summary>Why the last window of a class resembled that class, while only a neighbour knows it; otherwise null.</summary>
-    public Resemblance? ResemblanceOf(string name) => _resemblances.GetValueOrDefault(name);
+    /// <summary>Records that people have rejected the classes of the alarm.</summary>
+    public void Correct() => _faults.ForEach(static fault => fault.IsCorrected = fault.State.IsOn);
 
-    /// <summary>Records that people have rejected the class of the alarm.</summary>
-    public void Correct() => Corrected = Alarmed ?? Corrected;
-
-    /// <summary>Discards the prediction, because the last window is out of date.</summary>
-    public void Drop() => Take(null, sureAbove: 1);
+    /// <summary>Discards the prediction, because the last window is out of date. Only a pause also ends the faults.</summary>
+    public void Drop(bool isPause)
+    {
+        Show(null, null);
+        _faults.ForEach(static fault => fault.IsShown = null);
+        if (isPause)
+        {
+            _faults.Clear();
+        }
+    }
 
     /// <summary>Advances the timers that raise and clear alarms for classes.</summary>
     public void Tick(TimeSpan at)
     {
-        if (Class is { } name && _terms.AlarmClasses.Contains(name))
+        var isLasting = false;
+        foreach (var fault in _faults)
         {
-            _states.TryAdd(name, new(_terms.RaiseAfter, _terms.ClearAfter));
+            var isEnough = fault.State.IsOn || _faultsInRow >= FewestUnconfirmed || fault.Resemblance is null;
+            var isOn = fault.State.Update((fault.IsShown ?? fault.State.IsOn) && isEnough, at);
+            fault.IsCorrected &= isOn;
+            isLasting |= isEnough && fault is { IsShown: true, IsCorrected: false };
         }
 
-        foreach (var (other, state) in _states)
+        _faultsSince = isLasting ? _faultsSince ?? at : null;
+        if (at - _faultsSince >= _terms.RaiseAfter && !IsOn)
         {
-            var isEnough = state.IsOn || _inRow >= FewestUnconfirmed || ResemblanceOf(other) is null;
-            state.Update(other == Class && isEnough, at);
+            RaiseTogether();
         }
-
-        Corrected = Corrected is { } wrong && _states[wrong].IsOn ? wrong : null;
     }
 
     /// <summary>The state to restore after a restart.</summary>
@@ -119,20 +151,43 @@ internal sealed class ClassWatch
             Class = Class,
             Confidence = Confidence,
             From = From,
-            InRow = _inRow,
-            Held = [.. _states.Select(state => HeldOf(state.Key, state.Value.Save(at))).OfType<HeldClass>()],
+            InRow = _faultsInRow,
+            Held = [.. _faults.Select(fault => fault.Save(at)).OfType<HeldClass>()],
         };
 
     // Older agents stored only the class of the alarm, and the class that people had corrected.
     private static ClassMemory OfReleased(DeviceMemory memory)
     {
-        string?[] lasting = [memory.Alarm?.Kind == "class" ? memory.AlarmClass : null, memory.CorrectedClass];
+        string?[] lasting = [memory.Alarm is null ? null : memory.AlarmClass, memory.CorrectedClass];
         return new()
         {
             Class = lasting[0] ?? lasting[1],
-            Held = [.. lasting.OfType<string>().Select(static name => new HeldClass(name, HeldMemory.On))],
+            Held = [.. lasting.OfType<string>().Distinct().Select(static name => new HeldClass(name, HeldMemory.On))],
         };
     }
 
-    private HeldClass? HeldOf(string name, HeldMemory? state) => state is null ? null : new(name, state, ResemblanceOf(name));
+    private ShownClass? Find(string name) => _faults.Count == 0 ? null : _faults.Find(fault => fault.Name == name);
+
+    private void Show(NamedClass? named, string? name)
+    {
+        Class = name;
+        Confidence = named?.Confidence;
+        Named = named;
+        From = name is null ? null : named?.From;
+        _faultsInRow = ShowsFault ? Math.Min(_faultsInRow + 1, FewestUnconfirmed) : 0;
+        if (_faultsInRow == 0 || IsOn)
+        {
+            _faults.ForEach(static fault => fault.Windows = 0);
+        }
+    }
+
+    // Similar classes take turns, so none of them lasts by itself.
+    private void RaiseTogether()
+    {
+        var most = _faults.Max(static fault => fault.IsCorrected ? 0 : fault.Windows);
+        foreach (var fault in _faults.Where(fault => !fault.IsCorrected && fault.Windows > 0 && fault.Windows >= NamedShare * most))
+        {
+            fault.State = new(_terms.RaiseAfter, _terms.ClearAfter, _faultsSince);
+        }
+    }
 }

@@ -90,6 +90,9 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
+    /// <summary>The time since the last turn of all devices began. Only the loop of the turns may read it.</summary>
+    public TimeSpan SinceTurn => Now - _turns.TakenAt;
+
     /// <summary>Called when a message must be published at once.</summary>
     public Action Hurry { get; set; } = static () => { };
 
@@ -173,15 +176,64 @@ internal sealed class DatasetMonitor : IWindowObserver
     }
 
     /// <inheritdoc/>
-    public void NoteOffline(string device)
+    public void NoteAvailability(string device, Availability state)
     {
         lock (_gate)
         {
-            if (_devices.Named(device) is { } gone)
+            var sender = _devices.Named(device);
+            sender?.NoteAvailability(state, Now);
+            if (sender is null || state == Availability.Online)
             {
-                gone.NoteOffline();
-                _turns.Note(gone);
+                return;
             }
+
+            _turns.Note(sender);
+        }
+
+        Hurry();
+    }
+
+    /// <inheritdoc/>
+    public void NoteState(string device, int state, string text, bool isNews)
+    {
+        lock (_gate)
+        {
+            var isValue = isNews && !StateText.IsMissing(text);
+            var sender = _devices.Named(device) ?? (isValue ? GetOrAdd(device, Now) : null);
+            if (isValue)
+            {
+                sender?.NoteState(Now);
+            }
+
+            if (sender?.States.Take(_terms.States[state], text) != true)
+            {
+                return;
+            }
+
+            _turns.Note(sender);
+        }
+
+        Hurry();
+    }
+
+    /// <inheritdoc/>
+    public void NoteSamples(string device, int field, ReadOnlySpan<double> samples)
+    {
+        if (!_devices.HasLimits)
+        {
+            return;
+        }
+
+        lock (_gate)
+        {
+            var sender = _devices.Named(device);
+            sender?.Limits.Take(field, samples, Now);
+            if (sender is not { Limits.Faults.IsChanged: true })
+            {
+                return;
+            }
+
+            _turns.Note(sender);
         }
 
         Hurry();
@@ -221,7 +273,7 @@ internal sealed class DatasetMonitor : IWindowObserver
             {
                 var named = _model.ClassOf(window, sender.Level);
                 sender.Use(_model.Numbers, Now);
-                if (sender.Take(window, named, _model.SureAbove, Now, utc) is { } row)
+                if (sender.Take(window, named, _model, Now, utc) is { } row)
                 {
                     Recent.Add(sender.Level, row, Now);
                 }
@@ -292,7 +344,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (_gate)
         {
-            return _devices.Named(device) is { } one ? new(one.State(Now, _time.GetUtcNow()).Unusual, one.Alarm, one.UntilDue(Now)) : null;
+            return _devices.Named(device) is { } one ? DeviceSnapshot.Take(one, Now, _time.GetUtcNow()) : null;
         }
     }
 

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.History;
 using FlameEdge.Topology.Reading;
 
@@ -5,8 +6,7 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Executes people's commands for devices. Not thread-safe.</summary>
 /// <param name="posts">The devices' retained messages.</param>
-/// <param name="sendsHistory">False refuses all requests for a history.</param>
-internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, bool sendsHistory)
+internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, MonitorRules terms)
 {
     /// <summary>Clients stop asking when they receive this reason.</summary>
     public const string HistoryIsOff = "the device's policy does not allow 'history'; only its owner can change that";
@@ -38,18 +38,26 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             case ["test"]:
                 meant.ForEach(device => device.Test(now));
                 break;
+            case ["limit", .. var limit]:
+                if (LimitCommand.Do(limit, terms.Fields, meant.ConvertAll(static device => device.Limits)) is { } why)
+                {
+                    return why;
+                }
+
+                devices.HasLimits = true;
+                break;
             case ["forget"]:
                 meant.ForEach(devices.Forget);
                 posts.ForgetShared(devices.All.Count);
                 return null;
-            case ["history", ..] when !sendsHistory:
+            case ["history", ..] when !terms.SendsHistory:
                 return HistoryIsOff;
             case ["history", .. var rest] when HistoryRequest.Read(meant[0].Level, rest) is { } request:
                 return meant.Count > 1 ? "ask one device for its history, not all"
                     : HistoryRequests.TryAdd(request) ? null
                     : $"{MaxHistoryRequests} others wait for a history; ask again in a moment";
             default:
-                return "write pause 8h, resume, test, forget or history 8h a1";
+                return "write pause 8h, resume, test, forget, limit FIELD above 80 or history 8h a1";
         }
 
         meant.ForEach(devices.Note);

@@ -1,6 +1,8 @@
 using System.Text.Json.Serialization;
 using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Questions;
+using FlameEdge.Live.Settings;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -64,6 +66,27 @@ internal sealed record DeviceMemory
     /// <summary>The retained alarm; null for none.</summary>
     public LiveAlarm? Alarm { get; init; }
 
+    /// <summary>All causes of the alarm in full; null unless it has several.</summary>
+    public LiveAlarm[]? Causes { get; init; }
+
+    /// <inheritdoc cref="StateWatch.Values"/>
+    public IReadOnlyDictionary<string, string>? States { get; init; }
+
+    /// <summary>The text of each state's fault; null for none.</summary>
+    public IReadOnlyDictionary<string, string>? StateFaults { get; init; }
+
+    /// <inheritdoc cref="LimitWatch.Commanded"/>
+    public FieldLimit[]? Limits { get; init; }
+
+    /// <summary>The text of each broken limit, by field; null for none.</summary>
+    public IReadOnlyDictionary<string, string>? LimitFaults { get; init; }
+
+    /// <inheritdoc cref="LevelAcceptance.Series"/>
+    public UnusualSeries? Series { get; init; }
+
+    /// <inheritdoc cref="LevelAcceptance.Last"/>
+    public AcceptedLevel? Accepted { get; init; }
+
     /// <summary>
     /// When the first window of the alarm's cause arrived; null for an alarm that people cannot judge, and in older states.
     /// </summary>
@@ -118,6 +141,9 @@ internal sealed record DeviceMemory
             Classes = null,
             Change = null,
             Heard = null,
+            States = null,
+            StateFaults = null,
+            LimitFaults = null,
         };
 }
 

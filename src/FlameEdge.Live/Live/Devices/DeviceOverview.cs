@@ -18,12 +18,31 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
         }
     }
 
+    /// <inheritdoc cref="BlindSpots.IsEmpty"/>
+    public bool IsEmpty
+    {
+        get
+        {
+            lock (gate)
+            {
+                return blind.IsEmpty;
+            }
+        }
+        set
+        {
+            lock (gate)
+            {
+                blind.IsEmpty = value;
+            }
+        }
+    }
+
     /// <summary>Counts the devices by condition, and their alarms by kind.</summary>
     public (IReadOnlyDictionary<string, int> Devices, IReadOnlyDictionary<string, int> Alarms) Count()
     {
         lock (gate)
         {
-            var kinds = devices.All.Select(static device => device.Alarm?.Kind).OfType<string>();
+            var kinds = devices.All.SelectMany(static device => device.Causes.Causes).Select(static cause => cause.Kind);
             return (
                 devices.All.CountBy(static device => device.Condition).ToDictionary(StringComparer.Ordinal),
                 kinds.CountBy(static kind => kind).ToDictionary(StringComparer.Ordinal)

@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Questions;
 
 namespace FlameEdge.Live.Devices;
@@ -104,6 +105,10 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
             _isSharedPosted = false;
             _isSharedAnnounced = false;
             Forget(LiveTopic.All);
+            if (_shared.Present is { } shared)
+            {
+                _due.Add(new(LiveTopic.All, LiveKind.Alarm, null) { Ended = [new(shared, LiveAlarmEnd.Unwatched)] });
+            }
         }
     }
 
@@ -167,7 +172,9 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
 
     private void Share(IReadOnlyCollection<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
     {
+        var before = _shared.Present;
         _shared.Update(devices);
+        EndedCause[] ended = before is not null && before.Kind != _shared.Present?.Kind ? [new(before, _shared.LastEnd)] : [];
         if (devices.Count < SharedAlarm.Fewest && !_impaired.IsOn)
         {
             ForgetShared(devices.Count);
@@ -182,7 +189,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
         }
 
         var alarm = _impaired.AddTo(_shared.Present);
-        if (PostAlarm(LiveTopic.All, alarm))
+        if (PostAlarm(LiveTopic.All, alarm, ended))
         {
             _sharedSince = alarm?.Time ?? utc;
         }
@@ -195,15 +202,16 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
         var isCovered = _shared.Covers(device);
         var alarm = terms.HasDevices ? device.Alarm : _impaired.AddTo(device.Alarm);
         var state = device.State(now, utc) with { Covered = isCovered ? true : null, Question = ShownQuestion(device)?.Text.Id };
-        PostAlarm(device.Level, isCovered ? null : alarm, state);
+        PostAlarm(device.Level, isCovered ? null : alarm, device.Causes.TakeEnded(), state);
         PostQuestion(device);
         PostState(device.Level, terms.HasDevices ? state : _impaired.AddTo(state), now, utc, device, alarm?.Kind);
     }
 
     // Returns true if a message was queued.
-    private bool PostAlarm(string level, LiveAlarm? alarm, LiveState? state = null)
+    private bool PostAlarm(string level, LiveAlarm? alarm, IReadOnlyList<EndedCause> ended, LiveState? state = null)
     {
-        if (_alarms.GetValueOrDefault(level) == alarm && !(_hasNewClasses && alarm is not null && AlarmPeriod.IdOf(alarm) is not null))
+        var hasNewAnswers = _hasNewClasses && alarm is not null && AlarmPeriod.IdOf(alarm) is not null;
+        if (_alarms.GetValueOrDefault(level) == alarm && !hasNewAnswers && !ended.Any(static end => end.Why?.IsAcceptance == true))
         {
             return false;
         }
@@ -215,7 +223,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
         }
 
         _alarms[level] = alarm;
-        _due.Add(new(level, LiveKind.Alarm, alarm is null ? null : LivePost.Of(WithAnswers(alarm))) { State = state });
+        _due.Add(new(level, LiveKind.Alarm, alarm is null ? null : LivePost.Of(WithAnswers(alarm))) { State = state, Ended = ended });
         return true;
     }
 

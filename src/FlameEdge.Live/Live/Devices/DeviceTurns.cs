@@ -44,6 +44,7 @@ internal sealed class DeviceTurns(
             device.Excuse(_turnedAt, now);
         }
 
+        blind.Excuse(now - _turnedAt);
         _isExcused = true;
         _turnedAt = now;
     }
@@ -153,9 +154,9 @@ internal sealed class DeviceTurns(
                 causes.Add((device.Level, from, utc));
             }
 
-            if (device.IsAcceptDue(now))
+            if (device.TakeAcceptance(now, utc) is { } acceptance)
             {
-                answers.TryAdd(device.Present(isUsual: true, utc) with { IsUsual = true });
+                answers.TryAdd(acceptance);
             }
 
             if (device.IsSilent && device.SilentFor(now) > ForgottenAfter)
@@ -170,19 +171,20 @@ internal sealed class DeviceTurns(
     // Returns the start of the windows that led to a new alarm for a class. These windows are not usual either.
     private DateTimeOffset? Tick(WatchedDevice device, TimeSpan now, DateTimeOffset utc)
     {
-        var before = device.Alarm;
+        var silence = device.Causes[CauseKind.Silence];
+        var before = device.Causes[CauseKind.Class];
         if (device.Tick(now, utc))
         {
             devices.Note(device);
         }
 
-        if (device.IsBlind && device.Alarm != before)
+        if (device.IsBlind && device.Causes[CauseKind.Silence] != silence)
         {
             blind.Report(device);
         }
 
-        return device.Alarm is { Kind: "class" } alarm && alarm.Time != before?.Time
-            ? utc - device.CauseLasted(now) - s_longestDelay
+        return device.Causes[CauseKind.Class] is { } alarm && alarm.Time != before?.Time
+            ? utc - device.ClassLasted(now) - s_longestDelay
             : null;
     }
 }

@@ -9,6 +9,9 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
 {
     private readonly Dictionary<int, Absence> _gaps = [];
     private ulong _missing;
+    private ulong _stale;
+    private ulong _recent;
+    private TimeSpan _recentSince;
 
     /// <summary>Fields that have ever had a value.</summary>
     public ulong Valued { get; private set; }
@@ -16,11 +19,16 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
     /// <summary>Fields whose gap has passed the limit.</summary>
     public ulong Blind { get; private set; }
 
+    /// <summary>Fields that have had a value, but came without one last time, or were in no message for a day.</summary>
+    public ulong Lacking => _missing | _stale;
+
     /// <summary>Restores the state of an earlier run, without fields that the dataset no longer has.</summary>
     public void Restore(SightMemory memory, TimeSpan now)
     {
+        _recentSince = now;
         foreach (var (field, name) in names.Index())
         {
+            _stale |= memory.Stale?.Contains(name) == true ? 1UL << field : 0;
             Valued |= memory.Valued?.Contains(name) == true ? 1UL << field : 0;
             Blind |= memory.Blind?.Contains(name) == true ? 1UL << field : 0;
             if (memory.MissingSeconds?.TryGetValue(name, out var seconds) == true)
@@ -37,6 +45,15 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
     {
         Valued |= signs.Valued;
         Blind &= ~signs.Valued;
+        _recent |= signs.Valued;
+        _stale &= ~signs.Valued;
+        if (now - _recentSince > SilenceWatch.OfEvents)
+        {
+            _stale = Valued & ~_recent;
+            _recent = signs.Valued;
+            _recentSince = now;
+        }
+
         var ended = _missing & signs.Valued;
         var lacking = signs.Missing & Valued & ~signs.Valued;
         _missing = (_missing & ~ended) | lacking;
@@ -96,6 +113,7 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
         new()
         {
             Valued = NamesOf(Valued),
+            Stale = _stale == 0 ? null : NamesOf(_stale),
             Blind = Blind == 0 ? null : NamesOf(Blind),
             MissingSeconds =
                 _gaps.Count == 0

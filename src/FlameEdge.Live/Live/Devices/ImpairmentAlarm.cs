@@ -35,7 +35,12 @@ internal sealed class ImpairmentAlarm(string dataset)
         {
             (null, _) => alarm,
             (_, null or { Kind: "test" }) => new($"{dataset}: {_why}", AlarmWords.Major, _since, Kind, []),
-            _ => alarm with { Text = $"{alarm.Text}; {_why}", Severity = AlarmWords.Major },
+            _ => alarm with
+            {
+                Text = $"{alarm.Text}; {_why}",
+                Severity = AlarmWords.Major,
+                Renewed = _since > (alarm.Renewed ?? alarm.Time) ? _since : alarm.Renewed,
+            },
         };
 
     /// <summary>The state to publish under <c>all</c>.</summary>

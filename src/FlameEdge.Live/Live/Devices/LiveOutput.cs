@@ -1,5 +1,6 @@
 using System.Text.Json;
 using FlameEdge.Channels;
+using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Questions;
 using FlameEdge.Telemetry;
 
@@ -28,11 +29,17 @@ internal sealed record LiveOutput(
 /// <param name="Payload">The JSON; null deletes the retained message.</param>
 internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
 {
+    // The texts of six causes fit a message at this length, also with six bytes for each character.
+    private const int ShortText = 80;
+
     /// <summary>The state as an entry of the history; null if the message is not a device's state.</summary>
     public LiveEarlierState? Shown { get; init; }
 
     /// <summary>For a device's alarm or its end, the device's state at that moment. The state's own message may come later.</summary>
     public LiveState? State { get; init; }
+
+    /// <summary>For an alarm or its end, the causes that have ended since the last such message.</summary>
+    public IReadOnlyList<EndedCause> Ended { get; init; } = [];
 
     /// <summary>Serializes a question. If it is too long, the reasons and then the last classes are left out.</summary>
     public static byte[] Of(LiveQuestion question)
@@ -62,7 +69,7 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         return model switch
         {
             _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
-            { Fields: not null } => Of(model with { Fields = null, Window = null, Features = null, DatasetClasses = null }),
+            { Fields: not null } => Of(model with { Fields = null, States = null, Window = null, Features = null, DatasetClasses = null }),
             { Classes: { Count: > 0 } classes } when classes.Take(classes.Count * 3 / 4).ToList() is var fewer => Of(
                 model with
                 {
@@ -74,34 +81,46 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         };
     }
 
-    /// <summary>Serializes a state. Values, and then measured values, are left out from the end until the message fits.</summary>
+    /// <summary>Serializes a state. Its lists, and then its text, are shortened until the message fits.</summary>
     public static byte[] Of(LiveState state)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(state, LiveJson.Default.LiveState);
-        if (json.Length > BulletinTopic.MaximumRetainedBytes && state.Values is { Count: > 0 } values)
+        return state switch
         {
-            return Of(state with { Values = values.Take(values.Count - 1).ToDictionary(StringComparer.Ordinal) });
-        }
-
-        return json.Length <= BulletinTopic.MaximumRetainedBytes || state.Numbers is not { Count: > 0 } numbers
-            ? json
-            : Of(state with { Numbers = numbers.Take(numbers.Count - 1).ToDictionary(StringComparer.Ordinal) });
+            _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
+            { Values: { Count: > 0 } values } => Of(state with { Values = Fewer(values) }),
+            { Numbers: { Count: > 0 } numbers } => Of(state with { Numbers = Fewer(numbers) }),
+            { Limits: [_, ..] limits } => Of(state with { Limits = [.. limits.Take(limits.Count / 2)] }),
+            { States: { Count: > 0 } states } => Of(state with { States = Fewer(states) }),
+            { Unchecked: [var first, _, ..] } => Of(state with { Unchecked = [first] }),
+            { Text.Length: > ShortText } => Of(state with { Text = Shorter(state.Text) }),
+            _ => json,
+        };
     }
 
-    /// <summary>Serializes an alarm. Reasons, and then classes, are left out from the end until the message fits.</summary>
+    /// <summary>Serializes an alarm. Its reasons, its classes and then its texts are shortened until the message fits.</summary>
     public static byte[] Of(LiveAlarm alarm)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm);
-        if (json.Length <= BulletinTopic.MaximumRetainedBytes)
+        return alarm switch
         {
-            return json;
-        }
-
-        if (alarm.Because.Count > 0)
-        {
-            return Of(alarm with { Because = [.. alarm.Because.Take(alarm.Because.Count * 3 / 4)] });
-        }
-
-        return alarm.Classes is { Count: > 0 } classes ? Of(alarm with { Classes = [.. classes.Take(classes.Count * 3 / 4)] }) : json;
+            _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
+            { Because: [_, ..] because } => Of(alarm with { Because = [.. because.Take(because.Count * 3 / 4)] }),
+            { Classes: [_, ..] classes } => Of(alarm with { Classes = [.. classes.Take(classes.Count * 3 / 4)] }),
+            _ when alarm.Causes.Any(static cause => cause.Text.Length > ShortText) => Of(Shorter(alarm)),
+            _ => json,
+        };
     }
+
+    private static Dictionary<string, T> Fewer<T>(IReadOnlyDictionary<string, T> all) =>
+        all.SkipLast(1).ToDictionary(StringComparer.Ordinal);
+
+    private static string Shorter(string text) => RetainedForm.Cut(text, Math.Max(ShortText - 1, text.Length / 2)) ?? string.Empty;
+
+    private static LiveAlarm Shorter(LiveAlarm alarm) =>
+        alarm with
+        {
+            Text = Shorter(alarm.Text),
+            Others = alarm.Others?.Select(Shorter).ToList(),
+        };
 }

@@ -27,6 +27,10 @@ internal sealed class ModelInUse
     /// <summary>The classes that answers can name. A dataset without classes may have a model that knows some.</summary>
     public IReadOnlyList<string> AnswerClasses(MonitorRules terms) => terms.Classes.Count > 0 ? terms.AllClasses : Classes;
 
+    /// <summary>False if no window will show this class any more: the model lacks it, or the monitor names no model.</summary>
+    public bool MayName(string name, MonitorRules terms) =>
+        _classifier is null ? terms.Model is not null : _classifier is LearnerClassifier || Classes.Contains(name);
+
     /// <summary>Switches to this model, or to none for null, and disposes of the previous one.</summary>
     public void Use(IWindowClassifier? model)
     {

@@ -39,6 +39,21 @@ internal sealed record MonitorRules
     /// <summary>The time after which a device counts as silent; null to derive it from the device's usual pauses.</summary>
     public TimeSpan? SilentAfter { get; init; }
 
+    /// <summary>The first and shortest limit for silence, if <see cref="SilentAfter"/> is null.</summary>
+    public TimeSpan? FirstSilentAfter { get; init; }
+
+    /// <summary>The first of the dataset's topic filters.</summary>
+    public string Filter { get; init; } = string.Empty;
+
+    /// <summary>The dataset's states.</summary>
+    public IReadOnlyList<string> States { get; init; } = [];
+
+    /// <summary>The values of states that are faults.</summary>
+    public IReadOnlyList<StateRule> When { get; init; } = [];
+
+    /// <summary>The fixed limits of all devices.</summary>
+    public IReadOnlyList<FieldLimit> Limits { get; init; } = [];
+
     public required TimeSpan RaiseAfter { get; init; }
 
     public required TimeSpan ClearAfter { get; init; }
@@ -114,6 +129,11 @@ internal sealed record MonitorRules
             HasDevices = dataset.HasDevices,
             MaxDevices = dataset.Places,
             Fields = [.. dataset.Fields],
+            Filter = dataset.Filter.Length > 0 ? dataset.Filter : dataset.Topics.Values.FirstOrDefault(string.Empty),
+            States = [.. dataset.States ?? []],
+            When = [.. FixedRules.StatesOf(settings)],
+            Limits = [.. (settings.Limits ?? []).Select(FieldLimit.Of)],
+            FirstSilentAfter = settings.FirstSilentAfter is { } first ? TimeOf(first) : null,
             Model = settings.Model,
             QuestionsPerDay = dataset.Label.IsGiven ? 0 : settings.QuestionsPerDay,
             Classes = dataset.Classes,
@@ -169,6 +189,9 @@ internal sealed record MonitorRules
     public bool IsSame(MonitorRules other) =>
         WithoutLists() == other.WithoutLists()
         && Form.Key() == other.Form.Key()
+        && States.SequenceEqual(other.States)
+        && Limits.SequenceEqual(other.Limits)
+        && When.Select(static rule => rule.Text).SequenceEqual(other.When.Select(static rule => rule.Text))
         && Classes.SequenceEqual(other.Classes)
         && (ChosenClasses is { } chosen ? other.ChosenClasses?.SequenceEqual(chosen) == true : other.ChosenClasses is null);
 
@@ -177,6 +200,9 @@ internal sealed record MonitorRules
         {
             Form = s_nothing,
             Fields = [],
+            States = [],
+            When = [],
+            Limits = [],
             Features = [],
             Labels = [],
             Classes = [],

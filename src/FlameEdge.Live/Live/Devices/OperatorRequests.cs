@@ -20,7 +20,7 @@ internal sealed class OperatorRequests(
     Action hurry
 )
 {
-    private readonly DeviceCommands _commands = new(devices, posts, terms.SendsHistory);
+    private readonly DeviceCommands _commands = new(devices, posts, terms);
     private readonly AnswerReader _answers = new(devices, terms);
 
     /// <inheritdoc cref="IWindowObserver.AnsweredAt"/>
@@ -78,6 +78,15 @@ internal sealed class OperatorRequests(
                 };
                 devices.Note(device);
             }
+        }
+    }
+
+    /// <inheritdoc cref="WatchedDevice.TryAccept"/>
+    public bool TryAccept(string level, IReadOnlyList<HistoryRow> rows)
+    {
+        lock (gate)
+        {
+            return devices.At(level)?.TryAccept(rows, clock().Utc) == true;
         }
     }
 

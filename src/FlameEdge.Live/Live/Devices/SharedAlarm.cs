@@ -5,46 +5,55 @@ namespace FlameEdge.Live.Devices;
 /// <summary>
 /// Replaces many alarms with one if more than half of a dataset's devices, and at least three, raise the same kind within a minute.
 /// </summary>
+/// <remarks>States and limits are never shared, and a device with a further cause keeps its own alarm.</remarks>
 internal sealed class SharedAlarm(string dataset)
 {
     /// <summary>With fewer devices, each raises its own alarm.</summary>
     public const int Fewest = 3;
 
+    private const int MaxNames = 5;
+    private const int LongestName = 40;
     private static readonly TimeSpan s_together = TimeSpan.FromMinutes(1);
+    private static readonly CauseKind[] s_kinds = [CauseKind.Silence, CauseKind.Class, CauseKind.Behaviour];
+
+    private readonly HashSet<WatchedDevice> _members = [];
+    private CauseKind _kind;
 
     /// <summary>The alarm for all devices together; null for none.</summary>
     public LiveAlarm? Present { get; private set; }
 
-    /// <summary>True if the shared alarm replaces the device's own alarm.</summary>
-    public bool Covers(WatchedDevice device) => Present is { } all && device.Alarm?.Kind == all.Kind;
+    /// <summary>Why the last shared alarm has ended; null if all its devices were found normal.</summary>
+    public LiveAlarmEnd? LastEnd { get; private set; }
 
-    /// <summary>Raises or ends the shared alarm from the devices' own alarms.</summary>
+    /// <summary>True if the shared alarm replaces the device's own alarm. A class usually comes with unusual behaviour.</summary>
+    public bool Covers(WatchedDevice device) =>
+        Present is not null
+        && device.Alarm?.Is(_kind) == true
+        && (
+            device.Alarm.Others is null || (_kind == CauseKind.Class && device.Alarm.Others is [var other] && other.Is(CauseKind.Behaviour))
+        );
+
+    /// <summary>Raises, changes or ends the shared alarm from the devices' own alarms.</summary>
     public void Update(IReadOnlyCollection<WatchedDevice> devices)
     {
-        if (Present is { } present && IsMost(devices.Count(device => device.Alarm?.Kind == present.Kind), devices.Count))
+        var needed = Math.Max(Fewest, (devices.Count / 2) + 1);
+        if (Present is { } present)
         {
-            return;
+            var left = MembersOf(devices, _kind);
+            Present = left.Count >= needed ? Describe(left, devices.Count, present.Time) : null;
+            LastEnd = Present is null ? EndOf(left, devices) : null;
         }
 
-        Present = null;
-        foreach (var kind in LiveAlarm.Kinds.Where(static kind => kind != "test"))
+        foreach (var kind in s_kinds.Where(kind => Present is null && devices.Count(device => device.Causes[kind] is not null) >= needed))
         {
             // The alarms' own times are stored, so a restart finds the same alarm again.
-            var times = devices
-                .Select(static device => device.Alarm)
-                .OfType<LiveAlarm>()
-                .Where(alarm => alarm.Kind == kind)
-                .Select(static alarm => alarm.Time)
-                .Order()
-                .ToList();
-            var needed = Math.Max(Fewest, (devices.Count / 2) + 1);
-            var ends = times.Skip(needed - 1).Where((end, first) => end - times[first] <= s_together);
-            if (ends.Take(1).ToList() is [var since])
+            var members = MembersOf(devices, kind);
+            var times = members.Select(static member => member.Cause.Time).Order().ToList();
+            if (times.Skip(needed - 1).Where((end, first) => end - times[first] <= s_together).Take(1).ToList() is [var since])
             {
-                var isMajor = devices.Any(device => device.Alarm is { Severity: AlarmWords.Major } alarm && alarm.Kind == kind);
-                var severity = isMajor ? AlarmWords.Major : AlarmWords.Warning;
-                Present = new($"{dataset}: {times.Count} of {devices.Count} devices {Words(kind)}", severity, since, kind, []);
-                return;
+                _kind = kind;
+                _members.Clear();
+                Present = Describe(members, devices.Count, since);
             }
         }
     }
@@ -54,19 +63,60 @@ internal sealed class SharedAlarm(string dataset)
         new()
         {
             Device = LiveTopic.All,
-            Silent = Present?.Kind == "silent",
+            Silent = Present is not null && _kind == CauseKind.Silence,
             Alarm = Present is not null,
-            Text = Present is null ? string.Empty : Present.Text[(dataset.Length + 2)..],
+            Text = Present?.TextWithout(dataset) ?? string.Empty,
+            Ended = Present is null ? LastEnd : null,
             Since = since,
         };
 
-    private static bool IsMost(int count, int of) => count >= Fewest && count * 2 > of;
+    // The newest come first, so that a message names the device that has joined.
+    private static List<Member> MembersOf(IEnumerable<WatchedDevice> devices, CauseKind kind) =>
+        [
+            .. from device in devices
+            let cause = device.Causes[kind]
+            where cause is not null
+            orderby cause.Renewed ?? cause.Time descending
+            select new Member(device, cause),
+        ];
 
-    private static string Words(string kind) =>
-        kind switch
+    private static string NamesOf(List<Member> members) =>
+        AlarmWords.Some(members.ConvertAll(static member => RetainedForm.Cut(member.Device.Shown, LongestName) ?? string.Empty), MaxNames);
+
+    private static string ClassesOf(List<Member> members)
+    {
+        var names = AlarmWords.Either([.. members.SelectMany(static member => member.Device.Classes.Alarmed).Distinct()]);
+        return members[0].Device.Classes.Resemblance is { } known ? $"look like {names}, known from {known.From}" : $"show {names}";
+    }
+
+    private LiveAlarm Describe(List<Member> members, int all, DateTimeOffset since)
+    {
+        _members.UnionWith(members.Select(static member => member.Device));
+        var words = _kind switch
         {
-            "silent" => "are silent",
-            "class" => "show a class that raises an alarm",
+            CauseKind.Silence => "are silent",
+            CauseKind.Class => ClassesOf(members),
             _ => "behave unusually",
         };
+        var severity = members.Exists(static member => member.Cause.Severity == AlarmWords.Major) ? AlarmWords.Major : AlarmWords.Warning;
+        var newest = members[0].Cause.Renewed ?? members[0].Cause.Time;
+        var text = $"{dataset}: {members.Count} of {all} devices {words}: {NamesOf(members)}";
+        return LiveAlarm.Of(_kind, text, severity, since) with { Renewed = newest > since ? newest : null };
+    }
+
+    private LiveAlarmEnd? EndOf(List<Member> left, IReadOnlyCollection<WatchedDevice> devices)
+    {
+        if (left.Count > 0)
+        {
+            return new("divided", $"the alarm goes on only at {NamesOf(left)}");
+        }
+
+        return _members.FirstOrDefault(static device => device.Causes.LastEnd is not null) switch
+        {
+            { Causes.LastEnd: { } end } device => end with { Text = $"{device.Shown}: {end.Text}" },
+            _ => _members.IsSubsetOf(devices) ? null : LiveAlarmEnd.Removed("some of its devices are not watched any more"),
+        };
+    }
+
+    private readonly record struct Member(WatchedDevice Device, LiveAlarm Cause);
 }

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlameEdge.Live.Detecting;
 
 namespace FlameEdge.Live.Devices;
@@ -16,6 +17,13 @@ internal sealed record SightMemory
 
     /// <summary>True if the device has reported that it is offline.</summary>
     public bool IsOffline { get; init; }
+
+    /// <summary>True if the device goes offline between its readings.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Sleeps { get; init; }
+
+    /// <summary>Fields that were in no message for a day; null for none.</summary>
+    public string[]? Stale { get; init; }
 
     /// <summary>Fields that have ever had a value.</summary>
     public string[]? Valued { get; init; }

@@ -8,6 +8,9 @@ namespace FlameEdge.Live.Devices;
 /// </summary>
 internal sealed class SilenceWatch
 {
+    /// <summary>The first limit for a sender of events or states. The slowest of them report once a day.</summary>
+    public static readonly TimeSpan OfEvents = TimeSpan.FromHours(25);
+
     // While a value is overdue, a kill loses at most a tenth of the silence limit, but within the two bounds below.
     private const int SavesOfLimit = 10;
     private static readonly TimeSpan s_shortestStep = TimeSpan.FromSeconds(1);
@@ -16,6 +19,11 @@ internal sealed class SilenceWatch
     private readonly HeldState _held;
     private readonly Absence _quiet;
     private readonly FieldGaps _fields;
+    private readonly MonitorRules _terms;
+    private DateTimeOffset? _valueAt;
+    private TimeSpan _rest;
+    private bool _isOnline;
+    private bool _sleeps;
     private bool _isOffline;
     private bool _isInterrupted;
     private bool _hasReceived;
@@ -31,7 +39,12 @@ internal sealed class SilenceWatch
     public SilenceWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
     {
         var sight = memory is null ? new() : memory.Sight ?? OfReleased(memory, terms);
-        _rule = new(terms.SilentAfter, memory?.Silence);
+        _rule = new(terms.SilentAfter, memory?.Silence) { First = terms.FirstSilentAfter };
+        _terms = terms;
+        _valueAt = memory?.Heard;
+        _rest = _valueAt is { } at ? _rule.RestAt(at) : default;
+        _sleeps = sight.Sleeps;
+        HasLostField = sight.Blind?.Except(terms.Fields).Any() == true;
         _held = HeldState.Of(TimeSpan.Zero, terms.ClearAfter, sight.Held, now);
         _quiet = new(now, TimeSpan.FromSeconds(sight.QuietSeconds));
         if (sight.IsSending)
@@ -53,6 +66,15 @@ internal sealed class SilenceWatch
     /// <summary>The fields that have come without a value for too long, as bits.</summary>
     public ulong BlindFields => _fields.Blind;
 
+    /// <summary>The fields that have ever had a value, and those of them that lack one at present, as bits.</summary>
+    public (ulong Valued, ulong Lacking) Fields => (_fields.Valued, _fields.Lacking);
+
+    /// <summary>True if a field that was missing before the start is not in the dataset any more.</summary>
+    public bool HasLostField { get; }
+
+    /// <summary>True if the device has sent states, and never a number.</summary>
+    public bool HasOnlyStates => _fields.Valued == 0 && _terms.States.Count > 0;
+
     /// <summary>True while missing values are a reason for an alarm.</summary>
     public bool IsOn => _held.IsOn;
 
@@ -66,11 +88,14 @@ internal sealed class SilenceWatch
             _ => BlindFields == 0 ? null : new(BlindnessKind.Fields, BlindFields),
         };
 
+    private TimeSpan Allowed =>
+        _isOnline && HasOnlyStates && _terms.SilentAfter is null ? TimeSpan.MaxValue : new(Math.Max(_rule.Limit.Ticks, _rest.Ticks));
+
     /// <summary>How long the agent has listened since the last value.</summary>
     public TimeSpan Lasted(TimeSpan now) => _quiet.Lasted(now);
 
     /// <summary>The time until the device is silent, unless a value comes.</summary>
-    public TimeSpan Left(TimeSpan now) => IsSilent ? TimeSpan.MaxValue : _rule.Limit - Lasted(now);
+    public TimeSpan Left(TimeSpan now) => IsSilent ? TimeSpan.MaxValue : Allowed - Lasted(now);
 
     /// <summary>The text of the alarm.</summary>
     public string Words(TimeSpan now) =>
@@ -96,22 +121,32 @@ internal sealed class SilenceWatch
             return;
         }
 
-        var pause = new SendingPause(Lasted(now), IsSilent, _isInterrupted);
-        if (!(_pause?.Length > pause.Length))
-        {
-            _pause = pause;
-        }
-
-        // After a kill, stored silence would be added to the next pause.
-        _isStoredOutdated |= _stored.Quiet > _rule.Limit / SavesOfLimit;
-        _quiet.Restart(now);
-        _isInterrupted = false;
-        _hasReceived = true;
-        IsSilent = false;
+        NoteValue(now);
     }
 
-    /// <summary>Records that the device is offline, as reported by the device or by the broker on its behalf.</summary>
-    public void NoteOffline() => _isOffline = true;
+    /// <summary>Records a state. It is a sign of life only of a device without numbers, because it says nothing about their sensors.</summary>
+    public void NoteState(TimeSpan now)
+    {
+        _isOffline = false;
+        if (HasOnlyStates)
+        {
+            NoteValue(now);
+        }
+    }
+
+    /// <summary>Records a report of the device, or of the broker on its behalf. Of a device that sleeps, only its silence counts.</summary>
+    public void NoteAvailability(Availability state, TimeSpan now)
+    {
+        var sleeps = state == Availability.Asleep || (_sleeps && state != Availability.Lost);
+        _isStoredOutdated |= sleeps != _sleeps;
+        _sleeps = sleeps;
+        _isOnline = state == Availability.Online;
+        _isOffline |= !_isOnline && !sleeps;
+        if (_isOnline && HasOnlyStates)
+        {
+            NoteState(now);
+        }
+    }
 
     /// <inheritdoc cref="Absence.Excuse"/>
     public void Excuse(TimeSpan from, TimeSpan to)
@@ -128,6 +163,7 @@ internal sealed class SilenceWatch
         _quiet.Restart(now);
         _fields.Restart(now);
         _pause = null;
+        _valueAt = null;
         IsSilent = false;
     }
 
@@ -135,8 +171,11 @@ internal sealed class SilenceWatch
     /// <param name="now">The monitor's clock.</param>
     /// <param name="day">The day of watching, from 0.</param>
     /// <param name="isPaused">True if people have paused the device. It is then never silent, and its intervals are not learned.</param>
-    public void Tick(TimeSpan now, int day, bool isPaused)
+    /// <param name="sendsEvents">True if the device sends only when something happens.</param>
+    public void Tick(TimeSpan now, DateTimeOffset utc, int day, bool isPaused, bool sendsEvents)
     {
+        var isRare = (sendsEvents || HasOnlyStates) && !(_terms.FirstSilentAfter > OfEvents);
+        _rule.First = isRare ? OfEvents : _terms.FirstSilentAfter;
         if (isPaused)
         {
             Resume(now);
@@ -146,13 +185,16 @@ internal sealed class SilenceWatch
 
         if (_pause is { } pause)
         {
-            _rule.Note(pause, day);
+            var at = utc - Lasted(now);
+            var rest = _valueAt is { } from && pause.Length > _rule.Limit ? new Rest(from, pause.Length.TotalSeconds) : null;
+            _rule.Note(pause with { Rest = rest }, day);
+            _valueAt = at;
+            _rest = _rule.RestAt(at);
             _pause = null;
         }
 
-        var limit = _rule.Limit;
-        IsSilent |= _isOffline || Lasted(now) > limit;
-        _fields.Tick(now, limit);
+        IsSilent |= _isOffline || Lasted(now) > Allowed;
+        _fields.Tick(now, _rule.Limit);
         _held.Update(IsSilent || BlindFields != 0, now);
     }
 
@@ -160,7 +202,8 @@ internal sealed class SilenceWatch
     /// <remarks>A device that sends as usual causes no writes of its own, apart from one after each regular write.</remarks>
     public bool IsSaveDue(TimeSpan now)
     {
-        if (_isStoredOutdated || IsSilent || _rule.Limit == TimeSpan.MaxValue)
+        // For long limits and for rests the regular writes are enough.
+        if (_isStoredOutdated || IsSilent || Allowed >= OfEvents || _rest > _rule.Limit)
         {
             return _isStoredOutdated;
         }
@@ -185,6 +228,7 @@ internal sealed class SilenceWatch
             IsSilent = IsSilent,
             IsSending = _quiet.IsConfirmed,
             IsOffline = _isOffline,
+            Sleeps = _sleeps,
             Held = _held.Save(now),
         };
         return (sight, _rule.Save());
@@ -202,6 +246,22 @@ internal sealed class SilenceWatch
             Held = hasAlarm ? HeldMemory.On : null,
             Valued = [.. terms.Fields.Where((_, field) => modes.Exists(mode => !float.IsNaN(mode.Lows[field * terms.ValuesOfField])))],
         };
+    }
+
+    private void NoteValue(TimeSpan now)
+    {
+        var pause = new SendingPause(Lasted(now), IsSilent, _isInterrupted);
+        if (!(_pause?.Length > pause.Length))
+        {
+            _pause = pause;
+        }
+
+        // After a kill, stored silence would be added to the next pause.
+        _isStoredOutdated |= _stored.Quiet > _rule.Limit / SavesOfLimit;
+        _quiet.Restart(now);
+        _isInterrupted = false;
+        _hasReceived = true;
+        IsSilent = false;
     }
 
     private Stored StoredOf(TimeSpan now) => new(now, Lasted(now), _fields.Longest(~BlindFields, now));

@@ -38,7 +38,7 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
         }
     }
 
-    /// <inheritdoc cref="DeviceAlarm.Contradict"/>
+    /// <inheritdoc cref="WatchedDevice.Contradict"/>
     public string? Contradict(GivenAnswer answer)
     {
         lock (gate)

@@ -52,8 +52,14 @@ internal sealed class UsualWatch
     /// <summary>True if unusual behaviour has lasted.</summary>
     public bool IsOn => _alarms.IsOn;
 
-    /// <inheritdoc cref="CheckAlarms.IsSuspended"/>
-    public bool IsSuspended => _alarms.IsSuspended;
+    /// <inheritdoc cref="CheckAlarms.IsEnding"/>
+    public bool IsEnding => _alarms.IsEnding;
+
+    /// <summary>True while the check <c>drift</c> is on.</summary>
+    public bool IsDrifting => _alarms[Check.Drift].IsOn;
+
+    /// <summary>The device's modes, for <see cref="TakeBack"/>.</summary>
+    public ModeMemory[] Modes => _usual.Save().Modes;
 
     /// <summary>The checks that have gone on at the last <see cref="Tick"/>.</summary>
     public CheckSet Begun { get; private set; }
@@ -159,6 +165,26 @@ internal sealed class UsualWatch
         _isConfirmed &= _alarms.IsOn || _alarms.IsSuspended;
     }
 
+    /// <summary>A value of the last window; null if it is missing.</summary>
+    public double? ValueOf(string name) =>
+        Array.IndexOf(Names, name) is >= 0 and var at && at < _window.Length && !float.IsNaN(_window[at]) ? _window[at] : null;
+
+    /// <summary>True if the value of a reason still exists, and its check has a limit.</summary>
+    public bool Watches(LiveReason reason) => Names.Contains(reason.Value) && _detector.IsReady(CheckOf(reason));
+
+    /// <summary>True if a present window was found normal, by the check and in the value of an alarm's first reason.</summary>
+    public bool HasChecked(LiveReason? reason) =>
+        _isJudged
+        && !_alarms.IsSuspended
+        && !_alarms.IsInDoubt
+        && (reason is null || !Watches(reason) || (ValueOf(reason.Value) is not null && _detector.HasJudged(CheckOf(reason))));
+
+    /// <summary>Keeps all checks from learning until the alarm ends.</summary>
+    public void Confirm() => _isConfirmed = true;
+
+    /// <summary>Returns to the modes from before an acceptance.</summary>
+    public void TakeBack(ModeMemory[] modes) => _usual.Restore(modes);
+
     /// <summary>How long the device has been unusual.</summary>
     public TimeSpan Lasted(TimeSpan now) => now - (_alarms.Since ?? now);
 
@@ -246,6 +272,8 @@ internal sealed class UsualWatch
         _isChanged = false;
         return _detector.Daily?.Save();
     }
+
+    private static Check CheckOf(LiveReason reason) => CheckSet.Find(reason.Check ?? string.Empty) ?? Check.Range;
 
     private DailyChecks? DailyOf(byte[]? state) =>
         _settings.Checks.HasDaily ? DailyChecks.Of(_settings, Names, _terms.Form.Sampling, state) : null;

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Live.Questions;
@@ -15,6 +16,10 @@ internal sealed class WatchedDevice
     private readonly MonitorRules _terms;
     private readonly SilenceWatch _silence;
     private readonly DeviceAlarm _alarm;
+    private readonly AlarmPeriods _periods;
+    private readonly LevelAcceptance _acceptance;
+    private readonly TestCause _test;
+    private readonly UncheckedFields _unchecked;
     private readonly AnswerTargets _targets;
     private readonly UsualWatch _usual;
     private readonly ClassWatch _classes;
@@ -47,15 +52,33 @@ internal sealed class WatchedDevice
         _silence = new(terms, memory, now);
         _usual = new(terms, memory, now);
         _classes = new(terms, memory, now);
-        _alarm = new(terms, Shown, _silence, _classes, _usual);
-        if (memory is not null)
+        States = new(terms, Shown, memory);
+        Limits = new(terms, Shown, memory);
+        _unchecked = new(terms, _silence, States);
+        _acceptance = new(terms, _usual, memory, AskAbout);
+        _test = new(Shown, _usual);
+        _alarm = new(
+            Shown,
+            [
+                States.Faults,
+                Limits.Faults,
+                new SilenceCause(Shown, _silence),
+                new ClassCause(Shown, _classes, _usual),
+                new BehaviourCause(Shown, _usual, _classes, _acceptance),
+                _test,
+            ]
+        );
+        _alarm.Restore(memory);
+        _periods = new(_alarm, terms.RaiseAfter);
+        _periods.Update(memory?.AlarmClass, utc, from => memory?.AlarmFrom ?? from);
+        if (memory is { Series: null } && _alarm[CauseKind.Behaviour] is { } older)
         {
-            _alarm.Restore(memory, utc);
+            _acceptance.Begin(older, new(now, now, utc), memory.IsJudged);
         }
 
         _changes = new(terms, memory?.Change);
         _first = new(terms.Fields);
-        _targets = new(level, _alarm, _changes) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
+        _targets = new(level, _periods, _changes, _acceptance) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
         _savedQuestion = Question;
         _receivedBefore = memory?.Heard ?? memory?.Unusual?.Time;
         if (memory?.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
@@ -82,11 +105,23 @@ internal sealed class WatchedDevice
     /// <summary>The device's alarm; null for none.</summary>
     public LiveAlarm? Alarm => _alarm.Present;
 
-    /// <inheritdoc cref="DeviceAlarm.Text"/>
-    public string AlarmText => _alarm.Text;
+    /// <summary>The causes of its alarm.</summary>
+    public DeviceAlarm Causes => _alarm;
+
+    /// <summary>The classes that it shows.</summary>
+    public ClassWatch Classes => _classes;
+
+    /// <summary>Its states.</summary>
+    public StateWatch States { get; }
+
+    /// <summary>Its fixed limits.</summary>
+    public LimitWatch Limits { get; }
+
+    /// <summary>The fields and states that any device of the dataset has had.</summary>
+    public required HashSet<string> Known { get; init; }
 
     /// <summary>True if the device has an alarm for values that are still missing.</summary>
-    public bool IsBlind => Alarm?.Kind == "silent" && _silence.Cause is not null;
+    public bool IsBlind => _alarm[CauseKind.Silence] is not null && _silence.Cause is not null;
 
     /// <summary>True if the device sends no values.</summary>
     public bool IsSilent => _silence.IsSilent;
@@ -122,7 +157,7 @@ internal sealed class WatchedDevice
     /// <inheritdoc cref="DeviceSnapshot.UntilDue"/>
     public TimeSpan UntilDue(TimeSpan now)
     {
-        var due = _silence.Left(now);
+        var due = States.Faults.IsChanged ? TimeSpan.Zero : new(Math.Min(_silence.Left(now).Ticks, _acceptance.UntilDue(now).Ticks));
         if (_fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds)
         {
             due = TimeSpan.FromSeconds(fit);
@@ -168,8 +203,15 @@ internal sealed class WatchedDevice
         _silence.NoteMessage(fields, now);
     }
 
-    /// <inheritdoc cref="SilenceWatch.NoteOffline"/>
-    public void NoteOffline() => _silence.NoteOffline();
+    /// <inheritdoc cref="SilenceWatch.NoteAvailability"/>
+    public void NoteAvailability(Availability state, TimeSpan now) => _silence.NoteAvailability(state, now);
+
+    /// <inheritdoc cref="SilenceWatch.NoteState"/>
+    public void NoteState(TimeSpan now)
+    {
+        _receivedAt = _silence.HasOnlyStates ? now : _receivedAt;
+        _silence.NoteState(now);
+    }
 
     /// <summary>Removes the outdated values of missing fields from a window. Returns null if the device is silent.</summary>
     public float[]? Visible(float[] window) => IsSilent ? null : _terms.Without(window, _silence.BlindFields);
@@ -179,7 +221,7 @@ internal sealed class WatchedDevice
     {
         if (_terms.Model is not null && _classes.Named is null && _targets.Last is { } last && !IsBlind)
         {
-            _classes.Take(model.ClassOf(last.Values, Level), model.SureAbove);
+            _classes.Take(model.ClassOf(last.Values, Level), model, last.Values.AsSpan().Count(float.NaN));
         }
     }
 
@@ -201,12 +243,11 @@ internal sealed class WatchedDevice
 
     /// <summary>Evaluates a complete window.</summary>
     /// <param name="named">The model's prediction; null without a model.</param>
-    /// <param name="sureAbove">The confidence above which the predicted class counts.</param>
     /// <returns>The window as a row of the history; null during a pause.</returns>
-    public HistoryRow? Take(float[] features, NamedClass? named, double sureAbove, TimeSpan now, DateTimeOffset utc)
+    public HistoryRow? Take(float[] features, NamedClass? named, ModelInUse model, TimeSpan now, DateTimeOffset utc)
     {
         _clock.NoteWindow(now);
-        _classes.Take(named, sureAbove);
+        _classes.Take(named, model, named is null ? 0 : features.AsSpan().Count(float.NaN));
         var compared = _numbers.Take(features, now);
         if (!IsPaused && _changes.Take(features, _usual.IsLearning, now, utc) is { } question && !_classes.ShowsFault)
         {
@@ -214,7 +255,8 @@ internal sealed class WatchedDevice
             Ask(new(question, features));
         }
 
-        var last = new HistoryRow(utc, features, HasBehaviourAlarm || _changes.ShowsFault);
+        var hasClass = _alarm[CauseKind.Class] is not null;
+        var last = new HistoryRow(utc, features, hasClass || _usual.IsOn || _changes.ShowsFault);
         _targets.Add(last);
         if (_pausedUntil is not null)
         {
@@ -222,13 +264,7 @@ internal sealed class WatchedDevice
         }
 
         var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _usual.Step);
-        _usual.Take(
-            compared,
-            peers,
-            _clock.Age(now),
-            utc,
-            isKnownFault: Alarm?.Kind == "class" || _classes.ShowsFault || _changes.ShowsFault
-        );
+        _usual.Take(compared, peers, _clock.Age(now), utc, isKnownFault: hasClass || _classes.ShowsFault || _changes.ShowsFault);
         _minute.Offer(last);
         if (!last.IsUnusual)
         {
@@ -236,7 +272,11 @@ internal sealed class WatchedDevice
             _fits.NoteWindow();
         }
 
-        _alarm.NoteWindow(utc);
+        if (HasBehaviourAlarm)
+        {
+            _periods.NoteWindow(_classes.Alarmed.Contains(_classes.Class), _usual.OfLimit > 1, utc);
+        }
+
         return last;
     }
 
@@ -266,18 +306,30 @@ internal sealed class WatchedDevice
         return wasForAnswer;
     }
 
-    /// <summary>How long the cause of its alarm for a class or for unusual behaviour has lasted.</summary>
-    public TimeSpan CauseLasted(TimeSpan now) =>
-        Alarm?.Kind == "class" ? _classes.Lasted(_clock.Seen(now)) : _usual.Lasted(_clock.Seen(now));
+    /// <summary>How long the class of its alarm has lasted.</summary>
+    public TimeSpan ClassLasted(TimeSpan now) => _classes.Lasted(_clock.Seen(now));
 
     /// <summary>True if the device has an alarm for a class or for unusual behaviour. People can judge such alarms.</summary>
-    public bool HasBehaviourAlarm => _alarm.IsForBehaviour;
+    public bool HasBehaviourAlarm => _periods.Present is not null;
 
-    /// <summary>True if unusual behaviour has lasted so long without an answer that it is accepted as usual.</summary>
-    public bool IsAcceptDue(TimeSpan now) => Alarm?.Kind == "unusual" && !_alarm.IsJudged && CauseLasted(now) >= _terms.AcceptAfter;
+    /// <summary>The answer that <c>acceptAfter</c> gives, if it is due; otherwise null.</summary>
+    public GivenAnswer? TakeAcceptance(TimeSpan now, DateTimeOffset utc) =>
+        _acceptance.TakeDue(now) is { } from ? Present(isUsual: true, utc) with { From = from, IsUsual = true, IsByTime = true } : null;
 
-    /// <summary>True if the device has no open question, or only one that is a day old and so too old to answer.</summary>
-    public bool CanBeAsked(DateTimeOffset utc) => Question is null || (utc - Question.Text.Time).Duration() >= s_day;
+    /// <summary>Ends the alarm for unusual behaviour as accepted, unless the history shows that a value still moves away.</summary>
+    public bool TryAccept(IReadOnlyList<HistoryRow> rows, DateTimeOffset utc)
+    {
+        if (_alarm[CauseKind.Behaviour] is not { } cause || _acceptance.TryAccept(cause, rows, utc) is not { } end)
+        {
+            return false;
+        }
+
+        _alarm.End(CauseKind.Behaviour, end);
+        return true;
+    }
+
+    /// <inheritdoc cref="AnswerTargets.CanBeAsked"/>
+    public bool CanBeAsked(DateTimeOffset utc) => _targets.CanBeAsked(utc);
 
     /// <summary>Sets the device's open question.</summary>
     public void Ask(OpenQuestion question) => _targets.Question = question;
@@ -288,20 +340,19 @@ internal sealed class WatchedDevice
     /// <inheritdoc cref="AnswerTargets.Present"/>
     public GivenAnswer Present(bool isUsual, DateTimeOffset utc) => _targets.Present(isUsual, utc);
 
-    /// <inheritdoc cref="DeviceAlarm.Contradict"/>
-    public string? Contradict(GivenAnswer answer) => _alarm.Contradict(answer);
+    /// <inheritdoc cref="AlarmPeriods.Contradict"/>
+    public string? Contradict(GivenAnswer answer) => _periods.Contradict(answer);
 
     /// <summary>Applies an answer from a person, or from <c>acceptAfter</c>.</summary>
     /// <param name="windows">The device's windows in the answer's period.</param>
     /// <param name="isFitDue">True if the usual behaviour must be learned again.</param>
     public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue)
     {
-        var isPresent = _alarm.Judge(answer);
-        _targets.Close(answer);
+        var isPresent = answer.IsByTime || EndAnswered(answer);
         _changes.Judge(answer);
         if (answer.IsUsual == true)
         {
-            _usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || _alarm.Period?.Overlaps(answer) == true, isPresent);
+            _usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || _periods.Overlaps(answer), isPresent);
         }
         else if (answer.IsUsual == false)
         {
@@ -339,7 +390,7 @@ internal sealed class WatchedDevice
     }
 
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
-    public void Test(TimeSpan now) => _alarm.Test(now);
+    public void Test(TimeSpan now) => _test.Until = now + _terms.RaiseAfter;
 
     /// <summary>
     /// Advances the timers. Returns true if the device must be stored. A new class alone is no reason, because it can change every second.
@@ -351,28 +402,22 @@ internal sealed class WatchedDevice
             Resume(now);
         }
 
-        _silence.Tick(now, (int)(_clock.Age(now) / s_day), IsPaused);
+        _silence.Tick(now, utc, (int)(_clock.Age(now) / s_day), IsPaused, States.SendsEvents);
         var seen = _clock.Seen(now);
         if (IsPaused || IsSilent || (_silence.BlindFields & ~_ticked.BlindFields) != 0)
         {
             _usual.Drop(IsPaused, seen);
-            _classes.Drop();
+            _classes.Drop(IsPaused);
         }
 
         _usual.Tick(seen);
         _classes.Tick(seen);
-        if (IsPaused)
-        {
-            _alarm.Hold();
-        }
-        else
-        {
-            UpdateAlarm(now, seen, utc);
-        }
+        Limits.Tick(now);
+        UpdateAlarm(new(now, seen, utc));
 
         if (Question is { Text.Text: not null } && CanBeAsked(utc))
         {
-            // A question about a change expires after a day, because without a model no other question would replace it.
+            // A question about a change expires, because without a model no other question would replace it.
             _targets.Question = null;
         }
 
@@ -398,8 +443,12 @@ internal sealed class WatchedDevice
             From = _classes.From,
             Unusual = _usual.OfLimit is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MaxShownScore), 2) : null,
             Numbers = IsSilent ? null : _numbers.Shown,
-            LearningUntil = _usual.IsLearning ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
+            LearningUntil = _usual.IsLearning && !_silence.HasOnlyStates ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
             Heard = LastValueTime(now, utc),
+            States = _terms is { IsMetered: false, SendsHistory: true } ? States.Values : null,
+            Limits = Limits.Texts,
+            Unchecked = _unchecked.Of(Known),
+            Ended = Alarm is null ? _alarm.LastEnd : null,
             Silent = IsSilent,
             Alarm = Alarm is not null,
             Text = _alarm.Text,
@@ -433,13 +482,20 @@ internal sealed class WatchedDevice
             Unusual = last with { Time = _targets.Newest?.Time },
             Classes = _classes.Save(seen),
             Alarm = Alarm,
-            AlarmFrom = HasBehaviourAlarm ? _alarm.Period?.From : null,
-            AlarmClass = _alarm.Class,
+            Causes = Alarm?.Others is null ? null : [.. _alarm.Causes],
+            States = States.Values,
+            StateFaults = States.Faults.Save(),
+            Limits = Limits.Commanded,
+            LimitFaults = Limits.Faults.Save(),
+            Series = _acceptance.Series,
+            Accepted = _acceptance.Last,
+            AlarmFrom = _periods.Present?.From,
+            AlarmClass = AlarmClass,
             CorrectedClass = _classes.Corrected,
             Question = Question,
             Change = _changes.Last,
             Heard = LastValueTime(now, utc),
-            IsJudged = _alarm.IsJudged,
+            IsJudged = HasBehaviourAlarm && _acceptance.Series is { IsFault: true },
             Since = _since,
             Paused = utc + (_pausedUntil - now),
             PausedSeconds = (_pausedUntil - now)?.TotalSeconds,
@@ -448,16 +504,58 @@ internal sealed class WatchedDevice
 
     private DateTimeOffset? LastValueTime(TimeSpan now, DateTimeOffset utc) => utc - (now - _receivedAt) ?? _receivedBefore;
 
-    // The period begins at the last window at least raiseAfter before the alarm. On a slow sensor, only that window shows the cause.
-    private void UpdateAlarm(TimeSpan now, TimeSpan seen, DateTimeOffset utc)
+    private void UpdateAlarm(AlarmTime time)
     {
-        var before = _alarm.Period;
-        _alarm.Update(now, seen, utc);
-        if (_alarm.Period is { } period && period != before)
+        var before = Alarm;
+        if (IsPaused)
         {
-            _alarm.BeginPeriod(_targets.WindowTimeAt(period.From));
+            _alarm.Pause();
+            States.Faults.Pause();
+            Limits.Faults.Pause();
+        }
+        else
+        {
+            _alarm.Update(time, lacksOnlyFields: _silence.Cause?.Kind == BlindnessKind.Fields);
+        }
+
+        _acceptance.Tick(_alarm, time);
+        if (!ReferenceEquals(Alarm, before))
+        {
+            _periods.Update(AlarmClass, time.Utc, _targets.WindowTimeAt);
         }
     }
+
+    // Returns true if the answer is about a cause that is on. An answer that names a class without an alarm corrects the model.
+    private bool EndAnswered(GivenAnswer answer)
+    {
+        var isOfClass = _alarm[CauseKind.Class]?.Time <= answer.To;
+        var isPresent = isOfClass || _alarm[CauseKind.Behaviour]?.Time <= answer.To;
+        var end = LiveAlarmEnd.Answered(answer.Class ?? "usual");
+        if (isOfClass && answer.IsUsual != false)
+        {
+            _classes.Correct();
+            _alarm.End(CauseKind.Class, end);
+        }
+
+        if (isPresent && answer.IsUsual == true)
+        {
+            _alarm.End(CauseKind.Behaviour, end);
+        }
+
+        _acceptance.Judge(answer, isPresent);
+        _targets.Close(answer);
+        return isPresent;
+    }
+
+    private void AskAbout(LiveQuestion question)
+    {
+        if (_terms.QuestionsPerDay > 0)
+        {
+            Ask(new(question, _targets.Newest?.Values ?? []));
+        }
+    }
+
+    private string? AlarmClass => _classes.Alarmed is [var newest, ..] ? newest : null;
 
     // A change of any of these values is stored at once.
     private (bool, ulong, LiveAlarm?, bool, string?) Essence => (IsSilent, _silence.BlindFields, Alarm, IsPaused, _classes.Corrected);

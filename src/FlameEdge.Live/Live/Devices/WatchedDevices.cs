@@ -15,7 +15,11 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     private readonly Dictionary<string, WatchedDevice> _byLevel = new(StringComparer.Ordinal);
     private readonly HashSet<string> _unsaved = new(StringComparer.Ordinal);
     private readonly HashSet<string> _forgotten = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _known = new(StringComparer.Ordinal);
     private readonly PeerMeans? _peers = terms.Detector.HasPeers ? new(terms.Values) : null;
+
+    /// <summary>True once any device has had a fixed limit. It may be read without the monitor's lock.</summary>
+    public bool HasLimits { get; set; }
 
     public IReadOnlyCollection<WatchedDevice> All => _byName.Values;
 
@@ -62,7 +66,9 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
             else if (!IsFull)
             {
                 var level = _byLevel.ContainsKey(memory.Level) ? FreeLevel(name) : memory.Level;
-                var device = Add(new(name, level, terms, now, utc, memory.IsPosted ? memory : memory.WithoutPresent()) { Peers = _peers });
+                var device = Add(
+                    new(name, level, terms, now, utc, memory.IsPosted ? memory : memory.WithoutPresent()) { Peers = _peers, Known = _known }
+                );
                 posts.Restore(device, memory.IsAnnounced);
                 if (level != memory.Level)
                 {
@@ -84,7 +90,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
         if (device is null && !IsFull)
         {
             var composed = ComposedText.Of(name);
-            device = Add(new(composed, FreeLevel(composed), terms, now, utc) { Peers = _peers });
+            device = Add(new(composed, FreeLevel(composed), terms, now, utc) { Peers = _peers, Known = _known });
             Note(device);
             posts.Announce(device);
         }
@@ -129,6 +135,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     {
         _byName[device.Name] = device;
         _byLevel[device.Level] = device;
+        HasLimits |= device.Limits.Texts is not null;
         return device;
     }
 

@@ -39,10 +39,10 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     public static DateTimeOffset OldestKept(DateTimeOffset now, DateTimeOffset newest, int devices, int valueCount) =>
         StartOf(Math.Max(NumberOf(now) - PartsKept(devices, valueCount), NumberOf(newest) - Parts + 1));
 
-    /// <summary>Adds a row for each of some devices; durable on completion.</summary>
+    /// <summary>Adds rows, those of each device in the order of their times; durable on completion.</summary>
     public async Task AddAsync(IReadOnlyList<(string Level, HistoryRow Row)> rows, CancellationToken cancellationToken)
     {
-        var changes = new List<StateChange>();
+        var changed = new Dictionary<string, (long Number, List<HistoryRow> Rows)>(StringComparer.Ordinal);
         foreach (var (level, row) in rows)
         {
             var number = NumberOf(row.Time);
@@ -55,10 +55,11 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
             }
 
             part.Rows.Add(row);
-            changes.Add(new(Collection, KeyOf(level, number), Write(part.Rows, number)));
+            changed[KeyOf(level, number)] = part;
         }
 
-        changes.InsertRange(0, TakeOutdated());
+        var changes = TakeOutdated();
+        changes.AddRange(changed.Select(part => new StateChange(Collection, part.Key, Write(part.Value.Rows, part.Value.Number))));
         if (changes.Count > 0)
         {
             await state.CommitAsync(changes, cancellationToken);

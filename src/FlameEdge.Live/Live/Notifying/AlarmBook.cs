@@ -32,7 +32,7 @@ internal sealed class AlarmBook(NotifyLog log)
         var isUncovering = changes.Any(change =>
             change.Source.IsShared && Find(change.Source.Key) is { Present: { } before } && before.Kind != change.Alarm?.Kind
         );
-        return [.. changes.Select(change => Take(change, isUncovering && !change.Source.IsShared, now)).OfType<Notification>()];
+        return [.. changes.SelectMany(change => WithAcceptance(change, Take(change, isUncovering && !change.Source.IsShared, now), now))];
     }
 
     /// <summary>The messages whose wait is over.</summary>
@@ -69,13 +69,18 @@ internal sealed class AlarmBook(NotifyLog log)
             isFirstOfRun && change is { Alarm: null, IsGone: false, Source.Level: LiveTopic.All } && record.Present?.Kind == "silent";
         if (isOther)
         {
-            Leave(record, change.IsCovered);
+            Leave(record, change);
             record.SettlesAt = mayReturn || (isUncovered && change.Alarm is not null) ? now + s_settling : null;
         }
 
         record.Source = change.Source with { Device = change.Source.Device ?? record.Source.Device };
         record.Present = change.Alarm;
-        record.Ending = change.Ending;
+        if (change.Ending is not null && record.Reported is not null)
+        {
+            record.Ending = change.Ending;
+            record.Reason = change.Reason;
+        }
+
         var message = record.TakeDue(now);
         if (isOther && record is { HasNews: true, Present: { } waiting })
         {
@@ -91,14 +96,35 @@ internal sealed class AlarmBook(NotifyLog log)
     }
 
     private static bool IsRepetition(AlarmRecord record, AlarmChange change) =>
-        !change.IsGone
-        && record.IsSame(record.Present, change.Alarm)
-        && (record.Present?.Text, record.Present?.Renewed) == (change.Alarm?.Text, change.Alarm?.Renewed);
+        !change.IsGone && record.IsSame(record.Present, change.Alarm) && MarksOf(record.Present).SequenceEqual(MarksOf(change.Alarm));
+
+    private static IEnumerable<(string, DateTimeOffset?)> MarksOf(LiveAlarm? alarm) =>
+        alarm?.Causes.Select(static cause => (cause.Text, cause.Renewed)) ?? [];
+
+    // Each acceptance gets a message, also if its alarm had none of its own.
+    private static IEnumerable<Notification> WithAcceptance(AlarmChange change, Notification? message, DateTimeOffset now)
+    {
+        if (change.Accepted is { } cause && message?.Ending is null)
+        {
+            var state = change.Alarm is null ? Notification.Ended : Notification.Resumed;
+            yield return Notification.Of(change.Source, state, change.Alarm ?? cause, now) with
+            {
+                Ending = change.Ending,
+                Reason = change.Reason,
+            };
+        }
+
+        if (message is not null)
+        {
+            yield return message;
+        }
+    }
 
     // Called when the present alarm ends, or another alarm replaces it.
-    private void Leave(AlarmRecord record, bool isCovered)
+    private void Leave(AlarmRecord record, AlarmChange change)
     {
-        if (record is { HasNews: true, Present: { } unreported })
+        var isCovered = change.IsCovered;
+        if (record is { HasNews: true, Present: { } unreported } && change.Alarm?.Causes.Any(one => record.IsSame(one, unreported)) != true)
         {
             var isPartOfAll = isCovered || record.SettlesAt is not null;
             record.Skipped += isPartOfAll ? 0 : 1;

@@ -8,6 +8,12 @@ internal sealed record AlarmChange(AlarmSource Source, LiveAlarm? Alarm)
     /// <inheritdoc cref="Notification.Ending"/>
     public string? Ending { get; init; }
 
+    /// <inheritdoc cref="Notification.Reason"/>
+    public string? Reason { get; init; }
+
+    /// <summary>The cause that was accepted as a new level; null for none.</summary>
+    public LiveAlarm? Accepted { get; init; }
+
     /// <summary>True if the alarm of all devices replaces the device's own alarm.</summary>
     public bool IsCovered { get; init; }
 

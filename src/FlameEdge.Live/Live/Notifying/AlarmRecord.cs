@@ -8,6 +8,9 @@ internal sealed class AlarmRecord
     /// <summary>The least time between two messages about a new alarm.</summary>
     public static readonly TimeSpan Apart = TimeSpan.FromMinutes(10);
 
+    // The least time between two messages about devices that join the alarm of all.
+    private static readonly TimeSpan s_joinsApart = TimeSpan.FromMinutes(1);
+
     public required AlarmSource Source { get; set; }
 
     /// <summary>The alarm that is on.</summary>
@@ -22,8 +25,11 @@ internal sealed class AlarmRecord
     /// <summary>When a new alarm was last reported.</summary>
     public DateTimeOffset? ReportedAt { get; set; }
 
-    /// <summary>True if the last reported new alarm was for a class.</summary>
-    public bool WasClass { get; set; }
+    /// <summary>The kinds that were reported since the last quiet time of <see cref="Apart"/>.</summary>
+    public string[]? ReportedKinds { get; set; }
+
+    /// <inheritdoc cref="Notification.Reason"/>
+    public string? Reason { get; set; }
 
     /// <inheritdoc cref="Notification.Skipped"/>
     public int Skipped { get; set; }
@@ -34,26 +40,32 @@ internal sealed class AlarmRecord
     /// <summary>No message is made before this time, because the alarm is likely to change by then.</summary>
     public DateTimeOffset? SettlesAt { get; set; }
 
-    /// <summary>True if the present alarm, or its renewal, has not been reported.</summary>
+    /// <summary>True if a cause of the present alarm, or its renewal, has not been reported.</summary>
     [JsonIgnore]
-    public bool HasNews => Present is not null && !IsResumed && (!IsSame(Present, Reported) || Present.Renewed != Reported?.Renewed);
+    public bool HasNews => News.Any();
 
-    private bool IsResumed => InterruptedId is not null && Present?.Id == InterruptedId;
+    private IEnumerable<LiveAlarm> News => WorthAMessage(Present).Where(cause => !IsReported(cause));
 
-    /// <summary>True if both are the same alarm. The time is ignored for alarms without an id, because a restart may change it.</summary>
+    private LiveAlarm? Gone => WorthAMessage(Reported).FirstOrDefault(cause => Present?.Causes.Any(one => IsSame(one, cause)) != true);
+
+    /// <summary>True if both are the same cause. The time is ignored for missing values, because a restart may change it.</summary>
     public bool IsSame(LiveAlarm? one, LiveAlarm? other) =>
-        one?.Kind == other?.Kind && (Source.IsShared || one?.Kind is not ("class" or "unusual" or "test") || one.Time == other?.Time);
+        one?.Kind == other?.Kind
+        && (one is null || Source is { IsShared: true } or { Dataset: null } || one.Is(CauseKind.Silence) || one.Time == other?.Time);
 
     /// <summary>The time until the next message, zero if it is due; null if there is nothing to report.</summary>
     public TimeSpan? DueIn(DateTimeOffset now)
     {
         if (!HasNews)
         {
-            return IsResumed || (Present is null && Reported is not null) ? Until(SettlesAt, now) : null;
+            return Gone is null ? null : Until(SettlesAt, now);
         }
 
-        // People need the name of a fault at once, so a class alarm is not delayed by an earlier message without a class.
-        var limit = Present?.Kind == "class" && !WasClass ? TimeSpan.Zero : Until(ReportedAt + Apart, now);
+        // People need the name of a fault at once, so only a message of its own kind delays it.
+        var apart = Source.IsShared && IsSame(Present, Reported) ? s_joinsApart : Apart;
+        var limit = News.Any(cause => NamesFault(cause) && ReportedKinds?.Contains(cause.Kind) != true)
+            ? TimeSpan.Zero
+            : Until(ReportedAt + apart, now);
         return TimeSpan.FromTicks(Math.Max(limit.Ticks, Until(SettlesAt, now).Ticks));
     }
 
@@ -65,28 +77,57 @@ internal sealed class AlarmRecord
             return null;
         }
 
-        var isNew = HasNews;
-        var state =
-            isNew ? (Reported is null ? Notification.Began : Notification.Changed)
-            : Present is null ? Notification.Ended
-            : Notification.Resumed;
-        var message = Notification.Of(Source, state, alarm, now) with { Skipped = Skipped, Ending = Ending };
-        if (isNew)
+        var state = (HasNews, Reported, Present) switch
         {
-            ReportedAt = now;
-            WasClass = alarm.Kind == "class";
+            (true, null, _) => Notification.Began,
+            (true, _, _) => Notification.Changed,
+            (_, _, null) => Notification.Ended,
+            _ => Notification.Resumed,
+        };
+        var message = Notification.Of(Source, state, alarm, now) with { Skipped = Skipped };
+        if (Gone is { } gone)
+        {
+            var isPartOver = state == Notification.Resumed && !gone.Is(CauseKind.Silence);
+            message = message with
+            {
+                Ending = Ending ?? (isPartOver ? $"this has ended: {gone.TextWithout(Source.Name)}" : null),
+                Reason = Reason,
+            };
         }
 
-        InterruptedId = Present?.Kind == "silent" ? Reported?.Id : null;
+        if (HasNews)
+        {
+            var earlier = Until(ReportedAt + Apart, now) > TimeSpan.Zero ? ReportedKinds : null;
+            ReportedKinds = [.. News.Select(static cause => cause.Kind).Union(earlier ?? [])];
+            ReportedAt = now;
+        }
+
+        InterruptedId = Present is { Others: null } && Present.Is(CauseKind.Silence) ? Reported?.Id : null;
         Reported = Present;
         Skipped = 0;
         SettlesAt = null;
+        Ending = null;
+        Reason = null;
         return message;
     }
 
     /// <summary>True if the record no longer affects later messages.</summary>
     public bool IsSpent(DateTimeOffset now) =>
         Present is null && Reported is null && Skipped == 0 && Until(ReportedAt + Apart, now) == TimeSpan.Zero;
+
+    private static bool NamesFault(LiveAlarm cause) => cause.Is(CauseKind.Class) || cause.Is(CauseKind.State) || cause.Is(CauseKind.Limit);
+
+    // Unusual behaviour that begins with a named class is the same fault.
+    private static IEnumerable<LiveAlarm> WorthAMessage(LiveAlarm? alarm) =>
+        alarm?.Causes.Where(cause =>
+            !(alarm.Is(CauseKind.Class) && cause.Is(CauseKind.Behaviour) && (cause.Renewed ?? cause.Time) - alarm.Time < Apart)
+        )
+        ?? [];
+
+    // The time of a shared alarm's renewal goes back when its newest device leaves.
+    private bool IsReported(LiveAlarm cause) =>
+        (InterruptedId is not null && cause.Id == InterruptedId)
+        || Reported?.Causes.Any(one => IsSame(one, cause) && (cause.Renewed is null || cause.Renewed <= one.Renewed)) == true;
 
     // No wait is longer than Apart. A time further ahead means that the clock was set back.
     private static TimeSpan Until(DateTimeOffset? time, DateTimeOffset now) =>

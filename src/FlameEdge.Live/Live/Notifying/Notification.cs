@@ -19,6 +19,9 @@ internal sealed record Notification(string Id, AlarmSource Source, string State,
     /// <summary>Why the alarm has ended, if not by itself, such as <c>the device is paused</c>.</summary>
     public string? Ending { get; init; }
 
+    /// <summary>The <see cref="LiveAlarmEnd.Reason"/> of <see cref="Ending"/>.</summary>
+    public string? Reason { get; init; }
+
     /// <summary>Alarms since the last message that had no message of their own.</summary>
     public int Skipped { get; init; }
 

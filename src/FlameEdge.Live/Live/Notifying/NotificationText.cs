@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Devices.Alarms;
 
 namespace FlameEdge.Live.Notifying;
 
@@ -16,11 +17,12 @@ internal static class NotificationText
     public static string Of(Notification message, DateTimeOffset now)
     {
         var isNew = message.State is Notification.Began or Notification.Changed;
-        var happened = isNew ? message.Alarm.Renewed ?? message.Alarm.Time : message.Time;
+        var happened = isNew ? message.Alarm.Causes.Max(static cause => cause.Renewed ?? cause.Time) : message.Time;
         string?[] notes =
         [
             message.Source.Dataset is null ? null : $"Agent {message.Source.Agent}.",
             now - happened >= s_lateAfter ? $"This was {TimeWords.Of(now - happened)} ago." : null,
+            message.Reason == "accepted" ? "Answer 'unusual' to take this back." : null,
             message.Skipped switch
             {
                 0 => null,
@@ -36,15 +38,17 @@ internal static class NotificationText
     {
         var name = message.Source.Name;
         var alarm = message.Alarm;
-        var bare = alarm.Text.StartsWith($"{name}: ", StringComparison.Ordinal) ? alarm.Text[(name.Length + 2)..] : alarm.Text;
+        var others = string.Concat((alarm.Others ?? []).Select(other => $"; also {other.TextWithout(name)}"));
+        var bare = LevelAcceptance.WithoutNotice(alarm.TextWithout(name)) + others;
         var ending = message.Ending ?? "the alarm has ended";
         return Plain(
             message.State switch
             {
                 Notification.Ended when message.Source.Dataset is null => $"{name}: {ending}",
                 Notification.Ended => $"{name}: {ending}. It was: {bare}",
-                Notification.Resumed => $"{name}: sends values again. Its earlier alarm goes on: {bare}",
-                _ => WithFirstValue(alarm),
+                Notification.Resumed => $"{name}: {message.Ending ?? "sends values again"}. Its earlier alarm goes on: {bare}",
+                _ when message.Ending is { } earlier => $"{WithFirstValue(alarm)}{others}. About the earlier alarm: {earlier}",
+                _ => WithFirstValue(alarm) + others,
             }
         );
     }

@@ -63,7 +63,7 @@ internal sealed class Notifier : IAsyncDisposable
         lock (_gate)
         {
             var covered = changes
-                .Where(static change => change.IsCovered)
+                .Where(static change => change.IsCovered && change.Accepted is null)
                 .Select(change => _book.Find(change.Source.Key) is { Present: { } alarm } ? (change.Source.Key, alarm.Time) : default)
                 .ToHashSet();
             foreach (var queue in _queues)
@@ -86,7 +86,14 @@ internal sealed class Notifier : IAsyncDisposable
             gone = [.. _book.Sources.Where(source => source.Dataset is { } dataset && !datasets.Contains(dataset))];
         }
 
-        Take([.. gone.Select(static source => new AlarmChange(source, null) { IsGone = true, Ending = PostedAlarms.Unwatched })]);
+        Take([
+            .. gone.Select(static source => new AlarmChange(source, null)
+            {
+                IsGone = true,
+                Ending = LiveAlarmEnd.Unwatched.Text,
+                Reason = LiveAlarmEnd.Unwatched.Reason,
+            }),
+        ]);
     }
 
     /// <summary>Returns the status of each webhook. This reads the files with the addresses.</summary>

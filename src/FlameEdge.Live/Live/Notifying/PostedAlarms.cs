@@ -7,9 +7,6 @@ namespace FlameEdge.Live.Notifying;
 /// <summary>Derives alarm changes from a monitor's messages, so that webhooks and the broker receive the same alarms.</summary>
 internal static class PostedAlarms
 {
-    /// <summary>The end of an alarm whose device or monitor is gone.</summary>
-    public const string Unwatched = "it is not watched any more";
-
     /// <summary>
     /// Finds the alarm changes in the messages of one turn. A start publishes the alarms of all devices, so none is missed after a kill.
     /// </summary>
@@ -32,15 +29,16 @@ internal static class PostedAlarms
                 IsShared = isAll && terms.HasDevices,
             };
             var isGone = !isAll && device.LastOrDefault(static post => post.Kind == LiveKind.State) is { Payload: null };
+            var ended = device.SelectMany(static post => post.Ended).OrderByDescending(static one => one.Why?.IsAcceptance).ToList();
+            var end = isGone ? LiveAlarmEnd.Unwatched : ended.FirstOrDefault()?.Why;
             changes.Add(
                 new(source, alarm)
                 {
                     IsCovered = state?.Covered == true,
                     IsGone = isGone,
-                    Ending =
-                        isGone ? Unwatched
-                        : state?.Paused is null ? null
-                        : "it is paused",
+                    Ending = end?.Text,
+                    Reason = end?.Reason,
+                    Accepted = ended.FirstOrDefault(static one => one.Why?.IsAcceptance == true)?.Cause,
                 }
             );
         }

@@ -59,6 +59,11 @@ internal static class WebhookBody
             member.WriteTo(json);
         }
 
+        if (message.Reason is { } reason)
+        {
+            json.WriteString("reason", reason);
+        }
+
         json.WriteString("message", words);
         json.WriteString("messageId", message.Id);
         json.WriteNumber("skipped", message.Skipped);

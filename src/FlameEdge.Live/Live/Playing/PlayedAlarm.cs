@@ -1,3 +1,5 @@
+using FlameEdge.Live.Devices.Alarms;
+
 namespace FlameEdge.Live.Playing;
 
 /// <summary>An alarm in a recording, from the time it is published until it ends or is published again.</summary>
@@ -18,11 +20,17 @@ internal sealed record PlayedAlarm(string Device, LiveAlarm Alarm, DateTimeOffse
     {
         get
         {
-            var text = Alarm.Text.StartsWith($"{Device}: ", StringComparison.Ordinal) ? Alarm.Text[$"{Device}: ".Length..] : Alarm.Text;
+            var text = LevelAcceptance.WithoutNotice(Alarm.TextWithout(Device));
             return text.StartsWith(Unusual, StringComparison.Ordinal) && text.Split(": ", 2) is [_, var reason] ? reason : text;
         }
     }
 
-    /// <summary>True for unusual behaviour; false for missing values.</summary>
+    /// <summary>Why the alarm has ended; null if the device was found normal, or the alarm went on.</summary>
+    public LiveAlarmEnd? End { get; init; }
+
+    /// <summary>True for missing values.</summary>
+    public bool IsSilence => Alarm.Is(CauseKind.Silence);
+
+    /// <summary>True for unusual behaviour.</summary>
     public bool IsUnusual => Alarm.Kind == Unusual;
 }

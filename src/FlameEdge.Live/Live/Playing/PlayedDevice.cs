@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Playing;
 internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> takeWindow)
 {
     private readonly List<PlayedAlarm> _ended = [];
-    private LiveAlarm? _alarm;
+    private readonly List<LiveAlarm> _open = [];
     private PlayedWindow? _window;
 
     public string Name => name;
@@ -33,32 +33,12 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
             PassWindow();
             StillHasLimit = glance.Unusual is not null;
             HasLimit |= StillHasLimit;
-            _window = new(place, now, glance.Unusual, glance.Alarm?.Kind == PlayedAlarm.Unusual, null);
+            _window = new(place, now, glance.Unusual, Array.Exists(glance.Causes, static cause => cause.Is(CauseKind.Behaviour)), null);
         }
 
-        // A silence alarm whose text has changed is still the same alarm.
-        if (IsSamePost(glance.Alarm, _alarm))
+        if (_open.Count + glance.Causes.Length > 0)
         {
-            return;
-        }
-
-        if (_alarm is not null)
-        {
-            _ended.Add(new(name, _alarm, now));
-        }
-
-        _alarm = glance.Alarm;
-        if (_alarm?.Kind == PlayedAlarm.Unusual && _window is { } window)
-        {
-            // An alarm that goes on after a silence is still the same one.
-            var last = _ended.FindLastIndex(static ended => ended.IsUnusual);
-            var goesOn = last >= 0 && IsSamePost(_ended[last].Alarm, _alarm);
-            if (goesOn)
-            {
-                _ended.RemoveAt(last);
-            }
-
-            _window = window with { IsInAlarm = true, Posted = window.Posted ?? (goesOn ? null : now) };
+            Follow(glance, now);
         }
     }
 
@@ -68,13 +48,40 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
     public IEnumerable<PlayedAlarm> End()
     {
         PassWindow();
-        var all = _alarm is null ? _ended : _ended.Append(new(name, _alarm, DateTimeOffset.MaxValue));
+        var all = _ended.Concat(_open.Select(cause => new PlayedAlarm(name, cause, DateTimeOffset.MaxValue)));
         return all.Where(alarm => alarm.IsUnusual || alarm.From <= LastRow)
             .Select(alarm => alarm.To <= LastRow ? alarm : alarm with { To = alarm.From > LastRow ? alarm.From : LastRow, IsOpen = true });
     }
 
     private static bool IsSamePost(LiveAlarm? one, LiveAlarm? other) =>
         (one?.Time, one?.Renewed, one?.Kind) == (other?.Time, other?.Renewed, other?.Kind);
+
+    // A cause whose text has changed is still the same one.
+    private void Follow(DeviceSnapshot glance, DateTimeOffset now)
+    {
+        foreach (var cause in _open.FindAll(open => !Array.Exists(glance.Causes, one => IsSamePost(one, open))))
+        {
+            _open.Remove(cause);
+            _ended.Add(new(name, cause, now) { End = glance.Ended.FirstOrDefault(ended => ended.Cause.Kind == cause.Kind)?.Why });
+        }
+
+        foreach (var cause in Array.FindAll(glance.Causes, one => !_open.Exists(open => IsSamePost(one, open))))
+        {
+            _open.Add(cause);
+            if (cause.Is(CauseKind.Behaviour) && _window is { } window)
+            {
+                // An alarm that goes on after a silence is still the same one.
+                var last = _ended.FindLastIndex(static ended => ended.IsUnusual);
+                var goesOn = last >= 0 && IsSamePost(_ended[last].Alarm, cause);
+                if (goesOn)
+                {
+                    _ended.RemoveAt(last);
+                }
+
+                _window = window with { IsInAlarm = true, Posted = window.Posted ?? (goesOn ? null : now) };
+            }
+        }
+    }
 
     private void PassWindow()
     {

@@ -119,13 +119,13 @@ internal sealed class Replay
         var wait = _monitor.Lessons.Due() is not null || _monitor.Requests.Answers.HasMore ? TimeSpan.Zero : TimeSpan.MaxValue;
         foreach (var device in _devices)
         {
-            var glance = _monitor.Glance(device.Name) ?? new(null, null, TimeSpan.MaxValue);
+            var glance = _monitor.Glance(device.Name) ?? new(null, [], [], TimeSpan.MaxValue);
             if (glance.UntilDue < wait)
             {
                 wait = glance.UntilDue;
             }
 
-            if (device.LastRow == Now && glance.Alarm is { Kind: not PlayedAlarm.Unusual })
+            if (device.LastRow == Now && Array.Exists(glance.Causes, static cause => !cause.Is(CauseKind.Behaviour)))
             {
                 _turns.Add(TurnTimes.After(Now, Terms.ClearAfter));
             }

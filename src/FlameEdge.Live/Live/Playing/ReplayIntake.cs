@@ -38,11 +38,16 @@ internal sealed class ReplayIntake
     {
         var device = _devices[row.Device];
         var before = _monitor.Windows;
+        for (var state = 0; state < row.States.Length; state++)
+        {
+            _monitor.NoteState(device.Name, state, row.States[state], isNews: true);
+        }
+
         if (_plan.HasWindows)
         {
             TakeWindow(device.Name, row.Values);
         }
-        else
+        else if (!_plan.Dataset.HasOnlyStates)
         {
             var seconds = (row.Time - DateTimeOffset.UnixEpoch).TotalSeconds;
             var samples = new TelemetrySamples(seconds, Array.ConvertAll(row.Values, static value => new[] { value }));
@@ -63,6 +68,12 @@ internal sealed class ReplayIntake
         }
 
         _monitor.NoteMessage(device, signs);
+        var mean = _plan.Dataset.Features.IndexOf("mean");
+        for (var field = 0; mean >= 0 && field < _plan.Dataset.Fields.Count; field++)
+        {
+            _monitor.NoteSamples(device, field, values.AsSpan((field * _monitor.Terms.ValuesOfField) + mean, 1));
+        }
+
         if (signs.Valued != 0)
         {
             _monitor.Take(device, Array.ConvertAll(values, static value => (float)Math.Clamp(value, float.MinValue, float.MaxValue)));

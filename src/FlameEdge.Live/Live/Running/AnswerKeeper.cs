@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
@@ -54,6 +55,11 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
                 + "the agent has every window of the last hours since its start, and one of each minute of the last 7 days";
         }
 
+        if (answer.IsByTime && !await TryAcceptAsync(answer, cancellationToken))
+        {
+            return null;
+        }
+
         if (answer.IsAboutLast)
         {
             shown = [shown[^1]];
@@ -76,7 +82,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             }
         }
 
-        var kept = await rows.PutAsync(answer, TimeSpread.Of(shown, AnswerRows.MaxPerClass), cancellationToken);
+        var kept = answer.IsByTime ? 0 : await rows.PutAsync(answer, TimeSpread.Of(shown, AnswerRows.MaxPerClass), cancellationToken);
         var keptBefore = await KeepBeforeAsync(answer, shown[^1].Time - shown[0].Time, cancellationToken);
         var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
 
@@ -88,6 +94,12 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
         usual.Take(answer, TimeSpread.Of(shown, AnswerRows.MaxPerClass));
         return null;
     }
+
+    private async Task<bool> TryAcceptAsync(GivenAnswer answer, CancellationToken cancellationToken) =>
+        monitor.Requests.TryAccept(
+            answer.Level,
+            await history.ReadAsync(answer.Level, answer.From - MovingValues.Reach, answer.To, cancellationToken)
+        );
 
     // The person has not checked each of these windows, so alarms and other answers take precedence.
     private async Task<int?> KeepBeforeAsync(GivenAnswer answer, TimeSpan length, CancellationToken cancellationToken)

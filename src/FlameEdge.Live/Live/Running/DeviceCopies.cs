@@ -9,17 +9,20 @@ internal static class DeviceCopies
     // The end of a pause is calculated again for each stored state, so it may differ slightly.
     private static readonly TimeSpan s_samePause = TimeSpan.FromMinutes(1);
 
-    /// <summary>The state without the parts that are out of date within hours. A silence that has raised an alarm is kept.</summary>
+    /// <summary>The state without the parts that are out of date within hours. What only these know of an alarm is kept.</summary>
     public static DeviceMemory Of(DeviceMemory memory) =>
-        (memory.Alarm?.Kind == "silent" ? memory : memory.WithoutPresent()) with
+        (memory.Alarm?.Causes.Any(static cause => AlarmPeriod.IdOf(cause) is null) == true ? memory : memory.WithoutPresent()) with
         {
             Usual = memory.Usual is { } usual ? usual with { Held = null } : null,
             Question = null,
         };
 
-    /// <summary>True after an answer, a change of the alarm or the pause, and each day of watching.</summary>
+    /// <summary>True after an answer, a change of the alarm, a limit or the pause, and each day of watching.</summary>
     public static bool IsOutdated(DeviceMemory copy, DeviceMemory memory) =>
-        EssenceOf(copy) != EssenceOf(memory) || (copy.Paused - memory.Paused)?.Duration() > s_samePause;
+        EssenceOf(copy) != EssenceOf(memory)
+        || copy.Causes?.Length != memory.Causes?.Length
+        || !(copy.Limits ?? []).SequenceEqual(memory.Limits ?? [])
+        || (copy.Paused - memory.Paused)?.Duration() > s_samePause;
 
     private static (string, bool, bool, int, string?, DateTimeOffset?, string?, bool, int, bool?) EssenceOf(DeviceMemory memory) =>
         (

@@ -202,7 +202,6 @@ public sealed class LiveMonitors : IAsyncDisposable
     {
         // A client may answer as soon as it receives a device's first state.
         await _requests.Listening.WaitAsync(cancellationToken);
-        var turnedAt = _host.Time.GetTimestamp();
         var hurried = Task.CompletedTask;
         var pause = DatasetMonitor.Turn;
         while (true)
@@ -229,7 +228,8 @@ public sealed class LiveMonitors : IAsyncDisposable
                         continue;
                     }
 
-                    ExcuseIfNotListening(monitor.Monitor, hasStalled: _host.Time.GetElapsedTime(turnedAt) > s_longestStall);
+                    // A turn may wait in a publish for as long as the broker is away, so the time counts from its start.
+                    ExcuseIfNotListening(monitor.Monitor, hasStalled: monitor.Monitor.SinceTurn > s_longestStall);
                     await monitor.TurnAsync(cancellationToken);
                 }
 
@@ -238,7 +238,6 @@ public sealed class LiveMonitors : IAsyncDisposable
             }
 
             _turned.TrySetResult();
-            turnedAt = _host.Time.GetTimestamp();
         }
     }
 

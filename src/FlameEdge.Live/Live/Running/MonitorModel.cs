@@ -42,6 +42,7 @@ internal sealed class MonitorModel
         {
             Model = terms.Model ?? string.Empty,
             Fields = terms.Fields,
+            States = terms.States.Count > 0 ? terms.States : null,
             Window = terms.Window,
             Features = terms.Features,
         };

@@ -32,6 +32,7 @@ internal sealed class MonitorRun
     private readonly UsualFeed _usual;
     private readonly AnswerRows _labelled;
     private readonly QuestionStore _questions;
+    private readonly EmptyDatasetMark _empty;
 
     // The devices whose state is on disk.
     private readonly HashSet<string> _known = new(StringComparer.Ordinal);
@@ -51,6 +52,7 @@ internal sealed class MonitorRun
         _replies = new(monitor, _history, _shown, _labelled, host);
         _usual = new(monitor, _history, host);
         _answers = new(monitor, _history, _labelled, _usual, host);
+        _empty = new(monitor, host.State);
         _questions = new(host.State, monitor.Terms.Dataset);
     }
 
@@ -69,10 +71,11 @@ internal sealed class MonitorRun
             // The time before the first turn does not count as silence, because the agent was still starting.
             _monitor.Excuse();
             _hasTurned = true;
+            await ReportingAsync(_empty.TurnAsync(cancellationToken));
         }
 
         await PublishAsync(_monitor.TakeDue(), isOfAll: true, cancellationToken);
-        await CopyAsync(MaxCopiesPerTurn, cancellationToken);
+        await ReportingAsync(_store.CopyAsync(MaxCopiesPerTurn, cancellationToken));
         await _replies.SendAsync(cancellationToken);
     }
 
@@ -94,7 +97,7 @@ internal sealed class MonitorRun
     {
         _monitor.Model.Use(null);
         await KeepAsync(_monitor.TakeDue(isEnding: true), cancellationToken);
-        await CopyAsync(int.MaxValue, cancellationToken);
+        await ReportingAsync(_store.CopyAsync(int.MaxValue, cancellationToken));
     }
 
     private async Task PublishAsync(LiveOutput output, bool isOfAll, CancellationToken cancellationToken)
@@ -134,17 +137,18 @@ internal sealed class MonitorRun
             await _usual.TurnAsync(cancellationToken);
         }
 
+        await _empty.TurnAsync(cancellationToken);
         await AskAsync(cancellationToken);
     }
 
     private void Report(StateException error) =>
         _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot store its state: {error.Message}");
 
-    private async Task CopyAsync(int most, CancellationToken cancellationToken)
+    private async Task ReportingAsync(Task work)
     {
         try
         {
-            await _store.CopyAsync(most, cancellationToken);
+            await work;
         }
         catch (StateException exception)
         {
@@ -214,6 +218,7 @@ internal sealed class MonitorRun
         foreach (var (level, from, to) in output.Causes)
         {
             await _history.MarkAsync(level, from, to, isUnusual: true, cancellationToken);
+            await _usual.KeepAsync(level, cancellationToken);
         }
 
         await _shown.AddAsync(

@@ -75,6 +75,27 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         _fed.Remove(answer.Level);
     }
 
+    /// <summary>Adds the usual windows that are only in memory to the history of a young device, when its alarm for a class begins.</summary>
+    /// <remarks>The history has one window a minute. After a restart those would be too few to recognise the fault, or its end.</remarks>
+    public async Task KeepAsync(string level, CancellationToken cancellationToken)
+    {
+        if (_learner is null)
+        {
+            return;
+        }
+
+        var now = host.Time.GetUtcNow();
+        var stored = await history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken);
+        if (UsualWindow.MaxCount - stored.Count(static row => !row.IsUnusual) is > 1 and var room)
+        {
+            var times = stored.Select(static row => row.Time.ToUnixTimeMilliseconds()).ToHashSet();
+            var others = monitor
+                .Recent.With([], level, now - LiveHistory.Remembered, now)
+                .Where(row => !row.IsUnusual && times.Add(row.Time.ToUnixTimeMilliseconds()));
+            await history.AddAsync([.. TimeSpread.Of([.. others], room).Select(row => (level, row))], cancellationToken);
+        }
+    }
+
     private bool IsDue(string level, long windows) =>
         !_fed.TryGetValue(level, out var fed) || windows >= fed.DueWindows || host.Time.GetElapsedTime(fed.At) >= s_hour;
 

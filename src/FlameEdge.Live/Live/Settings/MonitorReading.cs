@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Live.Detecting;
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -17,7 +18,14 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
     private const int MaxQuestions = 24;
     private const double LeastFalseAlarms = 0.05;
     private const double MaxFalseAlarms = 5;
-    private static readonly string[] s_timeKeys = [".silentAfter", ".alarm.raiseAfter", ".alarm.clearAfter", ".alarm.acceptAfter"];
+    private static readonly string[] s_timeKeys =
+    [
+        ".silentAfter",
+        ".firstSilentAfter",
+        ".alarm.raiseAfter",
+        ".alarm.clearAfter",
+        ".alarm.acceptAfter",
+    ];
 
     /// <summary>Reads the list. Errors are returned in the result, and an invalid item does not affect the others.</summary>
     public static MonitorReading Read(ReadOnlySpan<byte> json)
@@ -66,6 +74,21 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
                     )),
                 ]
             );
+    }
+
+    /// <summary>Returns a copy that rejects the monitors whose rules name a state or field that their dataset lacks.</summary>
+    internal MonitorReading Fitting(IReadOnlyList<TelemetrySettings> datasets)
+    {
+        var misfits = (
+            from monitor in Monitors
+            join dataset in datasets on monitor.Dataset equals dataset.Name
+            from refusal in FixedRules.Misfits(monitor, dataset)
+            select (Monitor: monitor, Refusal: refusal)
+        ).ToList();
+        return new(
+            [.. Monitors.Except(misfits.Select(static one => one.Monitor))],
+            [.. Refused, .. misfits.Select(static one => one.Refusal)]
+        );
     }
 
     private static void ReadItem(JsonElement item, string key, List<MonitorSettings> monitors, List<MonitorRefusal> refused)
@@ -130,7 +153,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
     private static bool IsFile(string model) => model.EndsWith(".onnx", StringComparison.OrdinalIgnoreCase);
 
     private static IEnumerable<(string Key, string Why)> Problems(MonitorSettings settings) =>
-        UnknownKeys(settings).Concat(InvalidValues(settings));
+        UnknownKeys(settings).Concat(InvalidValues(settings)).Concat(FixedRules.Problems(settings));
 
     private static IEnumerable<(string Key, string Why)> UnknownKeys(MonitorSettings settings)
     {
@@ -164,6 +187,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
             var (key, text, mayBeNever) in new[]
             {
                 ("silentAfter", settings.SilentAfter, true),
+                ("firstSilentAfter", settings.FirstSilentAfter, false),
                 ("alarm.raiseAfter", settings.Alarm.RaiseAfter, false),
                 ("alarm.clearAfter", settings.Alarm.ClearAfter, false),
                 ("alarm.acceptAfter", settings.Alarm.AcceptAfter, true),

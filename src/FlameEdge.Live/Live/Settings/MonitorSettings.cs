@@ -24,6 +24,17 @@ public sealed class MonitorSettings
     /// </summary>
     public string? SilentAfter { get; set; }
 
+    /// <summary>
+    /// The first and shortest limit for silence, such as <c>5m</c>. Unlike <c>silentAfter</c>, it lets the monitor learn longer pauses,
+    /// nights and weekends.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? FirstSilentAfter { get; set; }
+
+    /// <summary>Fixed limits, at most one for each field. They hold on the first day too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public List<LimitSettings>? Limits { get; set; }
+
     /// <summary>The causes and timing of alarms.</summary>
     public AlarmSettings Alarm { get; set; } = new();
 
@@ -53,6 +64,12 @@ public sealed class AlarmSettings
 {
     /// <summary>Classes that raise an alarm. By default all classes of the dataset but the first.</summary>
     public List<string>? Classes { get; set; }
+
+    /// <summary>
+    /// Values of the dataset's <c>states</c> that raise an alarm at once, such as <c>{ "water_leak": [true], "code": { "not": [0] } }</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Dictionary<string, JsonElement>? When { get; set; }
 
     /// <summary>
     /// Checks that raise an alarm for unusual behaviour. By default all:

@@ -58,7 +58,7 @@ internal sealed class AgentSettings
     public MonitorReading Monitors { get; set; } = new([], []);
 
     /// <summary>The monitors, except those whose dataset is not collected.</summary>
-    public MonitorReading Watched => Monitors.For([.. Telemetry.Sources.Select(static source => source.Name)]);
+    public MonitorReading Watched => Monitors.Fitting(Telemetry.Sources).For([.. Telemetry.Sources.Select(static source => source.Name)]);
 
     /// <summary>The webhooks that alarms are sent to.</summary>
     public IReadOnlyList<WebhookSettings> Notify { get; set; } = [];

@@ -14,7 +14,7 @@ internal static class ItemFaults
         string[] datasets = [.. written.Select(static item => ((item as SpecMapping)?["name"] as SpecScalar)?.Text).OfType<string>()];
         return settings
             .Telemetry.Refused.Select(static item => (item.Key, item.Why))
-            .Concat(settings.Monitors.For(datasets).Refused.Select(static item => (item.Key, item.Why)))
+            .Concat(settings.Monitors.Fitting(settings.Telemetry.Sources).For(datasets).Refused.Select(static item => (item.Key, item.Why)))
             .Select(item => PlaceOf(item.Key, values) is { } place ? $"{place}: {item.Key}: {item.Why}" : $"{item.Key}: {item.Why}");
     }
 

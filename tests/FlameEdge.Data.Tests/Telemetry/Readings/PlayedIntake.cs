@@ -113,7 +113,7 @@ internal sealed class PlayedIntake : IWindowObserver
         }
     }
 
-    public void NoteOffline(string device) => Offline.Add(device);
+    public void NoteAvailability(string device, Availability state) => Offline.AddRange(state == Availability.Online ? [] : [device]);
 
     public void Impair(string? why)
     {

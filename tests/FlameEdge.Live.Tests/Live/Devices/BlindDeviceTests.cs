@@ -63,7 +63,7 @@ public sealed class BlindDeviceTests
     public async Task What_has_never_sent_a_value_is_no_device()
     {
         await _agent.SecondsAsync(30, () => _agent.Report(0, Celsius));
-        _agent.Monitor.NoteOffline("a");
+        _agent.Monitor.NoteAvailability("a", Availability.Lost);
         await _agent.SecondsAsync(1);
 
         Assert.False(_agent.Monitor.Knows("a"));
@@ -75,7 +75,7 @@ public sealed class BlindDeviceTests
     {
         await _agent.SecondsAsync(3, () => _agent.Measure(4));
 
-        _agent.Monitor.NoteOffline("a");
+        _agent.Monitor.NoteAvailability("a", Availability.Lost);
         await _agent.TurnAsync();
         Assert.Equal("a: is offline", _agent.Alarm("a")?.Text);
 

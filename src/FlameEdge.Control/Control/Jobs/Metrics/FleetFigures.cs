@@ -19,7 +19,7 @@ internal sealed record FleetFigures(
 )
 {
     // The allowed tag values of the series. Other values from agents are ignored.
-    private static readonly string[] s_alarmKinds = ["silent", "class", "unusual", "test"];
+    private static readonly string[] s_alarmKinds = ["silent", "class", "unusual", "test", "state", "limit"];
     private static readonly string[] s_deviceConditions = ["normal", "alarm", "silent", "paused"];
     private static readonly string[] s_agentConditions = ["up", "lost"];
     private static readonly JobPhase[] s_phases = Enum.GetValues<JobPhase>();

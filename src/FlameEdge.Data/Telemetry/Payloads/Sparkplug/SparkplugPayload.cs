@@ -212,8 +212,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
         {
             if (name is not null && name == _label)
             {
-                var text = metric.Text ?? (metric.ValuesOf(sender.TypeOf(name, metric)) is [var number] ? NameOf(metric, number) : null);
-                sender.Label = metric.IsMissing || text is null ? null : ReceivedText.Key(text);
+                sender.Label = TextOf(metric, sender.TypeOf(name, metric)) is { } text ? ReceivedText.Key(text) : null;
             }
 
             if (name is not null && Array.IndexOf(_fields, name) is >= 0 and var field)
@@ -225,6 +224,14 @@ internal sealed class SparkplugPayload : IPayloadFormat
         return parts;
     }
 
+    private static string? TextOf(SparkplugMetric metric, SparkplugMetric.Types type) =>
+        metric switch
+        {
+            { IsMissing: true } => null,
+            { Text: { } text } => text,
+            _ => metric.ValuesOf(type) is [var number] ? NameOf(metric, number) : null,
+        };
+
     private static string? NameOf(SparkplugMetric metric, double number) =>
         metric.Holder switch
         {
@@ -235,7 +242,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
     private Reading PartOf(int field, SparkplugMetric metric, SparkplugMetric.Types type, PayloadFaults faults)
     {
         var part = new Reading(_fields.Length);
-        var values = metric.ValuesOf(type);
+        var values = _maker.States.Has(field) ? [_maker.States.CodeOf(TextOf(metric, type) ?? string.Empty)] : metric.ValuesOf(type);
         part.Values[field] = values ?? [double.NaN];
         if (values is null)
         {

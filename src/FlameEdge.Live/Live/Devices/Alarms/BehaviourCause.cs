@@ -1,0 +1,56 @@
+namespace FlameEdge.Live.Devices.Alarms;
+
+/// <summary>The cause for unusual behaviour.</summary>
+/// <param name="shown">The device's name in messages.</param>
+internal sealed class BehaviourCause(string shown, UsualWatch usual, ClassWatch classes, LevelAcceptance acceptance) : ICauseSource
+{
+    // A further check publishes the alarm again only if the last message is at least this old.
+    private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);
+
+    /// <inheritdoc/>
+    public Verdict Look(LiveAlarm? cause, AlarmTime time)
+    {
+        if (usual.IsOn)
+        {
+            return Verdict.Present;
+        }
+
+        return cause is null || usual.HasChecked(cause.Because is [var first, ..] ? first : null) ? Verdict.Absent : Verdict.CannotTell;
+    }
+
+    /// <inheritdoc/>
+    public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
+    {
+        if (cause is not null && !HasNews(cause, time))
+        {
+            return acceptance.WithNotice(cause);
+        }
+
+        var because = usual.Reasons();
+        var (text, severity) = AlarmWords.Unusual(usual.Lasted(time.Seen), because, classes.Named?.Hint);
+        var next = LiveAlarm.Of(CauseKind.Behaviour, $"{shown}: {text}", severity, cause?.Time ?? time.Utc) with
+        {
+            Because = because,
+            Renewed = cause is null ? null : time.Utc,
+        };
+        if (cause is null)
+        {
+            acceptance.Begin(next, time);
+        }
+
+        return acceptance.WithNotice(next);
+    }
+
+    /// <inheritdoc/>
+    public LiveAlarmEnd? End(LiveAlarm cause, AlarmTime time) =>
+        cause.Because is [var first, ..] && !usual.Watches(first)
+            ? LiveAlarmEnd.Removed("its check is turned off or learns anew")
+            : acceptance.OfLearned(cause, time.Utc);
+
+    private bool HasNews(LiveAlarm cause, AlarmTime time) =>
+        usual.Begun.Bits != 0
+        && (
+            (time.Utc - (cause.Renewed ?? cause.Time)).Duration() >= s_postsApart
+            || (cause.Because is [var first, ..] && usual.ValueOf(first.Value) is null)
+        );
+}

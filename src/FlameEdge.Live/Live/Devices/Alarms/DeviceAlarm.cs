@@ -1,0 +1,126 @@
+using FlameEdge.Channels;
+
+namespace FlameEdge.Live.Devices.Alarms;
+
+/// <summary>The causes of a device's alarm, and their life cycle. No cause replaces another, and each end has its reason.</summary>
+/// <param name="shown">The device's name in messages.</param>
+/// <param name="sources">One source for each <see cref="CauseKind"/>, in that order.</param>
+internal sealed class DeviceAlarm(string shown, ICauseSource[] sources)
+{
+    // The texts of all causes must fit one retained message.
+    private const int LongestOther = 200;
+
+    private readonly LiveAlarm?[] _causes = new LiveAlarm?[sources.Length];
+    private readonly Verdict[] _verdicts = new Verdict[sources.Length];
+    private EndedCause[] _ended = [];
+    private bool _isSilenceLast;
+
+    /// <summary>The most important cause, with the others in it; null for none.</summary>
+    public LiveAlarm? Present { get; private set; }
+
+    /// <summary>All causes in words, without the device's name; empty for none.</summary>
+    public string Text { get; private set; } = string.Empty;
+
+    /// <summary>The last end of a cause of this alarm, or of the last one, that was no all-clear; otherwise null.</summary>
+    public LiveAlarmEnd? LastEnd { get; private set; }
+
+    /// <summary>The causes that are on.</summary>
+    public IEnumerable<LiveAlarm> Causes => _causes.OfType<LiveAlarm>();
+
+    /// <summary>The cause of this kind; null if it is not on.</summary>
+    public LiveAlarm? this[CauseKind kind] => _causes[(int)kind];
+
+    /// <summary>True if a cause is on, and its source still finds it.</summary>
+    public bool IsFound(CauseKind kind) => this[kind] is not null && _verdicts[(int)kind] != Verdict.CannotTell;
+
+    /// <summary>Restores the causes of an earlier run, apart from a test.</summary>
+    public void Restore(DeviceMemory? memory)
+    {
+        LiveAlarm[] stored = memory?.Alarm is { } alarm ? memory.Causes ?? [alarm] : [];
+        for (var kind = CauseKind.State; kind < CauseKind.Test; kind++)
+        {
+            _causes[(int)kind] = Array.Find(stored, cause => cause.Is(kind));
+        }
+
+        _isSilenceLast = memory?.Alarm?.Is(CauseKind.Silence) == false;
+        Join();
+    }
+
+    /// <summary>Asks each source, and begins, changes or ends its cause.</summary>
+    /// <param name="lacksOnlyFields">True if the device sends, but not all fields. What the other fields show is then more important.</param>
+    public void Update(AlarmTime time, bool lacksOnlyFields)
+    {
+        var isChanged = false;
+        for (var kind = 0; kind < sources.Length; kind++)
+        {
+            var before = _causes[kind];
+            _verdicts[kind] = sources[kind].Look(before, time);
+            if (_verdicts[kind] == Verdict.Present)
+            {
+                _causes[kind] = sources[kind].Describe(before, time);
+            }
+            else if (_verdicts[kind] == Verdict.Absent && before is not null)
+            {
+                End((CauseKind)kind, sources[kind].End(before, time));
+            }
+
+            isChanged |= !ReferenceEquals(before, _causes[kind]);
+        }
+
+        var isSilenceLast = lacksOnlyFields && (IsFound(CauseKind.Class) || IsFound(CauseKind.Behaviour));
+        if (isChanged || isSilenceLast != _isSilenceLast)
+        {
+            _isSilenceLast = isSilenceLast;
+            Join();
+        }
+    }
+
+    /// <summary>Ends a cause, if it is on.</summary>
+    public void End(CauseKind kind, LiveAlarmEnd? why)
+    {
+        if (this[kind] is { } cause)
+        {
+            _causes[(int)kind] = null;
+            _ended = [.. _ended.Where(other => !other.Cause.Is(kind)), new(cause, why)];
+            LastEnd = why ?? LastEnd;
+            Join();
+        }
+    }
+
+    /// <summary>Ends all causes for a pause.</summary>
+    public void Pause()
+    {
+        for (var kind = CauseKind.State; kind <= CauseKind.Test; kind++)
+        {
+            End(kind, LiveAlarmEnd.Paused);
+        }
+    }
+
+    /// <summary>Removes and returns the causes that have ended since the last call.</summary>
+    public IReadOnlyList<EndedCause> TakeEnded()
+    {
+        var ended = _ended;
+        _ended = [];
+        return ended;
+    }
+
+    private static LiveAlarm Shortened(LiveAlarm cause) =>
+        cause with
+        {
+            Text = RetainedForm.Cut(cause.Text, LongestOther) ?? string.Empty,
+            Because = [],
+            Id = AlarmPeriod.IdOf(cause),
+        };
+
+    private void Join()
+    {
+        var causes = Causes.OrderBy(cause => cause.Is(CauseKind.Test) || (_isSilenceLast && cause.Is(CauseKind.Silence))).ToList();
+        if (Present is null && causes.Count > 0)
+        {
+            LastEnd = null;
+        }
+
+        Present = causes.Count > 1 ? causes[0] with { Others = [.. causes.Skip(1).Select(Shortened)] } : causes.FirstOrDefault();
+        Text = string.Join("; also ", (Present?.Causes ?? []).Select(cause => cause.TextWithout(shown)));
+    }
+}

@@ -1,0 +1,171 @@
+using FlameEdge.Live.Detecting.Daily;
+using FlameEdge.Live.History;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices.Alarms;
+
+/// <summary>Decides when unusual behaviour of one device becomes usual without an answer, and lets people take that back.</summary>
+/// <param name="memory">The stored state of an earlier run; null for a new device.</param>
+/// <param name="ask">Receives the question that remains after an acceptance.</param>
+internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, DeviceMemory? memory, Action<LiveQuestion> ask)
+{
+    private const string Notice = "; counts as usual after ";
+
+    // A value that still moves is looked at this many times in each acceptAfter.
+    private const int Looks = 12;
+    private const int FewestDigits = 3;
+
+    // Alarms belong together across a weekend.
+    private static readonly TimeSpan s_longestBreak = TimeSpan.FromDays(3);
+
+    private TimeSpan? _countedAt;
+    private TimeSpan _lookAt;
+    private bool _isBarred;
+
+    /// <summary>The present or last series of alarms; null for none.</summary>
+    public UnusualSeries? Series { get; private set; } = memory?.Series;
+
+    /// <summary>The last acceptance; null if there is none, or people have answered it.</summary>
+    public AcceptedLevel? Last { get; private set; } = memory?.Accepted;
+
+    private bool IsPossible => terms.AcceptAfter != TimeSpan.MaxValue && Series is { IsFault: false } && !_isBarred && !usual.IsDrifting;
+
+    /// <summary>The text of an alarm without the words that announce its acceptance.</summary>
+    public static string WithoutNotice(string text) =>
+        text.LastIndexOf(Notice, StringComparison.Ordinal) is >= 0 and var at ? text[..at] : text;
+
+    /// <summary>Begins a series with a new alarm, or continues the last one.</summary>
+    public void Begin(LiveAlarm cause, AlarmTime time, bool isFault = false)
+    {
+        string[] values = [.. cause.Because.Select(static reason => reason.Value)];
+        var lasted = usual.Lasted(time.Seen);
+        var goesOn =
+            Series is { } last
+            && time.Utc - last.To <= s_longestBreak
+            && (last.IsFault || time.Utc - last.From < LiveHistory.Remembered)
+            && values.Take(1).Any(last.Values.Contains);
+        Series = goesOn ? Series : new(values, time.Utc - lasted - usual.Step, time.Utc, lasted.TotalSeconds, isFault);
+        if (Series is { IsFault: true })
+        {
+            usual.Confirm();
+        }
+    }
+
+    /// <summary>Counts the time of unusual behaviour. The count starts again during a named fault, a state's fault or a broken limit.</summary>
+    public void Tick(DeviceAlarm alarm, AlarmTime time)
+    {
+        _isBarred = (alarm[CauseKind.Class] ?? alarm[CauseKind.State] ?? alarm[CauseKind.Limit]) is not null;
+        var isOn = alarm.IsFound(CauseKind.Behaviour);
+        if (Series is { } series && _isBarred)
+        {
+            Series = series with { From = time.Utc, To = isOn ? time.Utc : series.To, Seconds = 0 };
+        }
+        else if (Series is { } counted && isOn)
+        {
+            Series = counted with { To = time.Utc, Seconds = counted.Seconds + (time.Seen - (_countedAt ?? time.Seen)).TotalSeconds };
+        }
+
+        _countedAt = isOn ? time.Seen : null;
+    }
+
+    /// <summary>Returns the start of the time to accept, if a look at its windows is due; otherwise null.</summary>
+    public DateTimeOffset? TakeDue(TimeSpan now)
+    {
+        if (UntilDue(now) > TimeSpan.Zero)
+        {
+            return null;
+        }
+
+        _lookAt = now + (terms.AcceptAfter / Looks);
+        return Series?.From;
+    }
+
+    /// <summary>The time until the next look. An alarm that is about to end gets none.</summary>
+    public TimeSpan UntilDue(TimeSpan now) =>
+        _countedAt is not null && IsPossible && Series is { } series && !usual.IsEnding
+            ? TimeSpan.FromSeconds(Math.Max(terms.AcceptAfter.TotalSeconds - series.Seconds, (_lookAt - now).TotalSeconds))
+            : TimeSpan.MaxValue;
+
+    /// <summary>Accepts the new level, unless a value still moves away. Returns the end of the alarm; null if it goes on.</summary>
+    /// <param name="rows">The device's history, back to the series and to <see cref="MovingValues.Reach"/>.</param>
+    public LiveAlarmEnd? TryAccept(LiveAlarm cause, IReadOnlyList<HistoryRow> rows, DateTimeOffset utc)
+    {
+        HistoryRow[] ofAlarm = [.. rows.Where(row => row.IsUnusual && row.Time >= Series?.From)];
+        if (!IsPossible || usual.Ranges().Any(range => MovingValues.MovesAway(range, ofAlarm, rows)))
+        {
+            return null;
+        }
+
+        var reason = usual.Reasons().Concat(cause.Because).FirstOrDefault();
+        var isLevel = reason?.Expected is null;
+        var level = reason is not null && isLevel ? MovingValues.LevelOf(ofAlarm, terms.Form.Values.IndexOf(reason.Value)) : null;
+        return Accept(cause, reason, level ?? reason?.Is, utc);
+    }
+
+    /// <summary>The end of an alarm whose value has stayed while the checks have learned it; null if the value is back.</summary>
+    public LiveAlarmEnd? OfLearned(LiveAlarm cause, DateTimeOffset utc) =>
+        cause.Because.Take(1).FirstOrDefault(HasStayed) is { } reason && utc - cause.Time > terms.Detector.Hour * 2
+            ? Accept(cause, reason, usual.ValueOf(reason.Value), utc)
+            : null;
+
+    /// <summary>Applies a person's answer.</summary>
+    /// <param name="isPresent">True if it is about the present alarm.</param>
+    public void Judge(GivenAnswer answer, bool isPresent)
+    {
+        if (Last is { } last && Overlaps(last.Series, answer))
+        {
+            Last = null;
+            if (answer.IsUsual == false)
+            {
+                usual.TakeBack(last.Modes);
+                Series = last.Series with { To = answer.To };
+            }
+        }
+
+        if (Series is { } series && (isPresent || Overlaps(series, answer)) && answer.IsUsual is { } isUsual)
+        {
+            Series = isUsual ? series with { From = answer.To, Seconds = 0, IsFault = false } : series with { IsFault = true };
+        }
+    }
+
+    /// <summary>Adds the words that announce the acceptance to an alarm, or removes them.</summary>
+    public LiveAlarm WithNotice(LiveAlarm cause) =>
+        (IsPossible, cause.Text.LastIndexOf(Notice, StringComparison.Ordinal)) switch
+        {
+            (true, < 0) => cause with { Text = $"{cause.Text}{Notice}{TimeWords.Of(terms.AcceptAfter)} unless you answer 'unusual'" },
+            (false, >= 0 and var at) => cause with { Text = cause.Text[..at] },
+            _ => cause,
+        };
+
+    private static bool Overlaps(UnusualSeries series, GivenAnswer answer) => answer.From <= series.To && answer.To >= series.From;
+
+    private static double OldLevelOf(LiveReason reason) => reason.Expected ?? reason.Usual.Average();
+
+    private static string ChangeOf(LiveReason? reason, double? level)
+    {
+        if (reason is null || level is not { } after)
+        {
+            return "its new behaviour now counts as usual";
+        }
+
+        var digits = NumberWords.DigitsFor(FewestDigits, OldLevelOf(reason), after);
+        var numbers = $"from {NumberWords.Of(OldLevelOf(reason), digits)} to {NumberWords.Of(after, digits)}";
+        return $"{ValueChoice.FieldOf(reason.Value)} went {numbers}, and the new level now counts as usual";
+    }
+
+    private bool HasStayed(LiveReason reason) =>
+        reason is { Is: { } then, Expected: null }
+        && usual.ValueOf(reason.Value) is { } now
+        && (now > reason.AlarmAbove || now < reason.AlarmBelow)
+        && 2 * Math.Abs(now - then) < Math.Abs(now - OldLevelOf(reason));
+
+    private LiveAlarmEnd Accept(LiveAlarm cause, LiveReason? reason, double? level, DateTimeOffset utc)
+    {
+        var text = ChangeOf(reason, level);
+        var series = Series ?? new([], cause.Time, utc, 0);
+        Last = new(AlarmPeriod.IdOf(cause) ?? string.Empty, series with { To = utc }, usual.Modes);
+        Series = null;
+        ask(new(Last.Id, utc, "unusual", 0, terms.AllClasses, reason is null ? [] : [reason]) { Text = text });
+        return LiveAlarmEnd.Accepted(text);
+    }
+}

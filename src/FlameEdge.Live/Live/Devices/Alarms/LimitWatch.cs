@@ -1,0 +1,108 @@
+using FlameEdge.Live.Settings;
+
+namespace FlameEdge.Live.Devices.Alarms;
+
+/// <summary>Compares each reading of one device with its fixed limits: those of the monitor, or those that a command has set.</summary>
+internal sealed class LimitWatch
+{
+    private const int FewestDigits = 3;
+
+    private readonly MonitorRules _terms;
+
+    // For each field with a fault, since when its readings are within the limit again; null while they are beyond it.
+    private readonly Dictionary<string, TimeSpan?> _withinSince = new(StringComparer.Ordinal);
+    private FieldLimit?[] _limits = [];
+
+    /// <param name="shown">The device's name in messages.</param>
+    /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
+    public LimitWatch(MonitorRules terms, string shown, DeviceMemory? memory)
+    {
+        _terms = terms;
+        Commanded = memory?.Limits;
+        Faults = new(CauseKind.Limit, shown, memory?.LimitFaults);
+        Arrange();
+    }
+
+    /// <summary>The cause of the alarm.</summary>
+    public FieldFaults Faults { get; }
+
+    /// <summary>The limits that commands have set, or turned off; null for none.</summary>
+    public FieldLimit[]? Commanded { get; private set; }
+
+    /// <summary>The limits in words; null for none.</summary>
+    public IReadOnlyList<string>? Texts { get; private set; }
+
+    /// <summary>The present limit of a field, which may have no side.</summary>
+    public FieldLimit Of(string field) => (Commanded ?? []).Concat(_terms.Limits).FirstOrDefault(one => one.Field == field) ?? new(field);
+
+    /// <summary>Replaces the limit of a field.</summary>
+    public void Set(FieldLimit limit)
+    {
+        Commanded = [.. (Commanded ?? []).Where(other => other.Field != limit.Field), limit];
+        Arrange();
+    }
+
+    /// <summary>Takes the newest samples of a field. A missing one changes nothing.</summary>
+    public void Take(int field, ReadOnlySpan<double> samples, TimeSpan now)
+    {
+        if (field >= _limits.Length || _limits[field] is not { } limit)
+        {
+            return;
+        }
+
+        foreach (var sample in samples)
+        {
+            var isOn = _withinSince.TryGetValue(limit.Field, out var since);
+            if (sample > limit.Above || sample < limit.Below)
+            {
+                _withinSince[limit.Field] = null;
+                if (!isOn)
+                {
+                    Faults.Set(limit.Field, TextOf(limit, sample));
+                }
+            }
+            else if (isOn && !double.IsNaN(sample))
+            {
+                _withinSince[limit.Field] = since ?? now;
+            }
+        }
+    }
+
+    /// <summary>Ends the faults whose readings have been within the limit for <c>clearAfter</c>.</summary>
+    public void Tick(TimeSpan now)
+    {
+        foreach (var (field, since) in _withinSince)
+        {
+            if (now - since >= _terms.ClearAfter)
+            {
+                _withinSince.Remove(field);
+                Faults.Clear(field);
+            }
+        }
+    }
+
+    private static string TextOf(FieldLimit limit, double sample)
+    {
+        var (side, bound) = sample > limit.Above ? ("above", limit.Above) : ("below", limit.Below);
+        var number = NumberWords.Of(sample, NumberWords.DigitsFor(FewestDigits, sample, bound));
+        return FormattableString.Invariant($"{limit.Field} is {number}, {side} the limit of {bound}");
+    }
+
+    private void Arrange()
+    {
+        _limits = [.. _terms.Fields.Select(Of).Select(static limit => limit.IsOff ? null : limit)];
+        Texts = _limits.OfType<FieldLimit>().Select(static limit => limit.Text).ToList() is [_, ..] texts ? texts : null;
+        foreach (var field in Faults.Fields)
+        {
+            if (Array.Exists(_limits, limit => limit?.Field == field))
+            {
+                _withinSince.TryAdd(field, null);
+            }
+            else
+            {
+                _withinSince.Remove(field);
+                Faults.Clear(field, isRemoved: true);
+            }
+        }
+    }
+}

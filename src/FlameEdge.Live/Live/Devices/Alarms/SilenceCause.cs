@@ -1,0 +1,36 @@
+namespace FlameEdge.Live.Devices.Alarms;
+
+/// <summary>The cause for missing values.</summary>
+/// <param name="shown">The device's name in messages.</param>
+internal sealed class SilenceCause(string shown, SilenceWatch silence) : ICauseSource
+{
+    private Blindness? _named = silence.Cause;
+
+    /// <inheritdoc/>
+    public Verdict Look(LiveAlarm? cause, AlarmTime time) => silence.IsOn ? Verdict.Present : Verdict.Absent;
+
+    /// <inheritdoc/>
+    public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
+    {
+        if (cause is not null && (silence.Cause is null || silence.Cause == _named))
+        {
+            return cause;
+        }
+
+        var isWorse =
+            _named is { Kind: BlindnessKind.Fields, Fields: var before } && (silence.IsSilent || (silence.BlindFields & ~before) != 0);
+        var text = $"{shown}: {silence.Words(time.Now)}";
+        _named = silence.Cause;
+        return cause is null
+            ? LiveAlarm.Of(CauseKind.Silence, text, AlarmWords.Major, time.Utc)
+            : cause with
+            {
+                Text = text,
+                Renewed = isWorse ? time.Utc : cause.Renewed,
+            };
+    }
+
+    /// <inheritdoc/>
+    public LiveAlarmEnd? End(LiveAlarm cause, AlarmTime time) =>
+        _named is null && silence.HasLostField ? LiveAlarmEnd.Removed("the missing field is not watched any more") : null;
+}

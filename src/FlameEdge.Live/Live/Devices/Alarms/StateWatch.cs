@@ -1,0 +1,67 @@
+using FlameEdge.Live.Settings;
+using FlameEdge.Telemetry.Finding;
+
+namespace FlameEdge.Live.Devices.Alarms;
+
+/// <summary>The states of one device, and the faults that <c>alarm.when</c> finds in them.</summary>
+internal sealed class StateWatch
+{
+    private readonly MonitorRules _terms;
+
+    /// <param name="shown">The device's name in messages.</param>
+    /// <param name="memory">The stored state of an earlier run, whose rules may have been others; null for a new device.</param>
+    public StateWatch(MonitorRules terms, string shown, DeviceMemory? memory)
+    {
+        _terms = terms;
+        Faults = new(CauseKind.State, shown, memory?.StateFaults);
+        foreach (var field in Faults.Fields.Where(field => !Keeps(field, memory?.States?.GetValueOrDefault(field))))
+        {
+            Faults.Clear(field, isRemoved: true);
+        }
+
+        foreach (var (field, text) in memory?.States?.Where(state => terms.States.Contains(state.Key)) ?? [])
+        {
+            Take(field, text);
+        }
+    }
+
+    /// <summary>The cause of the alarm.</summary>
+    public FieldFaults Faults { get; }
+
+    /// <summary>The last text of each state; null before the first. Each change makes a new dictionary.</summary>
+    public IReadOnlyDictionary<string, string>? Values { get; private set; }
+
+    /// <summary>True if the device has a state such as <c>motion</c>. It then sends when something happens, and not at a pace.</summary>
+    public bool SendsEvents { get; private set; }
+
+    /// <summary>Takes the value of a state. Returns true if it has changed.</summary>
+    public bool Take(string field, string text)
+    {
+        if (Values?.GetValueOrDefault(field) == text)
+        {
+            return false;
+        }
+
+        Values = new Dictionary<string, string>(Values?.AsEnumerable() ?? [], StringComparer.Ordinal) { [field] = text };
+        SendsEvents |= StateNames.IsEvent(field);
+        switch (RuleOf(field)?.IsFault(text))
+        {
+            case true:
+                Faults.Set(field, $"{field} is {text}");
+                break;
+            case false:
+                Faults.Clear(field);
+                break;
+        }
+
+        return true;
+    }
+
+    /// <summary>True if the last value of a state does not show whether there is a fault.</summary>
+    public bool IsUnknown(string field) =>
+        Values?.GetValueOrDefault(field) is { } text && RuleOf(field) is { } rule && rule.IsFault(text) is null;
+
+    private bool Keeps(string field, string? text) => text is not null && RuleOf(field) is { } rule && rule.IsFault(text) != false;
+
+    private StateRule? RuleOf(string field) => _terms.When.FirstOrDefault(rule => rule.Field == field);
+}

@@ -1,0 +1,69 @@
+using FlameEdge.Live.Detecting;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>A class that raises an alarm, and that one device has shown.</summary>
+internal sealed class ShownClass(string name)
+{
+    public string Name => name;
+
+    /// <inheritdoc cref="HeldClass.Missing"/>
+    public int? Missing { get; set; }
+
+    /// <summary>On once the class has lasted.</summary>
+    public required HeldState State { get; set; }
+
+    /// <summary>Whether the last window shows the class; null if the model cannot tell.</summary>
+    public bool? IsShown { get; set; }
+
+    /// <summary>Its windows since the device last showed no fault.</summary>
+    public int Windows { get; set; }
+
+    /// <summary>Why its last window resembled the class, while only a neighbour knows it; otherwise null.</summary>
+    public Resemblance? Resemblance { get; set; }
+
+    /// <inheritdoc cref="NamedClass.IsRelative"/>
+    public bool IsRelative { get; set; }
+
+    /// <inheritdoc cref="HeldClass.IsCorrected"/>
+    public bool IsCorrected { get; set; }
+
+    /// <summary>True if the class raises an alarm at present.</summary>
+    public bool IsAlarm => State.IsOn && !IsCorrected;
+
+    /// <summary>Takes a prediction. It rules the class out only if the model had what it needed to find the class before.</summary>
+    /// <param name="sure">The predicted class, if the model is sure of it.</param>
+    /// <param name="missing">The number of values that the window lacks.</param>
+    public void Take(NamedClass? named, string? sure, int missing)
+    {
+        if (sure == name && named is { } found)
+        {
+            IsShown = true;
+            Windows++;
+            Resemblance = found.Resemblance;
+            IsRelative = found.IsRelative;
+            Missing = missing;
+            return;
+        }
+
+        var isRuledOut =
+            named is { } other
+            && other.Class != name
+            && other.Hint?.Class != name
+            && (other.IsRelative || !IsRelative)
+            && !(missing > Missing);
+        IsShown = isRuledOut ? false : null;
+    }
+
+    /// <summary>The state to restore after a restart; null if the class is off and not about to go on.</summary>
+    public HeldClass? Save(TimeSpan at) =>
+        State.Save(at) is { } held
+            ? new(name, held, Resemblance)
+            {
+                IsCorrected = IsCorrected,
+                IsRelative = IsRelative,
+                Missing = Missing,
+            }
+            : null;
+}

@@ -1,0 +1,68 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Live.Settings;
+
+/// <summary>Reads and checks a monitor's <c>alarm.when</c> and <c>limits</c>.</summary>
+internal static class FixedRules
+{
+    /// <summary>The valid rules of <c>alarm.when</c>.</summary>
+    public static IEnumerable<StateRule> StatesOf(MonitorSettings settings) =>
+        (settings.Alarm.When ?? []).Select(static rule => StateRule.Read(rule.Key, rule.Value)).OfType<StateRule>();
+
+    /// <summary>The mistakes in the form of both keys.</summary>
+    public static IEnumerable<(string Key, string Why)> Problems(MonitorSettings settings)
+    {
+        foreach (var (field, _) in (settings.Alarm.When ?? []).Where(static rule => StateRule.Read(rule.Key, rule.Value) is null))
+        {
+            yield return (
+                $"alarm.when.{field}",
+                $"list 1 to {StateRule.MaxValues} values that raise an alarm, such as [true] or [\"FAULT\"], "
+                    + "or the normal ones as {\"not\": [0]}"
+            );
+        }
+
+        var fields = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var (index, limit) in (settings.Limits ?? []).Index())
+        {
+            if (ProblemOf(limit, fields) is { } why)
+            {
+                yield return ($"limits[{index}]", why);
+            }
+        }
+    }
+
+    /// <summary>The states and fields that a monitor names and its dataset lacks.</summary>
+    public static IEnumerable<MonitorRefusal> Misfits(MonitorSettings settings, TelemetrySettings dataset)
+    {
+        var states = StatesOf(settings)
+            .Select(rule => (Key: $"alarm.when.{rule.Field}", Why: Missing(rule.Field, dataset.States ?? [], "states")));
+        var limits = (settings.Limits ?? []).Select(
+            (limit, at) => (Key: $"limits[{at}].field", Why: Missing(limit.Field, dataset.Fields, "fields"))
+        );
+        return from one in states.Concat(limits) where one.Why is not null select new MonitorRefusal($"{settings.Key}.{one.Key}", one.Why);
+    }
+
+    /// <summary>Explains a name that is not in a list of the dataset; null if it is there.</summary>
+    public static string? Missing(string name, IReadOnlyList<string> names, string key)
+    {
+        if (names.Contains(name))
+        {
+            return null;
+        }
+
+        var advice = NearestName.Of(name, names) is { } near ? $"did you mean '{near}'?" : "add it there, or name another one";
+        return $"{ReceivedText.Quote(name)} is not in the dataset's '{key}'; {advice}";
+    }
+
+    private static string? ProblemOf(LimitSettings? limit, HashSet<string> earlier) =>
+        limit switch
+        {
+            { Unknown.Count: > 0 } => $"there is no key '{limit.Unknown.Keys.First()}'; a limit has 'field', 'above' and 'below'",
+            null or { Field: "" } or { Above: null, Below: null } => "write a limit such as {\"field\": \"oil\", \"above\": 80}",
+            _ when !double.IsFinite(limit.Above ?? 0) || !double.IsFinite(limit.Below ?? 0) => "'above' and 'below' must be numbers",
+            _ when !earlier.Add(limit.Field) => $"'{limit.Field}' has a limit already; write 'above' and 'below' into one",
+            _ => FieldLimit.Of(limit).Problem,
+        };
+}
