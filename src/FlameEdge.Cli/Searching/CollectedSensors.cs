@@ -16,13 +16,15 @@ namespace FlameEdge.Cli.Searching;
 internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filters, string agent, TimeProvider time)
 {
     // The first messages of a late sender show neither its rate nor all its fields. Later proposals wait for more messages.
-    private const double LateSeconds = 30;
     private const double SettlingSeconds = 10;
 
     private readonly long _start = time.GetTimestamp();
     private readonly TopicSurvey _survey = new(prefix);
     private readonly OtherAgents _others = new(agent);
     private int _proposals;
+
+    /// <summary>The messages of the sensors.</summary>
+    public TopicSurvey Survey => _survey;
 
     private double Seconds => time.GetElapsedTime(_start).TotalSeconds;
 
@@ -35,19 +37,26 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
     /// <summary>
     /// Proposes datasets for the topics that an agent with these settings does not read yet. The settings are not changed.
     /// </summary>
-    public Proposal Propose(JsonObject? settings)
+    /// <param name="earlier">Datasets that were proposed before. What they read is not proposed again.</param>
+    public Proposal Propose(JsonObject? settings, IEnumerable<JsonObject>? earlier = null)
     {
         var (topics, skipped, limits) = _survey.Read();
         var now = Seconds;
         var isFirst = Interlocked.Increment(ref _proposals) == 1;
-        var settled = topics.FindAll(topic => isFirst || topic.FirstSeconds <= Math.Max(LateSeconds, now - SettlingSeconds));
+        var settled = topics.FindAll(topic => isFirst || topic.FirstSeconds <= now - SettlingSeconds);
         var existing = settings?["telemetry"] as JsonArray ?? [];
+        var removed = (earlier ?? []).Where(item => !existing.Any(other => JsonNode.DeepEquals(item, other)));
         var found = new DatasetProposal(
             settled,
             new(filters, now)
             {
                 Profiles = EmbeddedProfiles.Read(),
-                Existing = TelemetryReading.Read(BytesOf(existing)).Sources,
+                Existing =
+                [
+                    .. existing
+                        .Concat(removed)
+                        .SelectMany(static item => TelemetryReading.Read([(byte)'[', .. BytesOf(item), (byte)']']).Sources),
+                ],
                 Names = [.. existing.Select(static item => $"{(item as JsonObject)?["name"]}")],
                 Others = _others,
             }
@@ -74,7 +83,11 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
             .Count();
 
         // Fast senders give the most rows to learn from.
-        var without = datasets.OrderBy(static dataset => dataset.Pause ?? double.MaxValue).Skip(LearnedModelName.Most - used).ToList();
+        var without = datasets
+            .Where(static dataset => dataset.Monitor.ContainsKey("model"))
+            .OrderBy(static dataset => dataset.Pause ?? double.MaxValue)
+            .Skip(LearnedModelName.Most - used)
+            .ToList();
         without.ForEach(static dataset => dataset.Monitor.Remove("model"));
         return without.Count > 0
             ? [$"An agent uses the models of at most {LearnedModelName.Most} jobs, so only the fastest datasets have a 'model'."]

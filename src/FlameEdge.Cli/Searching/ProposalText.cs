@@ -1,8 +1,10 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Cli.Live;
+using FlameEdge.Live.Settings;
 
 namespace FlameEdge.Cli.Searching;
 
@@ -36,6 +38,7 @@ internal static class ProposalText
             output.WriteLine();
         }
 
+        proposal.Datasets.SelectMany(RulesOf).ToList().ForEach(output.WriteLine);
         var reasons = proposal
             .LeftOut.GroupBy(static one => one.Why, static one => one.What, StringComparer.Ordinal)
             .Select(static names => $"{Few([.. names], ValuesWidth)} ({PlainText.Of(names.Key)})")
@@ -54,6 +57,13 @@ internal static class ProposalText
             output.WriteLine(PlainText.Of(note));
         }
     }
+
+    /// <summary>A line for each rule of a dataset's <c>alarm.when</c>.</summary>
+    public static IEnumerable<string> RulesOf(ProposedDataset dataset) =>
+        MonitorReading
+            .Read(Encoding.UTF8.GetBytes($"[{dataset.Monitor}]"))
+            .Monitors.SelectMany(FixedRules.StatesOf)
+            .Select(rule => PlainText.Of($"{dataset.Name} raises an alarm when {rule.Text}."));
 
     /// <summary>Writes the settings as JSON, with a line for each item.</summary>
     public static void WriteSettings(Proposal proposal, TextWriter output)
@@ -84,7 +94,14 @@ internal static class ProposalText
             dataset.Name,
             Few(dataset.Devices, DevicesWidth),
             dataset.Pause is { } pause ? TimeOf(pause) : "-",
-            Few([.. (dataset.Telemetry["fields"]?.AsArray() ?? []).Select(static name => $"{name}")], ValuesWidth),
+            Few(
+                [
+                    .. (dataset.Telemetry["fields"]?.AsArray() ?? [])
+                        .Concat(dataset.Telemetry["states"]?.AsArray() ?? [])
+                        .Select(static name => $"{name}"),
+                ],
+                ValuesWidth
+            ),
         ];
 
     private static void WriteTable(List<string[]> rows, TextWriter output)

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
+using FlameEdge.Telemetry.Finding;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
@@ -30,6 +31,9 @@ internal sealed class SensorSearch : IAsyncDisposable
         _time = time;
         _tasks = new(error => _faults.Enqueue($"The search has stopped listening: {error.Message.TrimEnd('.')}."));
     }
+
+    /// <inheritdoc cref="CollectedSensors.Survey"/>
+    public TopicSurvey Survey => _collected.Survey;
 
     /// <summary>Connects, and returns when the broker has confirmed the subscriptions.</summary>
     /// <param name="options">The broker's options, which are not changed.</param>
@@ -66,13 +70,11 @@ internal sealed class SensorSearch : IAsyncDisposable
     /// <summary>
     /// Proposes datasets for the topics that an agent with these settings does not read yet. The settings are not changed.
     /// </summary>
-    /// <remarks>
-    /// From the second call on, a late topic is proposed only 10 s after its first message. A topic is late if it appears after the first
-    /// 30 s of the search.
-    /// </remarks>
-    public Proposal Propose(JsonObject? settings)
+    /// <remarks>From the second call on, a topic is proposed only 10 s after its first message.</remarks>
+    /// <param name="earlier">Datasets that were proposed before. What they read is not proposed again.</param>
+    public Proposal Propose(JsonObject? settings, IEnumerable<JsonObject>? earlier = null)
     {
-        var proposal = _collected.Propose(settings);
+        var proposal = _collected.Propose(settings, earlier);
         string[] loss = _listener.WasInterrupted ? ["The connection to the broker was interrupted, so a sensor may be missing."] : [];
         return proposal with { Notes = [.. proposal.Notes, .. _faults, .. loss] };
     }

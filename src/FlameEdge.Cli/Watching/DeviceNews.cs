@@ -21,9 +21,15 @@ internal sealed class DeviceNews
 
         var name = device.Name == "all" ? device.Id.Dataset : device.Name;
         List<string> lines = [];
-        if (MarkOf(device.Alarm?.Value) != MarkOf(before?.Alarm?.Value))
+        var known = before?.Alarm?.Value.Causes.Select(MarkOf).ToList() ?? [];
+        var causes = device.Alarm?.Value.Causes ?? [];
+        lines.AddRange(causes.Where(cause => !known.Contains(MarkOf(cause))).Select(static cause => $"ALARM  {cause.Text}"));
+
+        // The state tells why an alarm has ended, and whether that of all devices has replaced it. It may come a second later.
+        if (HasAlarm(before) && !HasAlarm(device) && before?.State?.Value.Covered != true)
         {
-            lines.Add(device.Alarm is { Value: var alarm } ? $"ALARM  {alarm.Text}" : $"{name}: the alarm is over");
+            var end = device.Condition == DeviceCondition.Gone ? LiveAlarmEnd.Unwatched : device.State?.Value.Ended;
+            lines.Add($"{name}: {end?.Text ?? "the alarm is over"}");
         }
 
         if (device.Question is { Value: var question } && question.Id != before?.Question?.Value.Id)
@@ -38,6 +44,8 @@ internal sealed class DeviceNews
 
         return lines;
     }
+
+    private static bool HasAlarm(DeviceReading? device) => device is { Alarm: not null } or { State.Value.Alarm: true };
 
     private static (DateTimeOffset?, DateTimeOffset?, string?, string?) MarkOf(LiveAlarm? alarm) =>
         (alarm?.Time, alarm?.Renewed, alarm?.Kind, alarm?.Severity);

@@ -1,68 +1,115 @@
 using FlameEdge.Agent.Configuration;
+using FlameEdge.Channels;
 using FlameEdge.Cli.Searching;
 using FlameEdge.Diagnostics;
+using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>
-/// Adds the sensors that a search finds to the agent's settings. Sensors that send rarely are added while the agent runs.
-/// </summary>
-/// <param name="listen">The time to listen before the first proposal.</param>
-internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSpan listen, WatchScreen screen, TimeProvider time)
+/// <summary>Adds the sensors that a search finds to the agent's settings, for as long as <c>watch</c> runs.</summary>
+/// <param name="kept">The search's filters, and what it has added so far.</param>
+/// <param name="agent">The agent's name.</param>
+internal sealed class FoundSensors(
+    WatchRequest request,
+    SearchFile kept,
+    GatewayFile file,
+    string agent,
+    WatchScreen screen,
+    TimeProvider time
+) : IAsyncDisposable
 {
-    private static readonly TimeSpan s_slowest = TimeSpan.FromMinutes(15);
-    private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(30);
+    // A proposal reads all kept messages again. It follows a new topic within 20 s, and a new field of a known topic within 5 minutes.
+    private const int ChecksAfterNews = 2;
+    private const int ChecksApart = 30;
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(10);
+
+    private readonly HashSet<string> _shown = new(StringComparer.Ordinal);
+    private volatile SensorSearch? _search;
+
+    /// <summary>The last messages of the search.</summary>
+    public IReadOnlyList<TopicMessage> Latest() => _search?.Survey.Latest() ?? [];
 
     /// <summary>Listens, shows the sensors found, and adds them to the settings. A new file is written only after listening.</summary>
-    public async Task ListenAsync(string agent, CancellationToken cancellationToken)
+    /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
+    public async Task ListenAsync(CancellationToken cancellationToken)
     {
-        screen.Line($"Listening for sensors for {listen.TotalSeconds:0.#} s.");
-        await Task.Delay(listen, time, cancellationToken);
-        var proposal = search.Propose(file.Exists ? file.ReadJson() : null);
-        screen.Write(output => ProposalText.Write(proposal, listen, output));
+        _search = await SensorSearch.StartAsync(request.Mqtt, kept.Filters, agent, time, cancellationToken);
+        screen.Line($"Listening for sensors for {request.Listen.TotalSeconds:0.#} s.");
+        await Task.Delay(request.Listen, time, cancellationToken);
+        var proposal = _search.Propose(file.Exists ? file.ReadJson() : null);
+        screen.Write(output => ProposalText.Write(proposal, request.Listen, output));
+        _shown.UnionWith(proposal.Notes);
         if (!file.Exists)
         {
             file.Create(agent);
         }
 
         Add(proposal.Datasets);
-        screen.Line($"Devices that first send within {s_slowest.TotalMinutes} minutes are added.");
+        screen.Line("Devices that first send later are added while watch runs.");
     }
 
-    /// <summary>Adds further datasets for 15 minutes, ends the search, and waits until it is cancelled.</summary>
+    /// <summary>Adds further datasets until it is cancelled.</summary>
     /// <param name="changed">Receives the configuration after each addition.</param>
-    public async Task AddSlowSendersAsync(Action<AgentConfiguration> changed, CancellationToken cancellationToken)
+    public async Task AddNewSendersAsync(Action<AgentConfiguration> changed, CancellationToken cancellationToken)
     {
-        for (var waited = TimeSpan.Zero; waited < s_slowest; waited += s_checkInterval)
+        var senders = -1;
+        for (var quiet = 0; ; quiet++)
         {
-            await Task.Delay(s_checkInterval, time, cancellationToken);
             try
             {
-                AddNewDatasets(changed);
+                if (_search is null)
+                {
+                    _search = await SensorSearch.StartAsync(request.Mqtt, kept.Filters, agent, time, cancellationToken);
+                    await Task.Delay(request.Listen, time, cancellationToken);
+                }
+
+                quiet = _search.Survey.Senders == senders ? quiet : 0;
+                senders = _search.Survey.Senders;
+                if (quiet < ChecksAfterNews || quiet % ChecksApart == 0)
+                {
+                    AddNew(_search.Propose(file.ReadJson(), kept.Added), changed);
+                }
             }
-            catch (Exception error) when (error is TopologyException or StateException or IOException)
+            catch (Exception error) when (error is TopologyException or StateException or IOException or ChannelException)
             {
-                screen.Warn($"no further devices are added: {error.Message}");
-                break;
+                Warn($"new devices are not added at present: {error.Message}");
             }
-        }
 
-        await search.DisposeAsync();
-        await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
-    }
-
-    private void AddNewDatasets(Action<AgentConfiguration> changed)
-    {
-        if (search.Propose(file.ReadJson()).Datasets is { Count: > 0 } found)
-        {
-            Add(found);
-            changed(file.Read());
-            found.ToList().ForEach(dataset => screen.News($"Added {dataset.Name}: {NamesOf(dataset)}"));
+            await Task.Delay(s_checkInterval, time, cancellationToken);
         }
     }
+
+    /// <inheritdoc/>
+    public ValueTask DisposeAsync() => _search?.DisposeAsync() ?? default;
 
     private static string NamesOf(ProposedDataset dataset) =>
         dataset.Devices.Count > 1 ? $"{dataset.Devices[0]} and {dataset.Devices.Count - 1} more" : string.Concat(dataset.Devices);
+
+    private void AddNew(Proposal proposal, Action<AgentConfiguration> changed)
+    {
+        if (proposal.Datasets.Count > 0)
+        {
+            Add(proposal.Datasets);
+            changed(file.Read());
+        }
+
+        var lines = proposal.Datasets.SelectMany(static dataset =>
+            ProposalText.RulesOf(dataset).Prepend($"Added {dataset.Name}: {NamesOf(dataset)}")
+        );
+        lines.Concat(proposal.Notes.Where(_shown.Add)).ToList().ForEach(screen.News);
+        if (proposal.LeftOut.Any(static one => one.Why == DatasetList.Full))
+        {
+            Warn($"new devices are not added, because {DatasetList.Full}; remove some from {file.Path}");
+        }
+    }
+
+    private void Warn(string text)
+    {
+        if (_shown.Add(text))
+        {
+            screen.Warn(text);
+        }
+    }
 
     private void Add(IReadOnlyList<ProposedDataset> datasets)
     {
@@ -73,5 +120,8 @@ internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSp
                 .. datasets.Select(static dataset => ("monitors", dataset.Monitor)),
             ]);
         }
+
+        kept.Added.AddRange(datasets.Select(static dataset => dataset.Telemetry));
+        kept.Write(request.Folder.SearchFile);
     }
 }

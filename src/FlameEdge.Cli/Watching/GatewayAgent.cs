@@ -17,7 +17,8 @@ internal sealed class GatewayAgent : IDisposable
     /// <param name="parts">The program's engines and roles.</param>
     /// <param name="configuration">A configuration without faults.</param>
     /// <param name="error">Receives the agent's log.</param>
-    public GatewayAgent(HostParts parts, AgentConfiguration configuration, TextWriter error, TimeProvider time)
+    /// <param name="finds">The search for sensors; null without one.</param>
+    public GatewayAgent(HostParts parts, AgentConfiguration configuration, TextWriter error, TimeProvider time, FoundSensors? finds = null)
     {
         var settings = configuration.Settings;
         PrivateFiles.Keep(settings.State, settings.DataFolder);
@@ -27,7 +28,10 @@ internal sealed class GatewayAgent : IDisposable
         }
 
         _loggers = new(error) { MinLevel = settings.LogLevel };
-        _service = new(parts, configuration, _loggers, level => _loggers.MinLevel = level, _notifier, time);
+        _service = new(parts, configuration, _loggers, level => _loggers.MinLevel = level, _notifier, time)
+        {
+            Found = finds is null ? null : finds.Latest,
+        };
     }
 
     /// <summary>Runs until cancelled.</summary>

@@ -22,11 +22,11 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         var name = known is null ? await NewNameAsync(cancellationToken) : SameName(known, file);
         var mqtt = WithUser(name);
         var isSearching = request.SearchesAgain || known is not { Telemetry.Sources.Count: > 0 };
-        await using var search = isSearching ? await SensorSearch.StartAsync(mqtt, request.Filters, name, time, cancellationToken) : null;
-        var finds = search is null ? null : new FoundSensors(search, file, request.Listen, screen, time);
-        if (finds is not null)
+        var search = isSearching ? new(request.Filters, []) : SearchFile.Read(request.Folder.SearchFile);
+        await using var finds = search is null ? null : new FoundSensors(request with { Mqtt = mqtt }, search, file, name, screen, time);
+        if (isSearching && finds is not null)
         {
-            await finds.ListenAsync(name, cancellationToken);
+            await finds.ListenAsync(cancellationToken);
         }
 
         if (ClientFile.Keep(request.Folder.ClientFile, mqtt) is { } warning)
@@ -35,24 +35,26 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         }
 
         var configuration = file.Read();
-        screen.Line(isSearching ? $"Settings: {file.Path}. The agent's name is {name}." : GoesOn(configuration.Settings, file));
+        screen.Line(
+            isSearching ? $"Settings: {file.Path}. The agent's name is {name}." : GoesOn(configuration.Settings, file, finds is not null)
+        );
         if (request.Notify is { } address)
         {
             await new WatchNotify(request.Folder, file, screen, time).KeepAsync(address, cancellationToken);
         }
 
-        using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time);
+        using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time, finds);
         await TaskGroup.RunAsync(
             cancellationToken,
             agent.RunAsync,
             token => new Gateway(request.Folder, mqtt, screen, time).RunAsync(new(name), request.Page, token),
-            token => finds?.AddSlowSendersAsync(agent.Change, token) ?? Task.Delay(Timeout.InfiniteTimeSpan, time, token)
+            token => finds?.AddNewSendersAsync(agent.Change, token) ?? Task.Delay(Timeout.InfiniteTimeSpan, time, token)
         );
     }
 
-    private static string GoesOn(AgentSettings settings, GatewayFile file) =>
+    private static string GoesOn(AgentSettings settings, GatewayFile file, bool isAdding) =>
         $"{settings.Name} goes on with {string.Join(", ", settings.Telemetry.Sources.Select(static source => source.Name))}. "
-        + $"Settings: {file.Path}. --again looks for new devices.";
+        + $"Settings: {file.Path}. {(isAdding ? "New devices are added." : "--again looks for new devices.")}";
 
     private string SameName(AgentSettings known, GatewayFile file) =>
         request.Name is null || request.Name == known.Name

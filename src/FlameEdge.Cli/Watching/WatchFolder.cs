@@ -14,6 +14,9 @@ internal sealed record WatchFolder(string Root)
     /// <summary>The agent's configuration.</summary>
     public string AgentFile => Path.Combine(Root, "agent.json");
 
+    /// <summary>The filters of the search, and the datasets that it has added.</summary>
+    public string SearchFile => Path.Combine(Root, "search.json");
+
     /// <summary>The agent's state.</summary>
     public string State => Path.Combine(Root, "state");
 

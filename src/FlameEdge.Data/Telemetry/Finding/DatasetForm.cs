@@ -8,6 +8,9 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="Keys">The other keys as JSON. They are not checked yet.</param>
 internal sealed record DatasetForm(string Agent, IReadOnlyList<string> Fields, IReadOnlyList<(string Key, string Json)> Keys)
 {
+    /// <summary>The states that the agent watches in this dataset.</summary>
+    public IReadOnlyList<string> States { get; init; } = [];
+
     /// <summary>Reads a <c>model</c> message; null if it lacks the fields or the window.</summary>
     /// <exception cref="InvalidOperationException">A value is of the wrong kind.</exception>
     public static DatasetForm? Of(string agent, JsonNode? model)
@@ -23,7 +26,10 @@ internal sealed record DatasetForm(string Agent, IReadOnlyList<string> Fields, I
             agent,
             [.. fields.Select(static name => $"{name}").Distinct(StringComparer.Ordinal)],
             [.. given.Select(static key => (key.Key, key.Value!.ToJsonString()))]
-        ); // The filter above keeps only keys that have a value.
+        )
+        {
+            States = [.. (model["states"] as JsonArray ?? []).Select(static name => $"{name}")],
+        }; // The filter above keeps only keys that have a value.
     }
 
     /// <summary>

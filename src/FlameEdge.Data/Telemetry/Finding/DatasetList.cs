@@ -7,8 +7,17 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Completes drafts with name, window, classes and monitor, and collects them.</summary>
 internal sealed class DatasetList(SurveyContext context)
 {
+    /// <summary>The value of <c>alarm.acceptAfter</c> for a new dataset.</summary>
+    public const string AcceptAfter = "24h";
+
+    /// <summary>The key of the limit for silence that a search writes.</summary>
+    public const string FirstSilentAfter = "firstSilentAfter";
+
     private const string HealthyClass = "ok";
     private readonly HashSet<string> _names = new(context.Names, StringComparer.Ordinal);
+
+    /// <summary>The reason for leaving out a sender when the agent has no room.</summary>
+    public static string Full => $"an agent has at most {TelemetryReading.MaximumCount} datasets";
 
     /// <summary>The datasets added so far.</summary>
     public List<FoundDataset> All { get; } = [];
@@ -17,10 +26,7 @@ internal sealed class DatasetList(SurveyContext context)
     public List<string> Notes { get; } = [];
 
     /// <summary>Why no further dataset can be added; null if one can.</summary>
-    public string? WhyFull =>
-        context.Names.Count + All.Count < TelemetryReading.MaximumCount
-            ? null
-            : $"an agent has at most {TelemetryReading.MaximumCount} datasets";
+    public string? WhyFull => context.Names.Count + All.Count < TelemetryReading.MaximumCount ? null : Full;
 
     /// <summary>Adds a dataset. Returns the reason if that is not possible, else null.</summary>
     public string? Add(DatasetDraft draft, List<TopicTrial> topics)
@@ -36,7 +42,11 @@ internal sealed class DatasetList(SurveyContext context)
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal)
             .ToList();
-        draft = (draft.Profile is null ? draft.With(pace.Window()) : draft).With(("classes", new JsonArray(HealthyClass)));
+        if (!draft.Settings.HasOnlyStates)
+        {
+            draft = (draft.Profile is null ? draft.With(pace.Window()) : draft).With(("classes", new JsonArray(HealthyClass)));
+        }
+
         var (named, source) = DatasetNames
             .Of(draft, devices)
             .Where(name => !_names.Contains(name))
@@ -50,7 +60,7 @@ internal sealed class DatasetList(SurveyContext context)
         var name = named.Settings.Name;
         _names.Add(name);
         var shown = devices.ConvertAll(static device => device.Length == 0 ? LiveTopic.All : device);
-        All.Add(new(name, named.ToJson(), MonitorOf(name, draft.Profile, pace), shown, pace.Pause));
+        All.Add(new(name, named.ToJson(), MonitorOf(named, pace), shown, pace.Pause));
         if (source is not null)
         {
             Notes.Add($"{name} has the fields, window and classes of {source}.");
@@ -72,19 +82,31 @@ internal sealed class DatasetList(SurveyContext context)
         return null;
     }
 
-    private static JsonObject MonitorOf(string name, KnownSender? profile, SendingPace pace)
+    private static JsonObject MonitorOf(DatasetDraft draft, SendingPace pace)
     {
-        JsonObject monitor = new() { ["dataset"] = name, ["model"] = name };
-        foreach (var (key, value) in profile?.Monitor ?? [])
+        JsonObject monitor = new() { ["dataset"] = draft.Settings.Name };
+        if (draft.Settings.HasOnlyStates)
         {
-            monitor.TryAdd(key, value?.DeepClone());
+            return monitor;
         }
 
-        if (pace.SilentAfter(profile?.IntervalSeconds ?? 0) is { } silence)
+        monitor["model"] = draft.Settings.Name;
+        foreach (var (key, value) in draft.Profile?.Monitor ?? [])
         {
-            monitor.TryAdd("silentAfter", silence);
+            monitor.TryAdd(key == "silentAfter" ? FirstSilentAfter : key, value?.DeepClone());
         }
 
+        // Sparkplug reports by exception, and has its death messages.
+        if (draft.Settings.Format == "sparkplug")
+        {
+            monitor.Remove(FirstSilentAfter);
+        }
+        else if (pace.SilentAfter(draft.Profile?.IntervalSeconds ?? 0) is { } silence)
+        {
+            monitor.TryAdd(FirstSilentAfter, silence);
+        }
+
+        (monitor["alarm"] ??= new JsonObject())["acceptAfter"] = AcceptAfter;
         return monitor;
     }
 
@@ -98,7 +120,11 @@ internal sealed class DatasetList(SurveyContext context)
             yield return (named, null);
         }
 
-        foreach (var form in forms.DistinctBy(static form => string.Join('\n', form.Fields), StringComparer.Ordinal))
+        foreach (
+            var form in forms
+                .Where(_ => !draft.Settings.HasOnlyStates)
+                .DistinctBy(static form => string.Join('\n', form.Fields), StringComparer.Ordinal)
+        )
         {
             if (form.ApplyTo(named, topics) is { } copy)
             {

@@ -19,6 +19,12 @@ internal static class DatasetNames
     private static IEnumerable<string> Wanted(DatasetDraft draft, IReadOnlyList<string> devices)
     {
         var settings = draft.Settings;
+        if (settings is { HasOnlyStates: true, States: [var state, ..] })
+        {
+            var kind = StateNames.IsCondition(state) ? TopicWords.StemOf(devices) ?? devices[0] : null;
+            return [kind is null ? state : $"{kind}-{state}", "states"];
+        }
+
         var levels = draft.Filters[0].Split('/');
         var fixedLevels = levels
             .Where((level, at) => TopicWords.IsName(level) && !settings.DeviceLevels.Contains(at) && !settings.Topics.ContainsKey(level))
@@ -32,7 +38,7 @@ internal static class DatasetNames
         }
 
         string[] found = [.. ofProfile, .. fixedLevels.OrderBy(static level => level.Any(char.IsAsciiDigit)).Take(1), .. alone];
-        var field = settings.Fields[0];
+        var field = settings.ReadFields.First();
         var others = fixedLevels.Skip(1).Append(field).Select(name => $"{found.FirstOrDefault()}-{name}");
         return Array.Exists(found, static name => SafeName.From(name) is not null) ? [.. found, .. others] : [field, "sensors"];
     }

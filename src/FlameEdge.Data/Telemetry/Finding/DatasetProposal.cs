@@ -21,6 +21,9 @@ internal sealed class DatasetProposal
     // Topics that have a dataset, or a reason why they have none.
     private readonly HashSet<string> _settled = new(StringComparer.Ordinal);
 
+    // Topics that another agent watches.
+    private readonly HashSet<string> _watched = new(StringComparer.Ordinal);
+
     /// <summary>Computes the proposal from the surveyed topics.</summary>
     public DatasetProposal(List<SurveyedTopic> topics, SurveyContext context)
     {
@@ -32,6 +35,7 @@ internal sealed class DatasetProposal
         var fresh = topics.FindAll(topic => !_settled.Contains(topic.Name));
         AddProfiles([.. _settled]);
         AddUnknown(fresh);
+        AddStates();
     }
 
     /// <summary>The new datasets.</summary>
@@ -76,7 +80,7 @@ internal sealed class DatasetProposal
 
     private void AddUnknown(List<SurveyedTopic> fresh)
     {
-        var ofProfiles = SensorSources.Of(fresh.Where(topic => _read.ContainsKey(topic.Name)), []);
+        var ofProfiles = SensorSources.Of(fresh.Where(topic => _read.ContainsKey(topic.Name) && _settled.Contains(topic.Name)), []);
         _leftOut.AddRange(ofProfiles.SelectMany(UnreadFields));
 
         List<LeftOut> unread = [];
@@ -89,13 +93,77 @@ internal sealed class DatasetProposal
 
         _leftOut.AddRange(
             sources
-                .Where(source => source is not { IsLive: true, Fields.Count: > 0 } && !IsSettled(source))
+                .Where(source =>
+                    source is not { IsLive: true, Fields.Count: > 0 } and not { Fields: [], States: [_, ..] } && !IsSettled(source)
+                )
                 .Select(static source => new LeftOut(
                     source.Name,
                     source.Fields.Count == 0 ? "measures nothing" : "only a retained message"
                 ))
         );
         _leftOut.AddRange(unread);
+    }
+
+    // A retained message is enough, because many of these sensors send only a few times a day.
+    private void AddStates()
+    {
+        var sources = SensorSources.Of(_topics, []).FindAll(static source => source.States.Count > 0);
+        foreach (var group in Unread())
+        {
+            // States join the measurements of their device, so that it is shown once.
+            for (var at = 0; at < _list.All.Count; at++)
+            {
+                Join(group, at);
+            }
+        }
+
+        foreach (var group in Unread())
+        {
+            var count = _list.All.Count;
+            var draft = group.Alone(_topics);
+            var why = _list.WhyFull ?? Add(draft, new DatasetTrial(draft.Settings, _topics).Topics, []);
+            _list.All[count..].ForEach(group.AddRules);
+            var unread = group.Names.Where(name => !group.Topics.Any(topic => IsRead(topic, name) || _watched.Contains(topic)));
+            _leftOut.AddRange(unread.Select(name => new LeftOut(name, why)));
+        }
+
+        List<StateGroup> Unread() =>
+            [
+                .. SourceGroup
+                    .Of([.. sources.Select(UnreadStates).Where(static source => source.Fields.Count > 0)])
+                    .Select(static group => new StateGroup(group)),
+            ];
+    }
+
+    private SensorSource UnreadStates(SensorSource source) =>
+        source.With(source.States.Where(state => !source.Topics.Exists(topic => IsRead(topic.Name, state.Name))));
+
+    private bool IsRead(string topic, string field) => _read.GetValueOrDefault(topic)?.Contains(field) == true;
+
+    private void Join(StateGroup group, int place)
+    {
+        var dataset = _list.All[place];
+        if (group.Beside(dataset) is not { } draft)
+        {
+            return;
+        }
+
+        var added = group.Names.Except(new DatasetDraft(dataset.Telemetry).Settings.States ?? []).ToList();
+        var read = new DatasetTrial(draft.Settings, _topics).Topics.FindAll(topic => topic.Fields.Overlaps(added));
+        if (
+            read.Exists(static topic => topic.HasNumbers)
+            && !read.Exists(topic => added.Exists(name => IsRead(topic.Topic.Name, name)) || IsWatched(topic))
+        )
+        {
+            var devices = read.SelectMany(static topic => topic.Devices).Where(static device => device.Length > 0);
+            _list.All[place] = dataset with
+            {
+                Telemetry = draft.ToJson(),
+                Devices = [.. dataset.Devices.Union(devices).Order(StringComparer.Ordinal)],
+            };
+            group.AddRules(dataset);
+            NoteRead(read);
+        }
     }
 
     // Returns the reason to report for the group's sources that get no dataset.
@@ -160,6 +228,7 @@ internal sealed class DatasetProposal
             );
         }
 
+        _watched.UnionWith(watched.Select(_ => topic.Topic.Name));
         return watched.Count > 0;
     }
 
@@ -186,7 +255,11 @@ internal sealed class DatasetProposal
     {
         foreach (var topic in topics)
         {
-            _settled.Add(topic.Topic.Name);
+            if (topic.HasNumbers)
+            {
+                _settled.Add(topic.Topic.Name);
+            }
+
             (_read.GetValueOrDefault(topic.Topic.Name) ?? (_read[topic.Topic.Name] = [])).UnionWith(topic.Fields);
         }
     }

@@ -17,12 +17,14 @@ internal sealed class DatasetTrial
     private readonly PayloadFaults _faults = new();
     private readonly PayloadReader _reader;
     private readonly DeviceNames _devices;
+    private readonly List<string> _states;
 
     /// <summary>Reads the messages of all topics that the settings name.</summary>
     public DatasetTrial(TelemetrySettings settings, IEnumerable<SurveyedTopic> topics)
     {
         _reader = new(settings);
         _devices = new(settings);
+        _states = settings.States ?? [];
         var routes = new TopicRoutes(settings, _reader.Fields);
         var matching = topics
             .Select(topic => (Trial: new TopicTrial(topic), Route: routes.Of(topic.Name)))
@@ -56,12 +58,14 @@ internal sealed class DatasetTrial
         var topic = trial.Topic.Name;
         foreach (var own in route.Own.Where(own => _reader.ReadValue(own, message.Payload.Span, _faults) is not (null or double.NaN)))
         {
+            trial.HasNumbers = true;
             trial.Fields.Add(_reader.Fields[own]);
             trial.Readings.Add((_devices.Of(topic), message, null, 1));
         }
 
         foreach (var samples in route.IsShared ? _reader.Read(topic, message.Payload.Span, _faults) : [])
         {
+            trial.HasNumbers = true;
             trial.Fields.UnionWith(_reader.Fields.Where((_, at) => !Array.TrueForAll(samples.Fields[at], double.IsNaN)));
             if (trial.Readings.Count < SeenValue.MaxCount)
             {
@@ -69,7 +73,25 @@ internal sealed class DatasetTrial
             }
         }
 
+        ReadStates(trial, route, message);
         _faults.WithoutSamples.Clear();
         _faults.Warnings.Clear();
+    }
+
+    private void ReadStates(TopicTrial trial, TopicRoute route, SurveyedMessage message)
+    {
+        foreach (var state in route.OwnStates)
+        {
+            _reader.ReadState(state, trial.Topic.Name, message.Payload.Span, _faults);
+        }
+
+        var found = _reader.States.Found;
+        trial.Fields.UnionWith(found.Select(one => _states[one.State]));
+        foreach (var device in found.Select(static one => one.Device).Distinct().Take(SeenValue.MaxCount - trial.Readings.Count))
+        {
+            trial.Readings.Add((device, message, null, 1));
+        }
+
+        _reader.States.Clear();
     }
 }

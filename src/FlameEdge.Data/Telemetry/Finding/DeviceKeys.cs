@@ -24,7 +24,11 @@ internal static class DeviceKeys
             .Where(static key => !key.Texts.Contains(string.Empty))
             .Select(static key => (key.Name, First: key.Texts[0], Count: key.Texts.Distinct(StringComparer.Ordinal).Count()))
             .ToList();
-        if (form == "influx" && keys.FindAll(static key => key.Count > 1 && !s_classes.Contains(key.Name)) is [_, ..] tags)
+        if (
+            form == "influx"
+            && keys.FindAll(static key => key.Count > 1 && !s_classes.Contains(key.Name) && !StateNames.IsCondition(key.Name))
+                is [_, ..] tags
+        )
         {
             return [.. tags.Take(MaxKeys).Select(static tag => tag.Name)];
         }

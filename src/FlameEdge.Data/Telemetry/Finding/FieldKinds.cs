@@ -12,6 +12,9 @@ internal static class FieldKinds
     /// <summary>The reason for leaving out a field that holds no number.</summary>
     public const string Text = "text";
 
+    /// <summary>The reason why a field with yes and no, or with a few texts, is no measurement.</summary>
+    public const string State = "states";
+
     // Five values of a noisy quantity rise in a row once in 120 tries.
     private const int MinRises = 4;
 
@@ -62,6 +65,7 @@ internal static class FieldKinds
         return field switch
         {
             _ when IsTime(field) || (last is [var only] && s_clocks.Contains(only)) => "times",
+            _ when IsState(field, words) => State,
             { HasNumbers: false } => Text,
             _ when !TelemetryChecks.IsName(field.Name) => "no usable name",
             _ when words.Exists(s_radio.Contains) && !last.Exists(s_quantities.Contains) => "radio",
@@ -69,6 +73,7 @@ internal static class FieldKinds
             _ when words.Exists(s_uptime.Contains) => "uptime",
             _ when last is [.., var end] && s_ids.Contains(end) && !words.Contains("air", StringComparer.OrdinalIgnoreCase) => Ids,
             _ when words.Exists(s_settings.Contains) || (field.IsYesNo && last.Exists(s_switches.Contains)) => "settings",
+            { IsYesNo: true } => State,
             _ => null,
         };
     }
@@ -92,4 +97,9 @@ internal static class FieldKinds
     /// <summary>True if a counter measures a quantity, as an energy meter does. Other counters count messages or parts.</summary>
     public static bool IsMeter(string name, IReadOnlyList<FieldTrace> devices) =>
         Words.Of(name).Exists(s_meters.Contains) || devices.Any(static field => !field.IsWhole);
+
+    private static bool IsState(FieldTrace field, List<string> words) =>
+        TelemetryChecks.IsName(field.Name)
+        && !words.Exists(word => s_settings.Contains(word) || s_radio.Contains(word))
+        && (StateNames.HasStateTexts(field) || StateNames.RuleOf(field) is not null);
 }

@@ -15,6 +15,23 @@ internal static class GroupSettings
             return null;
         }
 
+        var json = SourceOf(group, fields);
+        Put(json, "timeField", [.. TimesOf(group.Sources).Take(1)], isList: false);
+        Put(json, "fields", [.. fields], isList: true);
+        Put(json, "counters", areCounters ? [.. fields] : [], isList: true);
+        return new(json);
+    }
+
+    /// <summary>Returns the settings of a dataset that has only these states.</summary>
+    public static DatasetDraft OfStates(SourceGroup group, List<string> states)
+    {
+        var json = SourceOf(group, states);
+        Put(json, "states", [.. states], isList: true);
+        return new(json);
+    }
+
+    private static JsonObject SourceOf(SourceGroup group, List<string> fields)
+    {
         var first = group.Sources[0];
         var filter = string.Join('/', group.Pattern());
         JsonObject json = [];
@@ -35,10 +52,7 @@ internal static class GroupSettings
         Put(json, "columns", [.. first.Columns], isList: true);
         Put(json, "deviceLevel", [.. group.DeviceLevels()], isList: false);
         Put(json, "deviceField", [.. first.DeviceFields], isList: false);
-        Put(json, "timeField", [.. TimesOf(group.Sources).Take(1)], isList: false);
-        Put(json, "fields", [.. fields], isList: true);
-        Put(json, "counters", areCounters ? [.. fields] : [], isList: true);
-        return new(json);
+        return json;
     }
 
     private static void Put(JsonObject json, string key, JsonNode?[] items, bool isList)

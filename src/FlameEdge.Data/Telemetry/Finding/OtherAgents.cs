@@ -49,7 +49,9 @@ internal sealed class OtherAgents(string self)
         lock (_gate)
         {
             return (_watchers.GetValueOrDefault(DeviceName.LevelOf(device)) ?? [])
-                .Where(watcher => _forms.TryGetValue(watcher, out var form) ? form.Fields.Intersect(fields).Any() : device.Length > 0)
+                .Where(watcher =>
+                    _forms.TryGetValue(watcher, out var form) ? form.Fields.Concat(form.States).Intersect(fields).Any() : device.Length > 0
+                )
                 .Select(static watcher => watcher.Agent)
                 .Min(StringComparer.Ordinal);
         }

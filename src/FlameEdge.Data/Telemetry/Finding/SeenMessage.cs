@@ -38,14 +38,15 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
 
         var text = Encoding.UTF8.GetString(payload);
         var alone = SeenValue.Of(Plain, text.Trim('"'));
+        var plain = new SeenMessage(
+            Plain,
+            [
+                [alone],
+            ]
+        );
         return alone.Number is null
-            ? OfInflux(text) ?? CsvValues.Of(text) ?? new(FieldKinds.Text, [])
-            : new(
-                Plain,
-                [
-                    [alone],
-                ]
-            );
+            ? OfInflux(text) ?? CsvValues.Of(text) ?? (text.Length <= StateText.Longest ? plain : new(FieldKinds.Text, []))
+            : plain;
     }
 
     // Tags are texts, even if they look like numbers.
@@ -58,7 +59,11 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
             var tags = line
                 .Tags.Prepend((Key: Measurement, Text: line.Measurement))
                 .Select(static tag => new SeenValue(tag.Key, tag.Text, null));
-            var fields = line.Fields.Select(static field => new SeenValue(field.Key, field.Number is null ? "" : field.Text, field.Number));
+            var fields = line.Fields.Select(static field => new SeenValue(
+                field.Key,
+                field.Number is null && !StateNames.IsCondition(field.Key) ? "" : field.Text,
+                field.Number
+            ));
             readings.Add([.. tags.Concat(fields).Take(SeenValue.MaxCount)]);
         }
 

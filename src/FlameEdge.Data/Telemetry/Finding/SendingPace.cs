@@ -46,7 +46,7 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
         return new(pauses.Count == 0 ? null : Rounded(Median(pauses), 2), isSteady ? Rounded(pauses.Max(), 2) : null, (int)samples);
     }
 
-    /// <summary>The value of <c>silentAfter</c>; null for the default.</summary>
+    /// <summary>The value of <c>firstSilentAfter</c>; null for the default.</summary>
     /// <param name="interval">A profile's longest pause, in seconds. Such a device sends faster while its values change.</param>
     public string? SilentAfter(double interval) =>
         SteadyPause is { } pause && pause <= TimeSpan.SecondsPerDay

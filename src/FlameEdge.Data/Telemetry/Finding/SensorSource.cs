@@ -17,7 +17,10 @@ internal sealed class SensorSource
     /// <summary>Its measurements and counters, in the order of the messages.</summary>
     public required List<FieldTrace> Fields { get; init; }
 
-    /// <summary>The fields that are neither measurements nor counters.</summary>
+    /// <summary>Its states.</summary>
+    public List<FieldTrace> States { get; init; } = [];
+
+    /// <summary>The fields that are not measurements, counters or states.</summary>
     public List<LeftOut> Others { get; init; } = [];
 
     /// <summary>The fields that name its devices.</summary>
@@ -45,4 +48,17 @@ internal sealed class SensorSource
 
     /// <summary>The name shown to the user.</summary>
     public string Name => Topics.Count == 1 ? Topics[0].Name : string.Join('/', Levels).Replace(FieldPlace, "+", StringComparison.Ordinal);
+
+    /// <summary>The same sender with other fields.</summary>
+    public SensorSource With(IEnumerable<FieldTrace> fields) =>
+        new()
+        {
+            Form = Form,
+            Levels = Levels,
+            Topics = Topics,
+            Fields = [.. fields],
+            DeviceFields = DeviceFields,
+            Devices = Devices,
+            Columns = Columns,
+        };
 }

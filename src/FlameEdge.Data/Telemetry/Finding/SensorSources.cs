@@ -73,7 +73,13 @@ internal static class SensorSources
             Levels = levels,
             Topics = topics,
             Fields = [.. kinds.Where(static kind => kind.Why is null).Select(static kind => kind.Trace)],
-            Others = [.. kinds.Where(static kind => kind.Why is not null).Select(static kind => new LeftOut(kind.Trace.Name, kind.Why!))],
+            States = [.. kinds.Where(static kind => kind.Why == FieldKinds.State).Select(static kind => kind.Trace)],
+            Others =
+            [
+                .. kinds
+                    .Where(static kind => kind.Why is not (null or FieldKinds.State))
+                    .Select(static kind => new LeftOut(kind.Trace.Name, kind.Why!)),
+            ],
             DeviceFields = keys,
             Devices = [.. previous.Keys],
             Columns = seen.Form == "csv" ? seen.Readings[0].ConvertAll(static value => value.Name) : [],
@@ -93,7 +99,8 @@ internal static class SensorSources
     private static bool IsOneValue(SensorSource source, SeenMessage seen) =>
         seen.Form == SeenMessage.Plain
         || (
-            source is { Form: "json", Fields: [{ Samples: 0 } only], DeviceFields: [], Levels.Length: > 1 }
+            source is { Form: "json", DeviceFields: [], Levels.Length: > 1 }
+            && (source.Fields.Count > 0 ? source.Fields : source.States) is [{ Samples: 0 } only]
             && JsonItem.IsValueKey(only.Name)
             && seen.Readings.Count <= source.Topics[0].Messages.Length
         );
@@ -101,7 +108,13 @@ internal static class SensorSources
     private static SensorSource AsPlain(SensorSource source, SeenMessage seen)
     {
         string[] levels = [.. source.Levels];
-        var level = TopicWords.FieldLevel(levels);
+        var isComponent = levels is [.., "sensor" or "binary_sensor" or "text_sensor" or "switch" or "select", _, "state"];
+        var hasWords =
+            seen.Form == SeenMessage.Plain
+            && 2 * seen.Readings.Count(static reading => reading[0].Number is not null) <= seen.Readings.Count;
+
+        // In plant/compressor/status, the words are the status of the compressor.
+        var level = hasWords && !isComponent && StateNames.IsCondition(levels[^1]) ? levels.Length - 1 : TopicWords.FieldLevel(levels);
         var trace = new FieldTrace(levels[level]);
         foreach (var value in seen.Readings.SelectMany(static reading => reading).Where(static value => JsonItem.IsValueKey(value.Name)))
         {
@@ -109,17 +122,31 @@ internal static class SensorSources
         }
 
         levels[level] = SensorSource.FieldPlace;
-        var isSwitch = trace.IsYesNo && source.Levels[^1] is "status" or "state" && !FieldKinds.IsQuantity(trace.Name);
-        var why = FieldKinds.WhyNot(trace, hasBattery: false) ?? (isSwitch ? "settings" : null);
+        var why = FieldKinds.WhyNot(trace, hasBattery: false);
+        if (why == FieldKinds.State && IsSwitch(trace, source.Levels))
+        {
+            why = "settings";
+        }
+
         return new()
         {
             Form = SeenMessage.Plain,
             Levels = levels,
             Topics = source.Topics,
             Fields = why is null ? [trace] : [],
-            Others = why is null ? [] : [new(source.Name, why)],
+            States = why == FieldKinds.State ? [trace] : [],
+            Others = why is null or FieldKinds.State ? [] : [new(source.Name, why)],
         };
     }
+
+    private static bool IsSwitch(FieldTrace trace, string[] levels) =>
+        levels switch
+        {
+            [.., "binary_sensor", _, _] => false,
+            [.., "switch" or "light" or "select", _, "state"] => true,
+            [.., "status" or "state"] => trace.IsYesNo && StateNames.RuleOf(trace) is null && !StateNames.IsEvent(trace.Name),
+            _ => false,
+        };
 
     // A retained value next to live ones is usually a setting, or was left by an earlier firmware.
     private static IEnumerable<SensorSource> Siblings(List<SensorSource> sources, List<LeftOut> leftOut)
@@ -127,14 +154,15 @@ internal static class SensorSources
         var plain = sources.FindAll(static source => source.Form == SeenMessage.Plain);
         leftOut.AddRange(plain.SelectMany(static source => source.Others));
         return plain
-            .Where(static source => source.Fields.Count > 0)
-            .GroupBy(static source => (string.Join('/', source.Levels), source.IsLive))
+            .Where(static source => source.Fields.Count + source.States.Count > 0)
+            .GroupBy(static source => (string.Join('/', source.Levels), source.IsLive || source.States.Count > 0, source.States.Count))
             .Select(static siblings => new SensorSource
             {
                 Form = SeenMessage.Plain,
                 Levels = siblings.First().Levels,
                 Topics = [.. siblings.SelectMany(static source => source.Topics)],
                 Fields = [.. siblings.SelectMany(static source => source.Fields)],
+                States = [.. siblings.SelectMany(static source => source.States)],
             });
     }
 }

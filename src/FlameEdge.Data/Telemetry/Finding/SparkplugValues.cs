@@ -51,14 +51,19 @@ internal static class SparkplugValues
     {
         foreach (var (name, metric) in sender.Named(message.Metrics))
         {
-            if (
-                name is not null
-                && name.Split('/')[0] is not ("bdSeq" or "Node Control" or "Device Control" or "Properties")
-                && metric.ValuesOf(sender.TypeOf(name, metric)) is { } values
-            )
+            if (name is null || name.Split('/')[0] is "bdSeq" or "Node Control" or "Device Control" or "Properties")
+            {
+                continue;
+            }
+
+            if (metric.ValuesOf(sender.TypeOf(name, metric)) is { } values)
             {
                 var text = metric.Holder == SparkplugMetric.Holders.Boolean ? "yes or no" : string.Empty;
                 yield return new(name, text, values[^1]) { Samples = values.Length > 1 ? values.Length : 0 };
+            }
+            else if (metric.Text is { } word)
+            {
+                yield return new(name, word, null);
             }
         }
     }

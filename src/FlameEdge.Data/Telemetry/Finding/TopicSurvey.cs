@@ -30,6 +30,9 @@ internal sealed class TopicSurvey(string prefix)
     private long _bytes;
     private long _count;
 
+    /// <summary>Grows whenever a new sender may have appeared.</summary>
+    public int Senders { get; private set; }
+
     /// <summary>Adds a message. Its bytes must not change afterwards.</summary>
     /// <param name="seconds">The arrival time, in seconds since the survey's start.</param>
     public void Add(TopicMessage message, double seconds)
@@ -78,6 +81,15 @@ internal sealed class TopicSurvey(string prefix)
         }
     }
 
+    /// <summary>The last two messages of each topic, in the order of their arrival.</summary>
+    public List<TopicMessage> Latest() =>
+        [
+            .. from topic in Read().Topics
+            from message in topic.Messages.TakeLast(2)
+            orderby message.Number
+            select new TopicMessage(topic.Name, message.Payload) { IsRetained = message.IsRetained },
+        ];
+
     private static string? WhySkipped(TopicMessage message)
     {
         if (message.Topic.Length > TopicFilter.MaxLength || !TopicFilter.IsTopic(message.Topic) || message.Topic.Any(char.IsControl))
@@ -110,6 +122,12 @@ internal sealed class TopicSurvey(string prefix)
 
     private void Keep(Kept kept, SurveyedMessage message)
     {
+        // The first message of a topic, and the first one after its retained message, may show a new sender.
+        if (kept.Messages.Count == 0 || (kept.Messages.Count == 1 && kept.Messages.Peek().IsRetained))
+        {
+            Senders++;
+        }
+
         kept.Messages.Enqueue(message);
         kept.Bytes += message.Payload.Length;
         _bytes += message.Payload.Length;

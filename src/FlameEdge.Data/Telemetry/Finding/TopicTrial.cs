@@ -4,8 +4,11 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="Topic">The topic.</param>
 internal sealed record TopicTrial(SurveyedTopic Topic)
 {
-    /// <summary>The fields that had a value.</summary>
+    /// <summary>The fields and states that had a value.</summary>
     public HashSet<string> Fields { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>True if a measurement had a value, and not only a state.</summary>
+    public bool HasNumbers { get; set; }
 
     /// <summary>The readings with a value, in the order of their arrival. The time is the sensor's, in seconds.</summary>
     public List<(string Device, SurveyedMessage Message, double? Time, int Samples)> Readings { get; } = [];

@@ -35,6 +35,8 @@ internal static class TopicWords
     public static bool IsNumbered(string level) =>
         IsName(level)
         && level.Any(char.IsAsciiDigit)
+        && !level.EndsWith("2mqtt", StringComparison.OrdinalIgnoreCase)
+        && level != "z2m"
         && !s_places.Contains(Words.Of(level).FirstOrDefault(string.Empty))
         && !FieldKinds.IsQuantity(level);
 

@@ -43,6 +43,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="lastActive">When the agent's previous run last wrote its state; null for never.</param>
     /// <param name="sendsHistory">False if the owner's policy turns the command <c>history</c> off.</param>
     /// <param name="notifier">Reports alarms to webhooks.</param>
+    /// <param name="found">Returns the last messages of a search for sensors; null without one.</param>
     public AgentDatasets(
         MqttSession session,
         IStateStore state,
@@ -51,14 +52,15 @@ internal sealed class AgentDatasets : IAsyncDisposable
         Action<string> log,
         DateTimeOffset? lastActive = null,
         bool sendsHistory = true,
-        Notifier? notifier = null
+        Notifier? notifier = null,
+        Func<IReadOnlyList<TopicMessage>>? found = null
     )
     {
         _time = time;
         _notifier = notifier;
         Models = new(state);
         _reporter = new(time);
-        _collector = new TelemetryCollector(session.Feed, state, time, log);
+        _collector = new TelemetryCollector(session.Feed, state, time, log) { Found = found };
         var events = BulletinTopic.OfFleet(session.Agent, BulletinKind.Event);
         _monitors = new LiveMonitors(
             _collector,
@@ -120,6 +122,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         ];
         await _collector.ApplyAsync(sources, cancellationToken);
         await _monitors.ApplyAsync(settings.Watched.Monitors, sources, limits.IsMetered is true, cancellationToken);
+        await _collector.StartFoundAsync(cancellationToken);
         _notifier?.KeepOnly([.. settings.Watched.Monitors.Select(static monitor => monitor.Dataset)]);
         _reporter.Announce(await CountAsync(cancellationToken));
     }

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Systemd;
+using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Gates;
 using FlameEdge.Diagnostics;
@@ -42,6 +43,9 @@ internal sealed partial class AgentService(
     private readonly Channel<AgentConfiguration> _locals = Channel.CreateBounded<AgentConfiguration>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
+
+    /// <summary>Returns the last messages of a search for sensors. A new dataset begins with them.</summary>
+    public Func<IReadOnlyList<TopicMessage>>? Found { get; init; }
 
     /// <summary>Replaces the local configuration while the agent runs. Only keys that can also be set remotely take effect.</summary>
     public void Change(AgentConfiguration configuration) => _locals.Writer.TryWrite(configuration);
@@ -97,7 +101,8 @@ internal sealed partial class AgentService(
                 ReportTelemetry,
                 lastActive,
                 sendsHistory: policy.History != false,
-                webhooks
+                webhooks,
+                Found
             );
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
             var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, stoppingToken);

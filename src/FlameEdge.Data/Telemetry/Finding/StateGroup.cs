@@ -1,0 +1,63 @@
+using System.Text.Json.Nodes;
+using FlameEdge.Telemetry.Readings;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Telemetry.Finding;
+
+/// <summary>Senders with the same states, and the settings that watch those.</summary>
+/// <param name="group">The senders, with their states as their fields.</param>
+internal sealed class StateGroup(SourceGroup group)
+{
+    private readonly ILookup<string, FieldTrace> _states = group
+        .Sources.SelectMany(static source => source.Fields)
+        .OrderBy(static state => StateNames.RuleOf(state) is null)
+        .ToLookup(static state => state.Name, StringComparer.Ordinal);
+
+    /// <summary>The names of the states, those that can raise an alarm first.</summary>
+    public List<string> Names => [.. _states.Select(static state => state.Key)];
+
+    /// <summary>The topics of the senders.</summary>
+    public HashSet<string> Topics { get; } =
+    [.. group.Sources.SelectMany(static source => source.Topics).Select(static topic => topic.Name)];
+
+    /// <summary>A dataset with only these states. It gets the senders' availability topic, if the survey has seen one.</summary>
+    public DatasetDraft Alone(List<SurveyedTopic> all)
+    {
+        var draft = GroupSettings.OfStates(group, [.. Names.Take(TelemetryChecks.MaximumFields)]);
+        var device = string.Join('/', group.Pattern().Take(draft.Settings.DeviceLevel + 1 ?? 0));
+        string[] filters = [$"{device}/availability", $"{device}/status", $"{device}/LWT"];
+        var offline = Array.Find(filters, filter =>
+            device.Length > 0
+            && !draft.Filters.Contains(filter)
+            && all.Exists(topic => TopicFilter.Matches(filter, topic.Name) && IsAvailability(topic))
+        );
+        return draft.With(("offlineTopic", offline));
+    }
+
+    /// <summary>A dataset of measurements with these states added; null if its messages come from other senders.</summary>
+    public DatasetDraft? Beside(FoundDataset dataset)
+    {
+        var draft = new DatasetDraft(dataset.Telemetry);
+        if (group.Sources[0].Form != draft.Settings.Format || !Topics.Any(draft.Matches))
+        {
+            return null;
+        }
+
+        draft = draft.With(
+            ("states", new JsonArray([.. (draft.Settings.States ?? []).Union(Names).Select(static name => (JsonNode?)name)]))
+        );
+        return draft.Refusal() is null ? draft : null;
+    }
+
+    /// <summary>Writes the states' rules into the monitor of a dataset that reads them.</summary>
+    public void AddRules(FoundDataset dataset)
+    {
+        foreach (var state in _states.Take(TelemetryChecks.MaximumFields))
+        {
+            StateNames.AddRule(dataset.Monitor, state.First());
+        }
+    }
+
+    private static bool IsAvailability(SurveyedTopic topic) =>
+        Array.TrueForAll(topic.Messages, static message => OfflineText.IsOffline(message.Payload.Span) is not null);
+}
