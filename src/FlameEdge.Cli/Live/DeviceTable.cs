@@ -65,11 +65,15 @@ internal sealed class DeviceTable(DeviceText text)
             Column.Of("state", devices, static device => $"{DeviceText.Word(device)}{(device.Question is null ? string.Empty : " ?")}"),
             Column.Of("class", devices, DeviceText.ClassOf),
             Column.Of("measured", devices, DeviceText.Numbers),
+            Column.Of("states", devices, DeviceText.States),
+            Column.Of("limits", devices, DeviceText.Limits),
             Column.Of("unusual", devices, DeviceText.Unusual),
             Column.Of("since", devices, text.Since),
             Column.Of(Why, devices, text.Why),
         ];
-        columns.RemoveAll(static column => column.Name is "class" or "measured" && column.Cells.All(static cell => cell.Length == 0));
+        columns.RemoveAll(static column =>
+            column.Name is "class" or "measured" or "states" or "limits" && column.Cells.All(static cell => cell.Length == 0)
+        );
         return columns;
     }
 

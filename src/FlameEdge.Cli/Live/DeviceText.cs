@@ -11,13 +11,19 @@ internal sealed class DeviceText(TimeProvider time)
     public string Line(DeviceReading device)
     {
         var name = device is { Condition: not DeviceCondition.Unknown, State.Value.Class: { } shown } ? PlainText.Of(shown) : string.Empty;
-        string[] parts = [Word(device), name, device is { IsLearning: true, Question: null } ? string.Empty : Why(device)];
+        string[] parts = [Word(device), name, States(device), device is { IsLearning: true, Question: null } ? string.Empty : Why(device)];
         var words = string.Join(", ", parts.Where(static part => part.Length > 0));
         return $"{device.Id.Agent} {device.Id.Dataset} {PlainText.Of(device.Name)}: {words}";
     }
 
     /// <summary>The device's condition in one word.</summary>
-    public static string Word(DeviceReading device) => device.IsLearning ? LearningWords.Word : Word(device.Condition);
+    public static string Word(DeviceReading device) =>
+        device switch
+        {
+            { IsLearning: true } => LearningWords.Word,
+            { Condition: DeviceCondition.Ok, State.Value.Unchecked: [_, ..] } => "partial",
+            _ => Word(device.Condition),
+        };
 
     /// <summary>The word of a condition.</summary>
     public static string Word(DeviceCondition condition) => condition.ToString().ToLowerInvariant();
@@ -31,8 +37,18 @@ internal sealed class DeviceText(TimeProvider time)
             DeviceCondition.Paused when device.State?.Value.Paused is { } until => $"until {Clock(until)}",
             _ when device.Question is { Value: var question } => PlainText.Of(question.Text ?? $"{question.Guess}?"),
             _ when device is { IsLearning: true, State.Value.LearningUntil: { } until } => LearningWords.Text(until, time.GetUtcNow()),
+            _ when device.State?.Value.Unchecked is [_, ..] names => PlainText.Of($"not checked: no value of {string.Join(", ", names)}"),
             _ => string.Empty,
         };
+
+    /// <summary>The last value of each state; empty if there are none.</summary>
+    public static string States(DeviceReading device) =>
+        device is { Condition: not DeviceCondition.Unknown, State.Value.States: { } states }
+            ? PlainText.Of(string.Join(", ", states.Select(static state => $"{state.Key} {state.Value}")))
+            : string.Empty;
+
+    /// <summary>The fixed limits; empty if there are none.</summary>
+    public static string Limits(DeviceReading device) => PlainText.Of(string.Join(", ", device.State?.Value.Limits ?? []));
 
     /// <summary>The class that the model predicts, with its confidence; empty if there is none.</summary>
     public static string ClassOf(DeviceReading device) =>

@@ -140,7 +140,7 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
         plot.Layout.Fixed(new PixelPadding(Left, Right, Below, Above));
         foreach (var alarm in outcome.Alarms.Where(alarm => alarm.Device == name))
         {
-            Shade(plot, (alarm.From, alarm.To, alarm.IsUnusual ? Narrowest : 0), (low, high), alarm.IsUnusual ? s_alarm : s_silence);
+            Shade(plot, (alarm.From, alarm.To, alarm.IsSilence ? 0 : Narrowest), (low, high), alarm.IsSilence ? s_silence : s_alarm);
         }
 
         // Smooth edges would take most of the time for a long recording.

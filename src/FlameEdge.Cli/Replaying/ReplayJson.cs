@@ -50,6 +50,7 @@ internal static class ReplayJson
             ["from"] = ReplayFiles.TextOf(alarm.From),
             ["to"] = ReplayFiles.TextOf(alarm.To),
             ["isOpen"] = alarm.IsOpen,
+            ["ended"] = alarm.End?.Text,
             ["text"] = alarm.Alarm.Text,
             ["because"] = JsonSerializer.SerializeToNode(alarm.Alarm, LiveJson.Default.LiveAlarm)?["because"]?.DeepClone(),
         };

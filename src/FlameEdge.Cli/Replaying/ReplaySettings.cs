@@ -35,10 +35,10 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
             ? dataset
             : throw Refusal(TelemetryList, reading.Refused.Select(static key => (key.Key, key.Why)));
 
-    /// <summary>Reads the monitor's settings.</summary>
+    /// <summary>Reads the monitor's settings, and checks its rules against its dataset if that is given.</summary>
     /// <exception cref="TopologyException">An agent would refuse the settings.</exception>
-    public MonitorSettings ReadMonitor() =>
-        MonitorReading.Read(ListOf(Monitor)) is var reading && reading.Monitors is [var monitor]
+    public MonitorSettings ReadMonitor(params IReadOnlyList<TelemetrySettings> datasets) =>
+        MonitorReading.Read(ListOf(Monitor)).Fitting(datasets) is var reading && reading.Monitors is [var monitor]
             ? monitor
             : throw Refusal(MonitorList, reading.Refused.Select(static key => (key.Key, key.Why)));
 

@@ -4,8 +4,10 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Live.Playing;
 using FlameEdge.Live.Playing.Reading;
+using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Finding;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -31,7 +33,8 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         var options = request.Recording;
         var name = agent?.Settings.Name ?? request.Dataset ?? NameOf(options.Paths);
         var early = (agent?.Settings ?? Assumed(name, ["?"], isFast: false)).With(request.Changes);
-        var monitor = early.ReadMonitor();
+        early.ReadMonitor();
+        options = options with { States = early.Telemetry["states"] is null ? null : early.ReadDataset().States };
         var hasWindows = false;
         if (agent is not null || !JsonNode.DeepEquals(early.Telemetry["fields"], new JsonArray("?")))
         {
@@ -42,22 +45,27 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         try
         {
             var isFast = rows.Pace > TimeSpan.Zero && rows.Pace < TimeSpan.FromSeconds(1);
-            var settings = agent is not null ? early : Assumed(name, FieldsOf(rows), isFast).With(request.Changes);
+            var settings = agent is not null ? early : WithStates(Assumed(name, FieldsOf(rows), isFast), rows).With(request.Changes);
+            var monitor = settings.ReadMonitor(settings.ReadDataset());
             string[] devices = [.. rows.Devices.Select(static device => device.Name)];
             var plan = new ReplayPlan(Playable(settings.ReadDataset()), monitor, devices)
             {
                 HasWindows = hasWindows,
                 Zone = options.Zone ?? TimeZoneInfo.Utc,
             };
-            if (!hasWindows && !plan.Dataset.NumberFields.SequenceEqual(rows.Fields))
+            if (!hasWindows && !plan.Dataset.HasOnlyStates && !plan.Dataset.NumberFields.SequenceEqual(rows.Fields))
             {
                 throw new TopologyException("a measured label needs the list of fields too; add --set 'fields=[…]'");
             }
 
-            List<string> notes = [.. RecordingRemarks.Of(rows, options)];
+            List<string> notes =
+            [
+                .. RecordingRemarks.Of(rows, options),
+                .. FixedRules.StatesOf(monitor).Select(static rule => $"There is an alarm when {rule.Text}."),
+            ];
             if (monitor.Model is { } model)
             {
-                notes.Add($"The model '{model}' is not used: a replay has only the alarms for unusual behaviour and for missing values.");
+                notes.Add($"The model '{model}' is not used: a replay has no alarms for classes.");
             }
 
             return new(rows, settings, plan, notes);
@@ -90,7 +98,26 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
             telemetry["features"] = new JsonArray("mean");
         }
 
-        return ReplaySettings.Of(name, telemetry);
+        return new(
+            name,
+            telemetry,
+            new()
+            {
+                ["dataset"] = name,
+                ["alarm"] = new JsonObject { ["acceptAfter"] = DatasetList.AcceptAfter },
+            }
+        );
+    }
+
+    private static ReplaySettings WithStates(ReplaySettings assumed, RecordedRows rows)
+    {
+        foreach (var state in rows.States)
+        {
+            (assumed.Telemetry["states"] ??= new JsonArray()).AsArray().Add((JsonNode)state.Name);
+            StateNames.AddRule(assumed.Monitor, state);
+        }
+
+        return assumed;
     }
 
     private static IReadOnlyList<string> FieldsOf(RecordedRows rows) =>
@@ -122,6 +149,7 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
             options with
             {
                 Fields = hasWindows ? values : [.. dataset.NumberFields],
+                States = dataset.States ?? [],
                 Device = options.Device ?? (dataset.DeviceFields is [var field] && columns.Has(field) ? field : null),
             },
             hasWindows

@@ -19,10 +19,15 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
     public void Write()
     {
         WriteRecording();
-        WriteAlarms([.. outcome.Unusual]);
-        WriteSilences([.. outcome.Alarms.Where(static alarm => !alarm.IsUnusual)]);
+        WriteAlarms([.. outcome.Alarms.Where(static alarm => !alarm.IsSilence)]);
+        WriteSilences([.. outcome.Alarms.Where(static alarm => alarm.IsSilence)]);
         output.WriteLine();
         var each = _rows.Devices.Count > 1 ? " for each device" : string.Empty;
+        if (outcome.Alarms.Count(static alarm => alarm is { IsSilence: false, IsUnusual: false }) is > 0 and var ofRules)
+        {
+            output.WriteLine($"{Counted(ofRules, "alarm")} of states and limits. The figures below are those of unusual behaviour.");
+        }
+
         output.WriteLine(
             Invariant($"{Counted(outcome.Unusual.Count(), "alarm")}, {outcome.AlarmsPerWeek:0.0#} a week{each}; ")
                 + Invariant($"{outcome.ShareInAlarm:0.0 %} of the time in alarm.")
@@ -62,8 +67,9 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
             : pace.TotalSeconds < 1 ? Invariant($", one every {pace.TotalMilliseconds:0.###} ms")
             : $", one every {TimeWords.Of(pace)}";
         var devices = _rows.Devices.Count > 1 ? $" of {_rows.Devices.Count} devices" : string.Empty;
+        var states = _rows.States.Count > 0 ? $", {Counted(_rows.States.Count, "state")}" : string.Empty;
         var files = RecordingRemarks.ListOf(_rows.Files.Select(static file => file.Name));
-        output.WriteLine($"{files}: {Counted(_rows.Count, "row")}{devices}{every}; {Counted(_rows.Fields.Count, "value")}.");
+        output.WriteLine($"{files}: {Counted(_rows.Count, "row")}{devices}{every}; {Counted(_rows.Fields.Count, "value")}{states}.");
         var time = string.Join("' and '", _rows.Files[0].Times.Columns);
         output.WriteLine($"The time is in '{time}', from {Minute(_rows.First)} to {Minute(_rows.Last)} UTC.");
         var window =
@@ -104,7 +110,12 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
     }
 
     private static string[] CellsOf(PlayedAlarm alarm) =>
-        [alarm.Device, Minute(alarm.From), $"{TimeWords.Of(alarm.To - alarm.From)}{(alarm.IsOpen ? "+" : string.Empty)}", alarm.Why];
+        [
+            alarm.Device,
+            Minute(alarm.From),
+            $"{TimeWords.Of(alarm.To - alarm.From)}{(alarm.IsOpen ? "+" : string.Empty)}",
+            alarm.End is { } end ? $"{alarm.Why}. Then {end.Text}" : alarm.Why,
+        ];
 
     private void WriteScore(ReplayScore score)
     {

@@ -44,6 +44,14 @@ internal sealed record DeviceRow
 
     public IReadOnlyDictionary<string, LiveNumber>? Numbers { get; init; }
 
+    public IReadOnlyDictionary<string, string>? States { get; init; }
+
+    public IReadOnlyList<string>? Limits { get; init; }
+
+    public IReadOnlyList<string>? Unchecked { get; init; }
+
+    public LiveAlarmEnd? Ended { get; init; }
+
     public LiveAlarm? Alarm { get; init; }
 
     public LiveQuestion? Question { get; init; }
@@ -76,6 +84,10 @@ internal sealed record DeviceRow
             Since = device.State.Since,
             Time = device.State.Time,
             Numbers = device.State.Numbers,
+            States = device.State.States,
+            Limits = device.State.Limits,
+            Unchecked = device.State.Unchecked,
+            Ended = device.State.Ended,
             Alarm = device.Alarm,
             Question = device.Alarm is { Kind: "class" or "unusual" } ? null : device.Question, // Older agents ask during an alarm too.
             Answer = device.State.Answer,

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 
@@ -30,6 +31,19 @@ internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
             ["name"] = "Sending",
             ["dev_cla"] = "connectivity",
             ["val_tpl"] = "{{ 'OFF' if value_json.silent else 'ON' }}",
+        };
+
+    /// <summary>The last value of one of the dataset's states.</summary>
+    /// <param name="key">The entity's key.</param>
+    public JsonObject State(string key, string name) =>
+        new()
+        {
+            ["p"] = "sensor",
+            ["uniq_id"] = $"{id}_{key}",
+            ["name"] = name,
+
+            // Escaping keeps a name from ending the quoted text around it.
+            ["val_tpl"] = $$$"""{{ value_json.get('states', {}).get('{{{JsonEncodedText.Encode(name)}}}', 'None') }}""",
         };
 
     /// <summary>Raises a test alarm.</summary>

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Live.Devices;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Live.HomeAssistant;
@@ -26,7 +27,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
     /// <summary>Receives a warning if something does not fit the message.</summary>
     public Action<string> Warn { get; init; } = static _ => { };
 
-    /// <summary>Builds the message. If it is too long, measured values are left out from the end, then the lists of classes.</summary>
+    /// <summary>Builds the message. If it is too long, measured values are left out from the end, then the classes and states.</summary>
     /// <param name="level">The device as a topic level.</param>
     /// <param name="name">The device's own name; <c>all</c> for all devices together, which have no values.</param>
     /// <param name="outputs">The model's outputs. People answer with the classes of the dataset, if it names any.</param>
@@ -47,7 +48,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
             areChoices = shown.Numbers.Count > 0;
             shown = shown with { Numbers = [.. shown.Numbers.Take(shown.Numbers.Count * 3 / 4)] };
             Warn(
-                $"Home Assistant does not get all {(areChoices ? "measured values" : "classes")} of '{terms.Dataset}', "
+                $"Home Assistant does not get all {(areChoices ? "measured values" : "classes and states")} of '{terms.Dataset}', "
                     + $"because an announcement has at most {LiveTopic.LongestListBytes} bytes. Use fewer or shorter names"
             );
         }
@@ -104,6 +105,12 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         if (terms.QuestionsPerDay > 0)
         {
             components["question"] = entities.Question();
+        }
+
+        foreach (var state in areChoices ? terms.States : [])
+        {
+            var key = DeviceName.LevelsOf(state).Select(static one => $"{one}_state").First(one => !components.ContainsKey(one));
+            components[key] = entities.State(key, state);
         }
 
         AddValues(components, id, level, outputs, areChoices);

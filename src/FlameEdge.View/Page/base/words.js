@@ -27,6 +27,9 @@ export const classOf = row => row.class === null || row.class === undefined ? ""
 /** A measured value with its unit. */
 export const measured = (value, unit) => typeof value === "number" ? `${digits(value)}${unit ? ` ${unit}` : ""}` : "–";
 
+/** A device's states in the form of its values. They have a text in place of a number. */
+export const statesOf = row => Object.entries(row.states ?? {}).map(([name, text]) => ({ name, text }));
+
 /** All measured values in one line. */
 export const numbers = row => Object.entries(row.numbers ?? {})
   .map(([name, number]) => `${name} ${measured(number.value, number.unit)}${typeof number.expected === "number" ? `, expected ${digits(number.expected)}` : ""}`)

@@ -2,7 +2,7 @@ import { Actions } from "../base/actions.js";
 import { linkTo } from "../base/address.js";
 import { element, write } from "../base/dom.js";
 import { answer, command } from "../base/requests.js";
-import { nameOf } from "../base/words.js";
+import { nameOf, statesOf } from "../base/words.js";
 import { Answers } from "./answers.js";
 import { factList, factsOf, numberTable, reasonTable, valueList } from "./facts.js";
 import { alarmOf, questionOf } from "./reasons.js";
@@ -49,7 +49,8 @@ export class Details {
       this.needs.replaceChildren(...sections);
     }
 
-    this.#show("values", row.values.length > 0 && row.condition !== "lost" ? row.values : null, values => [valueList(values)]);
+    const shown = [...statesOf(row), ...row.values];
+    this.#show("values", shown.length > 0 && row.condition !== "lost" ? shown : null, values => [valueList(values)]);
     this.#show("numbers", row.numbers, numbers => [numberTable(numbers)]);
     this.#show("place", factsOf(row), pairs => [factList(pairs)]);
     this.#show("commands", [Boolean(row.isGroup), Boolean(row.paused)], content => this.#commands(...content));

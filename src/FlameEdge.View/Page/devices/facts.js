@@ -27,9 +27,9 @@ export function numberTable(numbers) {
     all.map(([name, number]) => [name, ...keys.map(key => measured(number[key], number.unit))]));
 }
 
-/** The values of the last window. */
-export const valueList = values => element("dl", { class: "values" }, ...values.map(({ name, value }) =>
-  element("div", {}, element("dt", { title: name }, name), element("dd", {}, measured(value)))));
+/** The values of the last window, and the states. */
+export const valueList = values => element("dl", { class: "values" }, ...values.map(({ name, value, text }) =>
+  element("div", {}, element("dt", { title: name }, name), element("dd", {}, text ?? measured(value)))));
 
 /** What is known of a device, as pairs of texts. */
 export function factsOf(row) {
@@ -40,6 +40,9 @@ export function factsOf(row) {
     ["Dataset", row.dataset],
     ["Alarm", row.alarm ? `${row.alarm.severity}, since ${clock(row.alarm.time)}` : ""],
     ["Class", row.class ? `${row.class}${sure}${row.from ? `, known from ${row.from}` : ""}` : ""],
+    ["Last alarm", row.ended?.text ?? ""],
+    ["Limits", row.limits?.join(", ") ?? ""],
+    ["Not checked", row.unchecked?.join(", ") ?? ""],
     ["Unusual", unusual],
     ["Learns until", Date.parse(row.learningUntil) > Date.now() ? clock(row.learningUntil) : ""],
     row.heard ? ["Last message", clock(row.heard)] : ["Agent's report", clock(row.time)],

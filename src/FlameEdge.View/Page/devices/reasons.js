@@ -30,6 +30,8 @@ function learningOf(row) {
   return `learns what is usual${left >= 2 * units.min ? `, ${duration(left)} left` : ""}`;
 }
 
+const uncheckedOf = row => row.unchecked?.length > 0 ? `not checked: no value of ${row.unchecked.join(", ")}` : "";
+
 /** The reason for the state that a row shows; empty if the state needs none. */
 export function whyOf(row) {
   const question = row.question ? questionOf(row.question) : "";
@@ -41,7 +43,7 @@ export function whyOf(row) {
     case "alarm": return [alarmOf(row), question].filter(Boolean).join(" · ");
     case "lost": return `${row.agent} is lost`;
     case "paused": return `until ${clock(row.paused)}`;
-    case "ok": return question || row.text || (row.learningUntil ? learningOf(row) : "");
+    case "ok": return question || row.text || (row.learningUntil ? learningOf(row) : uncheckedOf(row));
     default: return question || row.text || "";
   }
 }

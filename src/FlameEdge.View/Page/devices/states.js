@@ -13,6 +13,7 @@ export const states = {
   unusual: "Unusual",
   paused: "Paused",
   learning: "Learning",
+  partial: "Partial",
   ok: "OK",
   group: "Dataset",
 };
@@ -52,7 +53,11 @@ export function stateOf(row) {
     return row.condition === "lost" ? "unknown" : row.condition;
   }
 
-  return isUnusual(row) ? "unusual" : isLearning(row) ? "learning" : "ok";
+  if (isUnusual(row) || isLearning(row)) {
+    return isUnusual(row) ? "unusual" : "learning";
+  }
+
+  return row.unchecked?.length > 0 ? "partial" : "ok";
 }
 
 /** Alarms by severity and age, the oldest first; then the other states; equal ones by name. */

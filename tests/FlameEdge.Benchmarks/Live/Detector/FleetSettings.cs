@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using FlameEdge.Live.Playing;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Benchmarks.Live.Detector;
 
@@ -28,6 +29,7 @@ internal sealed record FleetSettings(int Samples, int Step, IReadOnlyList<string
     {
         var alarm = JsonSerializer.Deserialize<JsonObject>(Alarm) ?? [];
         alarm["falseAlarmsPerWeek"] = FalseAlarmsPerWeek;
+        alarm.TryAdd("acceptAfter", DatasetList.AcceptAfter);
         var monitor = new JsonObject
         {
             ["dataset"] = "machines",

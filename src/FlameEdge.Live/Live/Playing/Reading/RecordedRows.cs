@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Live.Playing.Reading;
 
@@ -12,6 +13,7 @@ internal sealed class RecordedRows : IDisposable
 
     private readonly SortedRows _sorted;
     private readonly int[] _used;
+    private readonly NameList _stateTexts;
 
     private RecordedRows(
         RecordingOptions options,
@@ -23,7 +25,10 @@ internal sealed class RecordedRows : IDisposable
     {
         Files = files;
         _sorted = sorted;
-        var reader = new RecordingReader(options, fields);
+        States = StatesOf(files);
+        AllFields = fields;
+        var reader = new RecordingReader(options, fields) { States = [.. States.Select(static state => state.Name)] };
+        _stateTexts = reader.StateTexts;
         var read = 0L;
         var all = files.Sum(static file => file.Rows);
         foreach (var file in files)
@@ -47,7 +52,6 @@ internal sealed class RecordedRows : IDisposable
         }
 
         Repeats = read - Count;
-        AllFields = fields;
         _used = Array.FindAll(_used, field => options.Fields.Count > 0 || Devices.Any(device => device.Values[field] > 0));
         Fields = Array.ConvertAll(_used, field => fields[field]);
     }
@@ -57,6 +61,9 @@ internal sealed class RecordedRows : IDisposable
 
     /// <summary>The names of a row's values.</summary>
     public IReadOnlyList<string> Fields { get; }
+
+    /// <summary>The states of a row.</summary>
+    public IReadOnlyList<FieldTrace> States { get; }
 
     /// <summary>All fields, including those without any value, in the order of <see cref="RecordedDevice.Values"/>.</summary>
     public IReadOnlyList<string> AllFields { get; }
@@ -91,12 +98,17 @@ internal sealed class RecordedRows : IDisposable
     public static RecordedRows Open(RecordingOptions options, CancellationToken cancellationToken)
     {
         RecordingFile[] files = [.. options.Paths.Select(path => new RecordingFile(path, options, cancellationToken))];
-        string[] fields = [.. files.SelectMany(static file => file.Fields).Distinct(StringComparer.Ordinal)];
-        var sorted = new SortedRows(fields.Length);
+        string[] fields =
+        [
+            .. files
+                .SelectMany(static file => file.Fields)
+                .Except(files.SelectMany(static file => file.StateNames), StringComparer.Ordinal),
+        ];
+        var sorted = new SortedRows(fields.Length + StatesOf(files).Length);
         try
         {
             var rows = new RecordedRows(options, files, fields, sorted, cancellationToken);
-            return rows.Count > 0 && rows.Fields.Count > 0
+            return rows.Count > 0 && rows.Fields.Count + rows.States.Count > 0
                 ? rows
                 : throw new DatasetException(
                     $"{options.Paths[0]}: no row has a time and a number to watch; check the columns. " + string.Join(' ', rows.Notes)
@@ -125,6 +137,9 @@ internal sealed class RecordedRows : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _sorted.Dispose();
 
+    private static FieldTrace[] StatesOf(RecordingFile[] files) =>
+        [.. files.SelectMany(static file => file.States).DistinctBy(static state => state.Name)];
+
     private static bool IsRepeat(RecordedRow row, List<RecordedRow> recent)
     {
         if (recent.Count == MaxCompared || (recent.Count > 0 && recent[0].Time != row.Time))
@@ -144,5 +159,10 @@ internal sealed class RecordedRows : IDisposable
         return false;
     }
 
-    private RecordedRow Used(RecordedRow row) => row with { Values = Array.ConvertAll(_used, field => row.Values[field]) };
+    private RecordedRow Used(RecordedRow row) =>
+        row with
+        {
+            Values = Array.ConvertAll(_used, field => row.Values[field]),
+            States = [.. row.Values.Skip(AllFields.Count).Select(code => _stateTexts.Names[(int)code])],
+        };
 }

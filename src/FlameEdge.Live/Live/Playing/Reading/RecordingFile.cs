@@ -3,6 +3,7 @@ using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Models.Description;
+using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Live.Playing.Reading;
 
@@ -46,10 +47,17 @@ internal sealed class RecordingFile
         Device = Required(sample, options.Device);
         Label = Required(sample, options.Label);
         Times = new(sample, options.Time);
+        States = options.States is { } named
+            ? [.. named.Select(name => sample.Has(name) ? new FieldTrace(name) : throw CsvFaults.NoColumn(sample, name))]
+            : [.. Free(sample).Where(_ => options.Fields.Count == 0).Select(name => StateOf(sample, name)).OfType<FieldTrace>()];
         Fields = options.Fields.Count > 0 ? [.. options.Fields.Select(field => NumbersOf(sample, field))] : FindFields(sample);
         YesNo = [.. Fields.Where(field => sample.Numbers(field)?.IsYesNo == true)];
         DeviceGuess = Device is null ? GuessDevice(sample) : null;
-        if (options.Fields.Count == 0 && Label is null && Fields.FirstOrDefault(field => HasWord(field, s_labelWords)) is { } marks)
+        if (
+            options.Fields.Count == 0
+            && Label is null
+            && Fields.Concat(StateNames).FirstOrDefault(field => HasWord(field, s_labelWords)) is { } marks
+        )
         {
             Notes.Add($"{Name}: column '{marks}' is watched like the others. If it marks known faults, add --label '{marks}'.");
         }
@@ -82,6 +90,12 @@ internal sealed class RecordingFile
     /// <summary>The columns that are read as numbers, by the names that were asked for.</summary>
     public IReadOnlyList<string> Fields { get; }
 
+    /// <summary>The columns that are states.</summary>
+    public IReadOnlyList<FieldTrace> States { get; }
+
+    /// <summary>The names of <see cref="States"/>.</summary>
+    public IEnumerable<string> StateNames => States.Select(static state => state.Name);
+
     /// <summary>The fields that hold yes and no.</summary>
     public IReadOnlyList<string> YesNo { get; }
 
@@ -95,7 +109,7 @@ internal sealed class RecordingFile
     /// <summary>Reads all rows, a part at a time.</summary>
     public void Read(Action<CsvTable> take)
     {
-        string[] texts = [.. Times.Columns.Append(Device).Append(Label).OfType<string>()];
+        string[] texts = [.. Times.Columns.Append(Device).Append(Label).OfType<string>().Union(StateNames)];
         CsvTable.ReadParts(Path, new([.. Fields, .. Times.Columns], texts, [], FindNumbers: false), _options.Csv, _form, _rowsOfPart, take);
     }
 
@@ -137,10 +151,28 @@ internal sealed class RecordingFile
             );
     }
 
+    // The rules are those of a search at a broker. They do not know a decimal comma, so no text may begin with a digit.
+    private static FieldTrace? StateOf(CsvTable sample, string name)
+    {
+        var trace = new FieldTrace(name);
+        foreach (var text in sample.Texts(name)?.Distinct ?? [])
+        {
+            trace.Add(string.Empty, SeenValue.Of(name, text));
+        }
+
+        return
+            FieldKinds.WhyNot(trace, hasBattery: false) == FieldKinds.State && !trace.Texts.Any(static text => char.IsAsciiDigit(text[0]))
+            ? trace
+            : null;
+    }
+
+    private IEnumerable<string> Free(CsvTable sample) =>
+        sample.Columns.Where(name => name.Length > 0 && name != Device && name != Label && !Times.Columns.Contains(name));
+
     private string[] FindFields(CsvTable sample)
     {
-        var columns = sample
-            .Columns.Where(name => name.Length > 0 && name != Device && name != Label && !Times.Columns.Contains(name))
+        var columns = Free(sample)
+            .Except(StateNames)
             .Select(sample.Numbers)
             .OfType<NumberColumn>()
             .ToLookup(static column => ColumnUse.WhyNot(column) is { } why && why != ColumnUse.Empty ? why : null);

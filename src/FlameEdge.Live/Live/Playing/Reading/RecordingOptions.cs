@@ -21,6 +21,9 @@ internal sealed record RecordingOptions(IReadOnlyList<string> Paths)
     /// <summary>The columns that are read; empty for all that hold numbers.</summary>
     public IReadOnlyList<string> Fields { get; init; } = [];
 
+    /// <summary>The columns that are states; null to find them, unless <see cref="Fields"/> names columns.</summary>
+    public IReadOnlyList<string>? States { get; init; }
+
     /// <summary>The CSV settings that cannot be detected from the files.</summary>
     public CsvSpec Csv { get; init; } = new();
 

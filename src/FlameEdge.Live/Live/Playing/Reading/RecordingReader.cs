@@ -11,6 +11,7 @@ namespace FlameEdge.Live.Playing.Reading;
 internal sealed class RecordingReader
 {
     private const int MaxLabels = 1000;
+    private const int MaxStateTexts = 65_536;
     private const string LeftOut = "such rows, which are left out";
 
     private readonly RecordingOptions _options;
@@ -31,6 +32,12 @@ internal sealed class RecordingReader
 
     /// <summary>The labels so far. The first is the empty one.</summary>
     public NameList Labels { get; } = new(MaxLabels);
+
+    /// <summary>The states of all files. In a row, their places in <see cref="StateTexts"/> follow the values.</summary>
+    public IReadOnlyList<string> States { get; init; } = [];
+
+    /// <summary>The texts of the states so far.</summary>
+    public NameList StateTexts { get; } = new(MaxStateTexts);
 
     /// <summary>Reads a file.</summary>
     /// <param name="take">Receives its rows, a part at a time.</param>
@@ -116,7 +123,7 @@ internal sealed class RecordingReader
                 }
 
                 _last[device] = time;
-                yield return new(time, device, ValuesOf(columns, row), LabelOf(file, part, row));
+                yield return new(time, device, WithStates(ValuesOf(columns, row), part, row), LabelOf(file, part, row));
             }
         }
     }
@@ -125,6 +132,16 @@ internal sealed class RecordingReader
 
     private static string TextOf(CsvTable part, string name, int row) =>
         part.Texts(name) is { } column ? column.Distinct[column.Code(row)] : string.Empty;
+
+    private double[] WithStates(double[] values, CsvTable part, int row) =>
+        States.Count == 0 ? values : [.. values, .. States.Select(state => CodeOf(state, part, row))];
+
+    private int CodeOf(string state, CsvTable part, int row) =>
+        StateTexts.PlaceOf(StateText.Of(TextOf(part, state, row)))
+        ?? throw SourceFile.Fault(
+            part.Place(row),
+            $"the states have more than {MaxStateTexts} different texts; choose fewer columns with --set 'states=[…]'"
+        );
 
     private int LabelOf(RecordingFile file, CsvTable part, int row) =>
         file.Label is null
