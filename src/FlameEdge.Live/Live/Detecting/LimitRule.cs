@@ -20,7 +20,7 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
     public static readonly LimitRule Relation = new(Part: 1.0 / 3, AssumedSpread: 0.3, AssumedDays: 16, Caution: 1, Tail: 0);
 
     /// <summary>For <see cref="Check.Record"/>, <see cref="Check.Jump"/> and <see cref="Check.Clock"/>.</summary>
-    public static readonly LimitRule Band = new(Part: 1.0 / 3, AssumedSpread: 0.2, AssumedDays: 16, Caution: 1, Tail: 1);
+    public static readonly LimitRule Band = new(Part: 1.0 / 3, AssumedSpread: 0.2, AssumedDays: 16, Caution: 1, Tail: 1) { Least = 1.3 };
 
     private const int DaysOfWeek = 7;
     private const double LowPart = 0.1;
@@ -28,7 +28,10 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
     // The start of the tail, in units of the distribution's scale. A day lies beyond it about once a month.
     private const double TailStart = 3;
 
-    /// <summary>The limit, at least 1.</summary>
+    /// <summary>The lowest limit. One odd day widens a band for weeks, and the low scores of that time must not set the limit after it.</summary>
+    public double Least { get; init; } = 1;
+
+    /// <summary>The limit.</summary>
     /// <param name="days">Natural logarithms of the last days' highest scores; at least one.</param>
     /// <param name="allDays">How many days the check has seen.</param>
     /// <param name="falseAlarmsPerWeek">The allowed rate of false alarms.</param>
@@ -41,7 +44,7 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
         var spread = ((seen * (days.Count - 1)) + (AssumedSpread * AssumedDays)) / (days.Count - 1 + AssumedDays);
         var distance = Gumbel(1 - (Part * falseAlarmsPerWeek / DaysOfWeek)) - Gumbel(0.5);
         var beyond = Math.Max(0, distance - TailStart);
-        return Math.Max(1, Math.Exp(middle + (spread * (distance + (Tail * beyond * beyond)))) * (1 + (Caution / allDays)));
+        return Math.Max(Least, Math.Exp(middle + (spread * (distance + (Tail * beyond * beyond)))) * (1 + (Caution / allDays)));
     }
 
     private static double Gumbel(double part) => -Math.Log(-Math.Log(part));

@@ -22,6 +22,9 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     /// <summary>True if a person marked the mode as usual, so that it is kept.</summary>
     public bool IsKept => isKept;
 
+    /// <summary>The <see cref="SensorStep"/> of the first values; empty if none has one.</summary>
+    public float[] Steps { get; init; } = [];
+
     /// <summary>Orders the modes by when a window was last nearest to them; the highest is the latest.</summary>
     public long LastSeen { get; set; }
 
@@ -36,7 +39,11 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     public static OperatingMode Of(float[][] columns, int windows, double usualPart, bool isKept)
     {
         var ranges = Array.ConvertAll(columns, column => RangeOf(column, (1 - usualPart) / 2));
-        return new(Array.ConvertAll(ranges, range => range.Low), Array.ConvertAll(ranges, range => range.High), windows, isKept);
+        var steps = Array.ConvertAll(columns, static column => (float)SensorStep.Of(column));
+        return new(Array.ConvertAll(ranges, range => range.Low), Array.ConvertAll(ranges, range => range.High), windows, isKept)
+        {
+            Steps = steps.Any(static step => step > 0) ? steps : [],
+        };
     }
 
     /// <summary>
@@ -44,7 +51,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     /// </summary>
     public OperatingMode AtLeastAsWideAs(OperatingMode other)
     {
-        var wide = new OperatingMode([.. lows], [.. highs], windows, isKept);
+        var wide = new OperatingMode([.. lows], [.. highs], windows, isKept) { Steps = Steps };
         for (var value = 0; value < lows.Length; value++)
         {
             var missing = (((double)other.Highs[value] - other.Lows[value]) - ((double)highs[value] - lows[value])) / 2;
@@ -62,7 +69,11 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     public OperatingMode With(int kept, int valueCount)
     {
         float[] missing = [.. Enumerable.Repeat(float.NaN, valueCount - kept)];
-        return new([.. lows.AsSpan(0, kept), .. missing], [.. highs.AsSpan(0, kept), .. missing], windows, isKept) { LastSeen = LastSeen };
+        return new([.. lows.AsSpan(0, kept), .. missing], [.. highs.AsSpan(0, kept), .. missing], windows, isKept)
+        {
+            LastSeen = LastSeen,
+            Steps = [.. Steps.Take(kept)],
+        };
     }
 
     /// <summary>The largest distance of any value from the middle of its range, in half ranges. 1 is at the end of the range.</summary>
@@ -77,7 +88,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
             var distance = Math.Abs((2 * window[value]) - low - high) / (high - low);
             if (distance > score)
             {
-                score = distance;
+                score = value < Steps.Length ? Math.Max(score, SensorStep.Forgive(distance, (high - low) / 2, Steps[value])) : distance;
             }
         }
 
@@ -117,7 +128,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         }
 
         var deviation = Math.Sqrt(squares / column.Length);
-        var half = Math.Max(Math.Max((high - low) / 2, deviation / 4), SensorStep.Of(column));
+        var half = Math.Max(Math.Max((high - low) / 2, deviation / 4), SensorStep.Near(middle));
         return ((float)Math.Max(middle - half, float.MinValue), (float)Math.Min(middle + half, float.MaxValue));
     }
 }

@@ -16,9 +16,14 @@ internal static class SensorStep
     /// <summary>The smallest meaningful difference from a number of this size.</summary>
     public static double Near(double number) => Math.Max(LeastPart * Math.Abs(number), Least);
 
-    /// <summary>The smallest meaningful difference between sorted numbers. It is a step such as 0.5 if all are multiples of that.</summary>
+    /// <summary>The step of which all these sorted numbers are multiples, such as 0.5; 0 if they have none.</summary>
     public static double Of(ReadOnlySpan<float> sorted)
     {
+        if (sorted.IsEmpty)
+        {
+            return 0;
+        }
+
         var size = Math.Abs(sorted[sorted.Length / 2]);
         foreach (var step in s_steps)
         {
@@ -28,8 +33,13 @@ internal static class SensorStep
             }
         }
 
-        return Near(size);
+        return 0;
     }
+
+    /// <summary>Lowers a score to 1, the end of its range, if the value is at most one step beyond that end.</summary>
+    /// <param name="half">Half the width of the range.</param>
+    public static double Forgive(double score, double half, double step) =>
+        score > 1 && (score - 1) * half <= step * (1 + Tolerance) ? 1 : score;
 
     private static bool AreMultiples(ReadOnlySpan<float> numbers, double step)
     {

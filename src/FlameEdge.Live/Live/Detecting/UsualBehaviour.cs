@@ -145,7 +145,8 @@ internal sealed class UsualBehaviour
     /// <summary>
     /// Makes a permanent mode of windows that a person marked as usual. With four modes, the one seen least recently is dropped.
     /// </summary>
-    public void Accept(IReadOnlyList<float[]> windows)
+    /// <param name="isKept">False for <c>acceptAfter</c>. The mode then lasts only until the next fit, which finds it in the history.</param>
+    public void Accept(IReadOnlyList<float[]> windows, bool isKept = true)
     {
         if (windows.Count == 0)
         {
@@ -155,7 +156,7 @@ internal sealed class UsualBehaviour
         // Leave one place for a mode from the history.
         var kept = _modes.Where(mode => mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MaxModes - 2).ToArray();
         var found = _modes.Where(mode => !mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MaxModes - 1 - kept.Length);
-        var accepted = OperatingMode.Of(ModeFinder.Columns(windows, _valueCount), windows.Count, _settings.UsualPart, isKept: true);
+        var accepted = OperatingMode.Of(ModeFinder.Columns(windows, _valueCount), windows.Count, _settings.UsualPart, isKept);
         if (MostCommon is { } common)
         {
             accepted = accepted.AtLeastAsWideAs(common);
@@ -177,6 +178,7 @@ internal sealed class UsualBehaviour
             _modes = Array.ConvertAll(modes, mode => new OperatingMode(mode.Lows, mode.Highs, mode.Windows, mode.IsKept)
             {
                 LastSeen = ++_judged,
+                Steps = mode.Steps ?? [],
             });
         }
     }
@@ -224,6 +226,7 @@ internal sealed class UsualBehaviour
                     {
                         Lows = mode.Lows,
                         Highs = mode.Highs,
+                        Steps = mode.Steps.Length > 0 ? mode.Steps : null,
                         Windows = mode.Windows,
                         IsKept = mode.IsKept,
                     }),

@@ -43,7 +43,10 @@ internal sealed record UsualMemory
         var differences = Enumerable.Range(known.Length, Differences?.Length ?? 0);
         int[] places = [.. values.Select(name => Array.IndexOf(known, name)), .. differences];
         var limit = places.Contains(-1) ? new() { Begun = age.TotalSeconds, Differences = Differences } : this;
-        return limit with { Modes = [.. Modes.Select(mode => mode with { Lows = Pick(mode.Lows), Highs = Pick(mode.Highs) })] };
+        return limit with
+        {
+            Modes = [.. Modes.Select(mode => mode with { Lows = Pick(mode.Lows), Highs = Pick(mode.Highs), Steps = null })],
+        };
 
         float[] Pick(float[] row) => Array.ConvertAll(places, place => place >= 0 && place < row.Length ? row[place] : float.NaN);
     }
@@ -61,6 +64,9 @@ internal sealed record ModeMemory
 
     /// <summary>The upper end of the usual range of each value.</summary>
     public float[] Highs { get; init; } = [];
+
+    /// <summary>The <see cref="SensorStep"/> of the first values; null if none has one.</summary>
+    public float[]? Steps { get; init; }
 
     /// <summary>The number of windows that the mode was made from.</summary>
     public int Windows { get; init; }

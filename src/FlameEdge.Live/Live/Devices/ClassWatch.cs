@@ -158,7 +158,7 @@ internal sealed class ClassWatch
     // Older agents stored only the class of the alarm, and the class that people had corrected.
     private static ClassMemory OfReleased(DeviceMemory memory)
     {
-        string?[] lasting = [memory.Alarm is null ? null : memory.AlarmClass, memory.CorrectedClass];
+        string?[] lasting = [memory.Alarm?.Is(CauseKind.Class) == true ? memory.AlarmClass : null, memory.CorrectedClass];
         return new()
         {
             Class = lasting[0] ?? lasting[1],

@@ -88,11 +88,11 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         return state switch
         {
             _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
+            { Unchecked: [var first, _, ..] } => Of(state with { Unchecked = [first] }),
             { Values: { Count: > 0 } values } => Of(state with { Values = Fewer(values) }),
             { Numbers: { Count: > 0 } numbers } => Of(state with { Numbers = Fewer(numbers) }),
             { Limits: [_, ..] limits } => Of(state with { Limits = [.. limits.Take(limits.Count / 2)] }),
             { States: { Count: > 0 } states } => Of(state with { States = Fewer(states) }),
-            { Unchecked: [var first, _, ..] } => Of(state with { Unchecked = [first] }),
             { Text.Length: > ShortText } => Of(state with { Text = Shorter(state.Text) }),
             _ => json,
         };

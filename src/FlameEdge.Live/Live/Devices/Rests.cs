@@ -21,7 +21,8 @@ internal sealed class Rests(Rest[]? stored)
     }
 
     /// <summary>How long a silence may last that begins at this time; zero if none is expected.</summary>
-    public TimeSpan ExpectedAt(DateTimeOffset from)
+    /// <param name="isSending">True if messages without values come. A device that is off at night does not explain those.</param>
+    public TimeSpan ExpectedAt(DateTimeOffset from, bool isSending)
     {
         var ofWeek = 0.0;
         var ofDay = 0.0;
@@ -29,7 +30,7 @@ internal sealed class Rests(Rest[]? stored)
         {
             var ago = from - rest.From;
             var days = Math.Round(ago / s_day);
-            if (days < 1 || (ago - (days * s_day)).Duration() > s_slack)
+            if (days < 1 || (isSending && !rest.IsSending) || (ago - (days * s_day)).Duration() > s_slack)
             {
                 continue;
             }

@@ -39,7 +39,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     public TimeSpan? First { get; set; }
 
     /// <inheritdoc cref="Rests.ExpectedAt"/>
-    public TimeSpan RestAt(DateTimeOffset from) => fixedLimit is null ? _rests.ExpectedAt(from) : TimeSpan.Zero;
+    public TimeSpan RestAt(DateTimeOffset from, bool isSending) => fixedLimit is null ? _rests.ExpectedAt(from, isSending) : TimeSpan.Zero;
 
     /// <summary>The state to restore after a restart.</summary>
     public SilenceMemory Save() =>
@@ -93,7 +93,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     // Returns the seconds that count as a usual pause.
     private double NoteOutage(SendingPause pause, int today)
     {
-        var isExpected = pause.Rest is { } last && pause.Length <= _rests.ExpectedAt(last.From);
+        var isExpected = pause.Rest is { } last && pause.Length <= _rests.ExpectedAt(last.From, last.IsSending);
         if (pause.Rest is { } rest && pause.Length > Limit)
         {
             _rests.Add(rest);

@@ -21,7 +21,6 @@ internal sealed class SilenceWatch
     private readonly FieldGaps _fields;
     private readonly MonitorRules _terms;
     private DateTimeOffset? _valueAt;
-    private TimeSpan _rest;
     private bool _isOnline;
     private bool _sleeps;
     private bool _isOffline;
@@ -42,7 +41,6 @@ internal sealed class SilenceWatch
         _rule = new(terms.SilentAfter, memory?.Silence) { First = terms.FirstSilentAfter };
         _terms = terms;
         _valueAt = memory?.Heard;
-        _rest = _valueAt is { } at ? _rule.RestAt(at) : default;
         _sleeps = sight.Sleeps;
         HasLostField = sight.Blind?.Except(terms.Fields).Any() == true;
         _held = HeldState.Of(TimeSpan.Zero, terms.ClearAfter, sight.Held, now);
@@ -88,8 +86,10 @@ internal sealed class SilenceWatch
             _ => BlindFields == 0 ? null : new(BlindnessKind.Fields, BlindFields),
         };
 
+    private TimeSpan ExpectedRest => _valueAt is { } at ? _rule.RestAt(at, _quiet.IsConfirmed) : default;
+
     private TimeSpan Allowed =>
-        _isOnline && HasOnlyStates && _terms.SilentAfter is null ? TimeSpan.MaxValue : new(Math.Max(_rule.Limit.Ticks, _rest.Ticks));
+        _isOnline && HasOnlyStates && _terms.SilentAfter is null ? TimeSpan.MaxValue : new(Math.Max(_rule.Limit.Ticks, ExpectedRest.Ticks));
 
     /// <summary>How long the agent has listened since the last value.</summary>
     public TimeSpan Lasted(TimeSpan now) => _quiet.Lasted(now);
@@ -185,11 +185,8 @@ internal sealed class SilenceWatch
 
         if (_pause is { } pause)
         {
-            var at = utc - Lasted(now);
-            var rest = _valueAt is { } from && pause.Length > _rule.Limit ? new Rest(from, pause.Length.TotalSeconds) : null;
-            _rule.Note(pause with { Rest = rest }, day);
-            _valueAt = at;
-            _rest = _rule.RestAt(at);
+            _rule.Note(pause, day);
+            _valueAt = utc - Lasted(now);
             _pause = null;
         }
 
@@ -203,7 +200,7 @@ internal sealed class SilenceWatch
     public bool IsSaveDue(TimeSpan now)
     {
         // For long limits and for rests the regular writes are enough.
-        if (_isStoredOutdated || IsSilent || Allowed >= OfEvents || _rest > _rule.Limit)
+        if (_isStoredOutdated || IsSilent || Allowed >= OfEvents || ExpectedRest > _rule.Limit)
         {
             return _isStoredOutdated;
         }
@@ -253,7 +250,8 @@ internal sealed class SilenceWatch
         var pause = new SendingPause(Lasted(now), IsSilent, _isInterrupted);
         if (!(_pause?.Length > pause.Length))
         {
-            _pause = pause;
+            var rest = IsSilent || pause.Length > _rule.Limit ? _valueAt : null;
+            _pause = rest is { } from ? pause with { Rest = new(from, pause.Length.TotalSeconds, _quiet.IsConfirmed) } : pause;
         }
 
         // After a kill, stored silence would be added to the next pause.

@@ -183,7 +183,11 @@ internal sealed class UsualWatch
     public void Confirm() => _isConfirmed = true;
 
     /// <summary>Returns to the modes from before an acceptance.</summary>
-    public void TakeBack(ModeMemory[] modes) => _usual.Restore(modes);
+    public void TakeBack(ModeMemory[] modes)
+    {
+        _usual.Restore(modes);
+        _detector.Daily?.TakeBack();
+    }
 
     /// <summary>How long the device has been unusual.</summary>
     public TimeSpan Lasted(TimeSpan now) => now - (_alarms.Since ?? now);
@@ -204,12 +208,12 @@ internal sealed class UsualWatch
         // Windows that are already usual need no new mode.
         if (windows.Any(shown => _usual.Judge(Whole(shown)) is not { Score: <= 1 }))
         {
-            _usual.Accept([.. windows.Select(Whole)]);
+            _usual.Accept([.. windows.Select(Whole)], isKept: !answer.IsByTime);
         }
 
         if (wasAlarm)
         {
-            _detector.Daily?.Accept(answer.From, answer.To, isPresent ? _alarms.On : default);
+            _detector.Daily?.Accept(answer.From, answer.To, isPresent ? _alarms.On : default, answer.IsByTime);
             _isChanged = true;
         }
 

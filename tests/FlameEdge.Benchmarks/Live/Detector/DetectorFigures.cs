@@ -1,5 +1,7 @@
 using FlameEdge.Live.Playing;
 using FlameEdge.Live.Playing.Scoring;
+using FlameEdge.Live.Settings;
+using FlameEdge.Telemetry.Finding;
 using static System.FormattableString;
 
 namespace FlameEdge.Benchmarks.Live.Detector;
@@ -51,10 +53,11 @@ internal static class DetectorFigures
             var (score, asked, nab) = await PlayAsync(set, Path.Combine(data, set.Folder));
             await output.WriteLineAsync(RowOf(set, score, asked));
             remarks.AddRange(RemarksOf(set, score, asked));
-            own.AddRange(await OwnScoresAsync(set, nab, Path.Combine(data, set.Folder)));
+            own.AddRange(await OwnScoresAsync(set, score, nab, Path.Combine(data, set.Folder)));
         }
 
         await output.WriteLineAsync(string.Concat(remarks.Select(static remark => $"\n- {remark}")));
+        await WriteAcceptingAsync(output, sets, data);
         if (own.Count > 0)
         {
             await output.WriteLineAsync($"\n| set | the benchmark's own score |\n|---|---|\n{string.Join('\n', own)}");
@@ -63,13 +66,35 @@ internal static class DetectorFigures
         return true;
     }
 
-    private static async Task<(ReplayScore Score, double Asked, NabScore? Nab)> PlayAsync(DetectorSet set, string folder)
+    // SKAB lasts hours in its own time, so nothing is accepted there.
+    private static async Task WriteAcceptingAsync(TextWriter output, List<DetectorSet> sets, string data)
+    {
+        await output.WriteLineAsync(
+            $"\nThe same with `acceptAfter: {DatasetList.AcceptAfter}`, as `watch` writes it. "
+                + "A fault that lasts longer is then accepted, which lowers the precision.\n\n"
+                + "| set | found | by chance | false alarms | sound time in alarm | average precision |\n|---|---:|---:|---:|---:|---:|"
+        );
+        foreach (var set in sets.Where(static set => set.Folder != "skab"))
+        {
+            var (score, _, _) = await PlayAsync(set, Path.Combine(data, set.Folder), DatasetList.AcceptAfter);
+            await output.WriteLineAsync(
+                Invariant($"| `{set.Name}` | {score.Found} | {score.Chance:0.0} | {score.FalseAlarmsPerWeek:0.00} ")
+                    + Invariant($"| {score.SoundInAlarm:0.0 %} | {score.Precision:0.000} |")
+            );
+        }
+    }
+
+    private static async Task<(ReplayScore Score, double Asked, NabScore? Nab)> PlayAsync(
+        DetectorSet set,
+        string folder,
+        string acceptAfter = MonitorSettings.Never
+    )
     {
         var devices = new List<DeviceScore>();
         var asked = 0.0;
         var faults = 0;
         var nab = set.Folder == "nab" ? new NabScore() : null;
-        foreach (var fleet in set.Read(folder))
+        foreach (var fleet in set.Read(folder).Select(one => one with { Settings = one.Settings with { AcceptAfter = acceptAfter } }))
         {
             var windows = new List<PlayedWindow>();
             devices.AddRange(await fleet.PlayAsync(nab is null ? null : windows.Add));
@@ -132,11 +157,13 @@ internal static class DetectorFigures
         }
     }
 
-    private static async Task<string[]> OwnScoresAsync(DetectorSet set, NabScore? nab, string folder)
+    private static async Task<string[]> OwnScoresAsync(DetectorSet set, ReplayScore score, NabScore? nab, string folder)
     {
         if (set.Name is not ("skab" or "skab-range"))
         {
-            return nab is null ? [] : [Invariant($"| `{set.Name}` | {nab.Value:0.0} |")];
+            return nab is null
+                ? []
+                : [Invariant($"| `{set.Name}` | {nab.Value:0.0}, with {score.SoundInAlarm:0.0 %} of the sound time in alarm |")];
         }
 
         var skab = await SkabScore.OfAsync(folder, isRangeAlone: set.Name == "skab-range");

@@ -4,7 +4,6 @@ using System.Text.Json.Nodes;
 using FlameEdge.Live.Playing;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Benchmarks.Live.Detector;
 
@@ -14,6 +13,8 @@ internal sealed record FleetSettings(int Samples, int Step, IReadOnlyList<string
     public DateTimeOffset? ScoreFrom { get; init; }
 
     public double SlackHours { get; init; }
+
+    public string AcceptAfter { get; init; } = MonitorSettings.Never;
 
     public bool Peers { get; init; }
 
@@ -29,7 +30,7 @@ internal sealed record FleetSettings(int Samples, int Step, IReadOnlyList<string
     {
         var alarm = JsonSerializer.Deserialize<JsonObject>(Alarm) ?? [];
         alarm["falseAlarmsPerWeek"] = FalseAlarmsPerWeek;
-        alarm.TryAdd("acceptAfter", DatasetList.AcceptAfter);
+        alarm["acceptAfter"] = AcceptAfter;
         var monitor = new JsonObject
         {
             ["dataset"] = "machines",

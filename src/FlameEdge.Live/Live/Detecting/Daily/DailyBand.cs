@@ -12,6 +12,7 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
     private readonly int _start = (int)signal * count;
     private readonly double[] _middles = Row.Unknown<double>(count);
     private readonly double[] _halves = Row.Unknown<double>(count);
+    private readonly double[] _least = new double[count];
     private readonly double[] _steps = new double[count];
 
     /// <summary>The limit for the band's score.</summary>
@@ -27,10 +28,10 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
     public double ScoreOf(ReadOnlySpan<float> signals, int value)
     {
         var number = signals[_start + value];
-        var score = Math.Abs(number - _middles[value]) / _halves[value];
+        var score = SensorStep.Forgive(Math.Abs(number - _middles[value]) / _halves[value], _halves[value], _steps[value]);
 
         // These signals are differences from what is expected. Their band need not include 0, but no difference is no fault.
-        return signal is BandSignal.Clock or BandSignal.Jump ? Math.Min(score, Math.Abs(number) / _steps[value]) : score;
+        return signal is BandSignal.Clock or BandSignal.Jump ? Math.Min(score, Math.Abs(number) / _least[value]) : score;
     }
 
     /// <summary>The highest score of all values; NaN if none is known.</summary>
@@ -63,13 +64,14 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
             var wholeDays = known[value].Count == allDays ? allDays : known[value].Count - 1;
             var (middle, half) = wholeDays > 0 ? BandOf(known[value], _start + value) : (double.NaN, double.NaN);
             _middles[value] = middle;
-            _steps[value] = Math.Max(resolutions[value], StepOf(known[value], value));
-            _halves[value] = Math.Max(half, _steps[value]) * (1 + (1.0 / wholeDays)) / (1 + (1.0 / allDays));
+            _steps[value] = StepOf(known[value], value);
+            _least[value] = resolutions[value];
+            _halves[value] = Math.Max(half, _least[value]) * (1 + (1.0 / wholeDays)) / (1 + (1.0 / allDays));
         }
     }
 
     private static double StepOf(List<DayExtremes> days, int value) =>
-        days.Count == 0 ? 0 : SensorStep.Of([.. days.Select(day => day.Lows[value]).Concat(days.Select(day => day.Highs[value])).Order()]);
+        SensorStep.Of([.. days.Select(day => day.Lows[value]).Concat(days.Select(day => day.Highs[value])).Order()]);
 
     private (double Middle, double Half) BandOf(List<DayExtremes> days, int at)
     {

@@ -71,6 +71,7 @@ internal sealed class DailyBands
         }
 
         _allDays++;
+        _days.ForEach(static day => day.Age());
         _resolutions.EndDay();
         _signals.EndDay();
         KeepToday();
@@ -81,7 +82,7 @@ internal sealed class DailyBands
     /// <summary>
     /// Handles an alarm that people marked as usual. The bands include the extremes of its days for as long as those days are kept.
     /// </summary>
-    public void Accept(DateTimeOffset from, DateTimeOffset to)
+    public void Accept(DateTimeOffset from, DateTimeOffset to, bool isByTime)
     {
         if (HasDay && _today.Overlaps(from, to))
         {
@@ -89,7 +90,7 @@ internal sealed class DailyBands
             KeepToday();
         }
 
-        _days.FindAll(day => day.Overlaps(from, to)).ForEach(static day => day.Accept());
+        _days.FindAll(day => day.Overlaps(from, to)).ForEach(day => day.Accept(isByTime));
         Fit();
     }
 

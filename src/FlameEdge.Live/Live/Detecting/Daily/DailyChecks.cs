@@ -122,9 +122,10 @@ internal sealed class DailyChecks
     /// <param name="from">When the alarm's cause began.</param>
     /// <param name="to">When the cause ended.</param>
     /// <param name="on">The checks that are on. <c>relation</c> learns again from the start if it is one of them.</param>
-    public void Accept(DateTimeOffset from, DateTimeOffset to, CheckSet on)
+    /// <param name="isByTime">True for <c>acceptAfter</c>. The change may be a fault that passes, so the checks keep what they know.</param>
+    public void Accept(DateTimeOffset from, DateTimeOffset to, CheckSet on, bool isByTime)
     {
-        _bands.Accept(from, to);
+        _bands.Accept(from, to, isByTime);
         _stuck.Accept();
         _weeks.Week.Accept();
         if (on.Has(Check.Drift))
@@ -132,7 +133,11 @@ internal sealed class DailyChecks
             _weeks.Drift.Accept();
         }
 
-        if (on.Has(Check.Relation))
+        if (isByTime)
+        {
+            _relation?.Tolerate(true);
+        }
+        else if (on.Has(Check.Relation))
         {
             _relation?.Restart();
         }
@@ -144,6 +149,9 @@ internal sealed class DailyChecks
         _bands.Reject(from, to, windows);
         _weeks.Reject(_clock.TicksAt(from), _clock.TicksAt(to));
     }
+
+    /// <summary>Takes back an acceptance by time.</summary>
+    public void TakeBack() => _relation?.Tolerate(false);
 
     /// <summary>Returns the whole state of the checks, for storing on disk.</summary>
     public byte[] Save()
@@ -175,7 +183,7 @@ internal sealed class DailyChecks
 
         if (state.Count(_relation is null ? 0 : 1, 1) == 1)
         {
-            _relation?.Walk(state);
+            _relation?.Walk(state, version);
         }
     }
 

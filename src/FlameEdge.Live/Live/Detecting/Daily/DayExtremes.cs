@@ -4,9 +4,16 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="length">The number of signals times the number of values.</param>
 internal sealed class DayExtremes(int length)
 {
+    private const int ForGood = 1;
+
+    // A level that lasts for this many days is within the bands anyway.
+    private const int DaysByTime = 3;
+
     private long _fromTicks = long.MaxValue;
     private long _toTicks = long.MinValue;
-    private bool _isAccepted;
+
+    // 0 without an acceptance, ForGood after an answer, and above that the days that an acceptance by time has left.
+    private int _accepted;
 
     /// <summary>The lowest numbers, one signal after the other.</summary>
     public float[] Lows { get; } = Row.Unknown<float>(length);
@@ -15,7 +22,7 @@ internal sealed class DayExtremes(int length)
     public float[] Highs { get; } = Row.Unknown<float>(length);
 
     /// <summary>True if people have marked the day's alarm as usual.</summary>
-    public bool IsAccepted => _isAccepted;
+    public bool IsAccepted => _accepted > 0;
 
     /// <summary>True before the day's first window.</summary>
     public bool IsEmpty => _fromTicks > _toTicks;
@@ -36,14 +43,24 @@ internal sealed class DayExtremes(int length)
     }
 
     /// <summary>Marks the day's alarm as usual. Each jump then also counts in the opposite direction, so the return is usual too.</summary>
-    public void Accept()
+    /// <param name="isByTime">True for <c>acceptAfter</c>. That holds for a few days, so a fault that has passed is found again.</param>
+    public void Accept(bool isByTime)
     {
-        _isAccepted = true;
+        _accepted = isByTime && _accepted != ForGood ? ForGood + DaysByTime : ForGood;
         var count = length / BandSignals.Signals;
         foreach (var at in Enumerable.Range((int)BandSignal.Jump * count, count))
         {
             Highs[at] = Math.Max(Highs[at], -Lows[at]);
             Lows[at] = -Highs[at];
+        }
+    }
+
+    /// <summary>Lets a day pass.</summary>
+    public void Age()
+    {
+        if (_accepted > ForGood && --_accepted == ForGood)
+        {
+            _accepted = 0;
         }
     }
 
@@ -55,7 +72,7 @@ internal sealed class DayExtremes(int length)
     {
         state.Number(ref _fromTicks);
         state.Number(ref _toTicks);
-        _isAccepted = state.Count(_isAccepted ? 1 : 0, 1) == 1;
+        _accepted = state.Count(_accepted, ForGood + DaysByTime);
         state.OfValues<float>(Lows, BandSignals.Signals);
         state.OfValues<float>(Highs, BandSignals.Signals);
     }

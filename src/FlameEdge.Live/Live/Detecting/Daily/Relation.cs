@@ -25,6 +25,7 @@ internal sealed class Relation
     private readonly double[] _whole;
     private readonly double[] _misses;
     private readonly MissSum[] _sums;
+    private readonly bool[] _isTolerated;
     private RelationModel _model;
     private CheckLimit _limit;
     private DayCover _cover;
@@ -42,6 +43,7 @@ internal sealed class Relation
         _resolutions = new(_window.Length);
         _misses = new double[names.Length];
         _sums = new MissSum[names.Length];
+        _isTolerated = new bool[names.Length];
         Restart();
     }
 
@@ -56,9 +58,9 @@ internal sealed class Relation
         get
         {
             var highest = 0.0;
-            foreach (ref var sum in _sums.AsSpan())
+            for (var value = 0; value < _sums.Length; value++)
             {
-                highest = Math.Max(highest, sum.Highest);
+                highest = Math.Max(highest, _isTolerated[value] ? 0 : _sums[value].Highest);
             }
 
             return 1 + highest;
@@ -111,6 +113,15 @@ internal sealed class Relation
         }
     }
 
+    /// <summary>Lets the values that miss at present raise no alarm until they fit again, or takes that back.</summary>
+    public void Tolerate(bool isTolerated)
+    {
+        for (var value = 0; value < _sums.Length; value++)
+        {
+            _isTolerated[value] = isTolerated && _sums[value].Highest > 0;
+        }
+    }
+
     /// <summary>Discards all that the check has learned.</summary>
     [MemberNotNull(nameof(_model), nameof(_limit), nameof(_cover))]
     public void Restart()
@@ -126,7 +137,7 @@ internal sealed class Relation
     {
         _model.Misses(_whole, _misses);
         return from value in Enumerable.Range(0, _names.Length)
-            where _sums[value].Highest > 0 && 2 * _sums[value].Highest >= Score - 1
+            where !_isTolerated[value] && _sums[value].Highest > 0 && 2 * _sums[value].Highest >= Score - 1
             orderby Math.Abs(_sums[value].Distance(_misses[value])) descending
             select FindingOf(value);
     }
@@ -135,7 +146,7 @@ internal sealed class Relation
     /// Writes or reads the state, like <see cref="DailyChecks.Walk"/>. It must be called last, because a reader stops if the inputs have
     /// changed.
     /// </summary>
-    public void Walk(StateWalk state)
+    public void Walk(StateWalk state, int version)
     {
         if (!state.Values(_names) || state.Count(_rows, int.MaxValue) != _rows)
         {
@@ -149,6 +160,7 @@ internal sealed class Relation
         _model.Walk(state);
         _limit.Walk(state);
         _cover.Walk(state);
+        state.Numbers<bool>(version > 1 ? _isTolerated : []);
     }
 
     private void Judge(in Moment moment)
@@ -158,6 +170,7 @@ internal sealed class Relation
         for (var value = 0; value < _sums.Length; value++)
         {
             _sums[value].Add(_misses[value], weight, (MaxOfLimit * _limit.Value) - 1);
+            _isTolerated[value] &= _sums[value].Highest > 0;
             if (moment.IsLearned)
             {
                 _sums[value].Note(_misses[value]);

@@ -165,7 +165,9 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         var known = Sorted(stackalloc float[PastHours.Weeks * PastHours.Week], value, 1, 0);
         return known.IsEmpty
             ? 0
-            : Quantiles.At<float>(known, 1 - OutsideSpan) - Quantiles.At<float>(known, OutsideSpan) + (SensorStep.Of(known) / PartOfSpan);
+            : Quantiles.At<float>(known, 1 - OutsideSpan)
+                - Quantiles.At<float>(known, OutsideSpan)
+                + (Math.Max(SensorStep.Of(known), SensorStep.Near(known[known.Length / 2])) / PartOfSpan);
     }
 
     private Span<float> Sorted(Span<float> room, int value, int step, int shift)

@@ -43,9 +43,15 @@ internal sealed class BehaviourCause(string shown, UsualWatch usual, ClassWatch 
 
     /// <inheritdoc/>
     public LiveAlarmEnd? End(LiveAlarm cause, AlarmTime time) =>
-        cause.Because is [var first, ..] && !usual.Watches(first)
+        cause.Because is [var first, ..] && !usual.Watches(first) && !IsBack(first)
             ? LiveAlarmEnd.Removed("its check is turned off or learns anew")
             : acceptance.OfLearned(cause, time.Utc);
+
+    private bool IsBack(LiveReason reason) =>
+        usual.OfLimit is not null
+        && usual.ValueOf(reason.Value) is { } now
+        && reason.Is is { } then
+        && 2 * Math.Abs(now - reason.Usual.Average()) < Math.Abs(now - then);
 
     private bool HasNews(LiveAlarm cause, AlarmTime time) =>
         usual.Begun.Bits != 0

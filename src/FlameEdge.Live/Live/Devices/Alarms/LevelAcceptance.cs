@@ -1,3 +1,4 @@
+using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
@@ -91,15 +92,16 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
     public LiveAlarmEnd? TryAccept(LiveAlarm cause, IReadOnlyList<HistoryRow> rows, DateTimeOffset utc)
     {
         HistoryRow[] ofAlarm = [.. rows.Where(row => row.IsUnusual && row.Time >= Series?.From)];
-        if (!IsPossible || usual.Ranges().Any(range => MovingValues.MovesAway(range, ofAlarm, rows)))
+
+        // A check may stay on for hours after its value is back. Then there is nothing to accept.
+        var reason = usual.Reasons().Where(IsOutside).OrderBy(static one => one.Expected is not null).FirstOrDefault();
+        if (!IsPossible || reason is null || usual.Ranges().Any(range => MovingValues.MovesAway(range, ofAlarm, rows)))
         {
             return null;
         }
 
-        var reason = usual.Reasons().Concat(cause.Because).FirstOrDefault();
-        var isLevel = reason?.Expected is null;
-        var level = reason is not null && isLevel ? MovingValues.LevelOf(ofAlarm, terms.Form.Values.IndexOf(reason.Value)) : null;
-        return Accept(cause, reason, level ?? reason?.Is, utc);
+        var level = reason.Expected is null ? MovingValues.LevelOf(ofAlarm, terms.Form.Values.IndexOf(reason.Value)) : null;
+        return Accept(cause, reason, level ?? reason.Is, utc);
     }
 
     /// <summary>The end of an alarm whose value has stayed while the checks have learned it; null if the value is back.</summary>
@@ -139,13 +141,17 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
 
     private static bool Overlaps(UnusualSeries series, GivenAnswer answer) => answer.From <= series.To && answer.To >= series.From;
 
+    private static bool IsStuck(LiveReason reason) => reason.Check == CheckSet.NameOf(Check.Stuck);
+
+    private static bool IsOutside(LiveReason reason) => IsStuck(reason) || reason.Is < reason.Usual[0] || reason.Is > reason.Usual[1];
+
     private static double OldLevelOf(LiveReason reason) => reason.Expected ?? reason.Usual.Average();
 
-    private static string ChangeOf(LiveReason? reason, double? level)
+    private static string ChangeOf(LiveReason reason, double? level)
     {
-        if (reason is null || level is not { } after)
+        if (IsStuck(reason) || level is not { } after)
         {
-            return "its new behaviour now counts as usual";
+            return $"{AlarmWords.Reason(reason)}, and that now counts as usual";
         }
 
         var digits = NumberWords.DigitsFor(FewestDigits, OldLevelOf(reason), after);
@@ -159,13 +165,13 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
         && (now > reason.AlarmAbove || now < reason.AlarmBelow)
         && 2 * Math.Abs(now - then) < Math.Abs(now - OldLevelOf(reason));
 
-    private LiveAlarmEnd Accept(LiveAlarm cause, LiveReason? reason, double? level, DateTimeOffset utc)
+    private LiveAlarmEnd Accept(LiveAlarm cause, LiveReason reason, double? level, DateTimeOffset utc)
     {
         var text = ChangeOf(reason, level);
         var series = Series ?? new([], cause.Time, utc, 0);
         Last = new(AlarmPeriod.IdOf(cause) ?? string.Empty, series with { To = utc }, usual.Modes);
         Series = null;
-        ask(new(Last.Id, utc, "unusual", 0, terms.AllClasses, reason is null ? [] : [reason]) { Text = text });
+        ask(new(Last.Id, utc, "unusual", 0, terms.AllClasses, [reason]) { Text = text });
         return LiveAlarmEnd.Accepted(text);
     }
 }

@@ -44,9 +44,9 @@ internal static class MovingValues
             );
     }
 
-    /// <summary>The level of a value in the last third of these windows; null if they lack it.</summary>
+    /// <summary>The mean of a value in these windows; null if they lack it.</summary>
     public static double? LevelOf(IReadOnlyList<HistoryRow> rows, int value) =>
-        NumbersOf(rows, value, 1) is [_, ..] numbers ? At(numbers[(numbers.Length * 2 / Parts)..], 0.5) : null;
+        NumbersOf(rows, value, 1) is [_, ..] numbers ? numbers.Average() : null;
 
     // A second fault has begun late in the alarm.
     private static bool HasJumped(double[] numbers, double usualWidth)
