@@ -5,7 +5,6 @@ using FlameEdge.State;
 namespace FlameEdge.Live.Questions;
 
 /// <summary>The stored state of a monitor's questions. It keeps the monitor from asking too often or repeating a question.</summary>
-[JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
 internal sealed record QuestionMemory
 {
     /// <summary>The total number of questions asked.</summary>
@@ -55,6 +54,7 @@ internal sealed class QuestionStore(IStateStore state, string dataset)
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
     RespectNullableAnnotations = true
 )]
 [JsonSerializable(typeof(QuestionMemory))]
