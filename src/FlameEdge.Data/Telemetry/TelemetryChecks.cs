@@ -21,6 +21,12 @@ internal static class TelemetryChecks
     /// <summary>Returns each problem, with its key relative to the dataset and the reason.</summary>
     public static IEnumerable<(string Key, string Why)> Of(TelemetrySettings settings)
     {
+        if (settings.States?.Exists(static name => name is null) == true)
+        {
+            yield return ("states", "the list holds null; write the name of a field, or leave it out");
+            yield break;
+        }
+
         if (HoldsNull(settings))
         {
             yield return ("*", "a list or 'topics' holds null; write a text, or leave it out");
@@ -66,7 +72,6 @@ internal static class TelemetryChecks
         IEnumerable<object?>[] lists =
         [
             settings.Fields,
-            settings.States ?? [],
             settings.Columns,
             settings.Features,
             settings.Classes,

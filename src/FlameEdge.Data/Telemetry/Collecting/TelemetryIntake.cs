@@ -273,13 +273,14 @@ internal sealed class TelemetryIntake
 
         var faults = new PayloadFaults();
         var samples = route.IsShared ? _reader.Read(message.Topic, payload, faults) : [];
-        var isUsed = _states.Take(message, route, payload, faults, isNews: true);
-        Health.Recent.Use(isUsed && samples.Count == 0 ? 1 : 0);
-        isUsed |= samples.Count > 0;
+        var hasStates = _states.Take(message, route, payload, faults, isNews: true);
+        var isUsed = hasStates || samples.Count > 0;
+        Health.Recent.Use(hasStates && samples.Count == 0 ? 1 : 0);
         var unreadable = default(FieldSigns);
         foreach (var field in route.Own)
         {
-            if (_reader.ReadValue(field, payload, faults) is { } value)
+            // A message with a state need not have the numbers too.
+            if (_reader.ReadValue(field, payload, hasStates ? new() : faults) is { } value)
             {
                 isUsed = true;
                 _messages.TakeValue(message, field, value);

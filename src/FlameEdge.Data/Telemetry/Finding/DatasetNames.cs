@@ -21,8 +21,8 @@ internal static class DatasetNames
         var settings = draft.Settings;
         if (settings is { HasOnlyStates: true, States: [var state, ..] })
         {
-            var kind = StateNames.IsCondition(state) ? TopicWords.StemOf(devices) ?? devices[0] : null;
-            return [kind is null ? state : $"{kind}-{state}", "states"];
+            var longer = $"{TopicWords.StemOf(devices) ?? devices[0]}-{state}";
+            return [StateNames.IsCondition(state) ? longer : state, longer, "states"];
         }
 
         var levels = draft.Filters[0].Split('/');

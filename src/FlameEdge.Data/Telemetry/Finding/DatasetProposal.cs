@@ -161,6 +161,11 @@ internal sealed class DatasetProposal
                 Telemetry = draft.ToJson(),
                 Devices = [.. dataset.Devices.Union(devices).Order(StringComparer.Ordinal)],
             };
+            if (added.Exists(StateNames.IsEvent) && !dataset.Devices.Except(devices).Any())
+            {
+                dataset.Monitor.Remove(DatasetList.FirstSilentAfter);
+            }
+
             group.AddRules(dataset);
             NoteRead(read);
         }

@@ -46,6 +46,15 @@ internal sealed class StateGroup(SourceGroup group)
         draft = draft.With(
             ("states", new JsonArray([.. (draft.Settings.States ?? []).Union(Names).Select(static name => (JsonNode?)name)]))
         );
+
+        // A profile may give each field the same topic in place of a filter.
+        if (draft is { Settings.Filter: "", Filters: [var filter] })
+        {
+            draft = draft.With(
+                ("topics", new JsonObject(draft.Settings.ReadFields.Select(name => KeyValuePair.Create(name, (JsonNode?)filter))))
+            );
+        }
+
         return draft.Refusal() is null ? draft : null;
     }
 

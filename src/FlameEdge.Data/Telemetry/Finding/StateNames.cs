@@ -33,7 +33,7 @@ internal static class StateNames
 
     /// <summary>True if a field holds a few words, and its name suggests a state. Yes and no are decided by <see cref="FieldKinds"/>.</summary>
     public static bool HasStateTexts(FieldTrace field) =>
-        (IsCondition(field.Name) || IsEvent(field.Name))
+        (IsCondition(field.Name) || (IsEvent(field.Name) && !field.Texts.Any(static text => text.Contains(' ', StringComparison.Ordinal))))
         && field.Texts.Count is > 0 and <= MaxTexts
         && !field.Texts.All(s_connections.Contains);
 
