@@ -82,7 +82,7 @@ public sealed class FleetMetricsTests
 
         var figures = FleetFigures.Of(fleet.Core, new(fleet.Clock, ScriptedFleet.Start), [], most: 2);
 
-        Assert.Equal(["class", "silent", "test", "unusual"], figures.Alarms.Keys.Order(StringComparer.Ordinal));
+        Assert.Equal(["class", "limit", "silent", "state", "test", "unusual"], figures.Alarms.Keys.Order(StringComparer.Ordinal));
         Assert.Equal(2, figures.Alarms["silent"]);
     }
 

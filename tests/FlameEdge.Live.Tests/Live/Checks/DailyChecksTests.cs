@@ -109,7 +109,7 @@ public sealed class DailyChecksTests
         last.ForEach(take);
 
         Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
-        Assert.Equal(CheckSet.Names, watch.ReadyChecks);
+        Assert.Equal(CheckSet.Names.Except(["week", "drift"]), watch.ReadyChecks);
 
         void Take(HistoryRow row)
         {

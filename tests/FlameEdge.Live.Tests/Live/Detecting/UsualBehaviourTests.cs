@@ -206,7 +206,7 @@ public sealed partial class UsualBehaviourTests
     }
 
     [Fact]
-    public void A_value_that_never_changed_raises_an_alarm_when_it_does()
+    public void A_value_that_never_changed_raises_an_alarm_when_it_moves_by_more_than_one_step()
     {
         var usual = new UsualBehaviour(s_settings, 1);
         usual.Fit([.. Enumerable.Repeat<float[]>([20], 100)]);
@@ -216,7 +216,8 @@ public sealed partial class UsualBehaviourTests
         }
 
         Assert.True(usual.Judge([20])!.Value.OfLimit < 1);
-        Assert.True(usual.Judge([21])!.Value.OfLimit > 1);
+        Assert.True(usual.Judge([21])!.Value.OfLimit <= 1);
+        Assert.True(usual.Judge([22])!.Value.OfLimit > 1);
     }
 
     [Fact]

@@ -67,7 +67,8 @@ public sealed class BlindDeviceTests
         await _agent.SecondsAsync(1);
 
         Assert.False(_agent.Monitor.Knows("a"));
-        Assert.Empty(_agent.Board.Retained);
+        Assert.Null(_agent.Shown("a"));
+        Assert.StartsWith("rooms: no value has come", _agent.Alarm("all")?.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -96,7 +96,7 @@ public sealed class DatasetMonitorTests
 
         played.Play(Seconds(30), ("d", s_usual));
 
-        Assert.Equal("presses: 3 of 4 devices are silent", played.Alarm("all")?.Text);
+        Assert.Equal("presses: 3 of 4 devices are silent: a, b, c", played.Alarm("all")?.Text);
         Assert.All(new[] { "a", "b", "c" }, device => Assert.Null(played.Alarm(device)));
         Assert.All(new[] { "a", "b", "c" }, device => Assert.True(played.State(device)!.Alarm));
         played.Play(Seconds(70), ("a", s_usual), ("b", s_usual), ("d", s_usual));
@@ -285,12 +285,12 @@ public sealed class DatasetMonitorTests
             (played.Alarm("press-1")!.Text, played.Alarm("press-1")!.Severity, played.Alarm("press-1")!.Kind)
         );
         played.Play(Seconds(35), ("press-1", [1.9f, 0]));
-        Assert.Equal("press-1: loose for 30 s", played.Alarm("press-1")!.Text);
+        Assert.Equal("press-1: loose or bearing for 30 s", played.Alarm("press-1")!.Text);
 
         var after = new PlayedMonitor(settings, time: played.Time, memories: played.Memories.Values);
         after.Monitor.Model.Use(new ByMean());
         after.Play(Seconds(5), ("press-1", [1.9f, 0]));
-        Assert.Equal("press-1: loose for 30 s", after.Alarm("press-1")!.Text);
+        Assert.Equal("press-1: loose or bearing for 30 s", after.Alarm("press-1")!.Text);
         after.Play(Seconds(65), ("press-1", [0.4f, 0]));
         Assert.Null(after.Alarm("press-1"));
         Assert.Null(after.State("press-1")!.Class);

@@ -77,7 +77,7 @@ public sealed class ImpairmentTests
         played.Monitor.Impair(Why);
         played.Play(TimeSpan.FromSeconds(15));
 
-        Assert.Equal($"presses: 3 of 3 devices are silent; {Why}", played.Alarm("all")?.Text);
+        Assert.Equal($"presses: 3 of 3 devices are silent: press-0, press-1, press-2; {Why}", played.Alarm("all")?.Text);
         Assert.Equal((true, true), (played.State("press-0")?.Alarm, played.State("press-0")?.Covered));
     }
 

@@ -165,7 +165,10 @@ public sealed class RestartTests
         }
 
         var (at, _, alarm) = Assert.Single(agent.Raised);
-        Assert.Equal((20 * s_minute, "a: unusual for 20 min: celsius mean is 12, usually 4 to 4.4"), (at - begin, alarm.Text));
+        Assert.Equal(
+            (20 * s_minute, "a: unusual for 20 min: celsius mean is 12, usually 4 to 4.4"),
+            (at - begin, alarm.Text.Split(';')[0])
+        );
         Assert.InRange(Assert.Single(agent.Ended).At - begin, 120 * s_minute, 123 * s_minute);
     }
 

@@ -18,7 +18,7 @@ public sealed class SilenceRuleTests
     [Fact]
     public void Outages_of_long_ago_do_not_count()
     {
-        Assert.All<int>([4, 20, 40, 60], day => Assert.Equal(120, LimitAfter(1000, day)));
+        Assert.All<int>([4, 20, 40, 60], day => Assert.Equal((120, 120), (LimitAfter(1000, day), LimitAfter(60, day))));
     }
 
     [Fact]
@@ -40,7 +40,7 @@ public sealed class SilenceRuleTests
     {
         _rule = new(null);
 
-        Assert.Equal([3600, 3600, 172_000, 172_000], Enumerable.Range(1, 4).Select(day => LimitAfter(86_000, day, isInterrupted: true)));
+        Assert.Equal([3600, 172_000, 172_000, 172_000], Enumerable.Range(1, 4).Select(day => LimitAfter(86_000, day, isInterrupted: true)));
         Assert.All(Enumerable.Range(5, 20), day => Assert.Equal(172_000, LimitAfter(86_000, day, isInterrupted: true)));
     }
 

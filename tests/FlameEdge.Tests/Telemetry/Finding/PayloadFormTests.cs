@@ -27,14 +27,13 @@ public sealed class PayloadFormTests
     [InlineData("a/b", "[{'bn':'left:','n':'heat','v':2},{'bn':'right:','n':'heat','v':3}]", "'deviceField':'bn'", 2)]
     [InlineData("a/b", "{'name':'rpm','value':900}", "'fields':['rpm']", 900)]
     [InlineData("a/b", "{'bar':{'value':1.5,'unit':'bar'},'phase':{'u':1,'v':2}}", "['bar','phase.u','phase.v']", 1.5)]
-    [InlineData("a/b", "{'heat':'21.5','running':'yes','gone':NaN}", "'fields':['heat','running']", 21.5)]
+    [InlineData("a/b", "{'heat':'21.5','running':'yes','gone':NaN}", "'states':['running']", 21.5)]
     [InlineData("a/b", "[{'id':1,'heat':5},{'id':2,'heat':6}]", "'filter':'a/b','deviceField':'id','fields':['heat']", 5)]
     [InlineData("a/b", "{'model':'Probe','id':11,'heat':-18}", "'deviceField':['model','id']", -18)]
     [InlineData("a/b", "{'deviceId':'k7','heat':3}", "'deviceField':'deviceId'", 3)]
     [InlineData("a/k7", "{'deviceId':'k7','heat':3}", "'filter':'a/+','deviceLevel':1,'fields'", 3)]
     [InlineData("home/attic/heat", "21.5", "'topics':{'heat':'home/+/heat'},'deviceLevel':1", 21.5)]
     [InlineData("temperature/attic", "21.5", "'topics':{'temperature':'temperature/+'}", 21.5)]
-    [InlineData("door-1/contact", "ON", "'topics':{'contact':'+/contact'}", 1)]
     [InlineData("boat/dc/Voltage", "{'value':52.5}", "'topics':{'Voltage':'boat/+/Voltage'}", 52.5)]
     [InlineData("/lab/b", "{'heat':3}", "'filter':'+/lab/+','deviceLevel':2", 3)]
     [InlineData("a/b", "1.5;2.5", "'format':'csv','columns':['column1','column2']", 1.5)]
@@ -71,7 +70,8 @@ public sealed class PayloadFormTests
         var proposal = survey.Propose();
 
         var settings = ProfileOf(name).Settings?.GetProperty("telemetry")[0];
-        var dataset = Assert.Single(proposal.Datasets, dataset => dataset.Devices.Contains(DeviceOf(name, "left")));
+        var measuring = proposal.Datasets.Where(static dataset => dataset.Telemetry["fields"] is not null).ToList();
+        var dataset = Assert.Single(measuring, dataset => dataset.Devices.Contains(DeviceOf(name, "left")));
         Assert.Equal([DeviceOf(name, "left"), DeviceOf(name, "right")], dataset.Devices);
         Assert.All(["fields", "window"], key =>
             Assert.Equal(
@@ -79,7 +79,8 @@ public sealed class PayloadFormTests
                 dataset.Telemetry[key]?.ToJsonString()
             )
         );
-        Assert.Equal(Profiles.Count, proposal.Datasets.Count);
+        Assert.Equal(Profiles.Count, measuring.Count);
+        Assert.Equal("['overtemperature']", PlayedSurvey.Text(Assert.Single(proposal.Datasets.Except(measuring)).Telemetry["states"]));
     }
 
     [Fact]

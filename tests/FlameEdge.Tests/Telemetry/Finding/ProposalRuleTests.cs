@@ -24,7 +24,10 @@ public sealed class ProposalRuleTests
                 + "'window':{'samples':4},'features':['mean','std'],'classes':['ok']}",
             PlayedSurvey.Text(dataset.Telemetry)
         );
-        Assert.Equal("{'dataset':'cnc','model':'cnc','silentAfter':'1m'}", PlayedSurvey.Text(dataset.Monitor));
+        Assert.Equal(
+            "{'dataset':'cnc','model':'cnc','firstSilentAfter':'1m','alarm':{'acceptAfter':'24h'}}",
+            PlayedSurvey.Text(dataset.Monitor)
+        );
         Assert.Equal(["cnc-1", "cnc-2", "cnc-3"], dataset.Devices);
         Assert.Equal(
             ["made counters", "ts times", "rssi radio", "battery battery", "uptime uptime"],
@@ -65,7 +68,7 @@ public sealed class ProposalRuleTests
 
         var dataset = _survey.Single();
 
-        Assert.Equal((window, silence), (PlayedSurvey.Text(dataset.Telemetry["window"]), (string?)dataset.Monitor["silentAfter"]));
+        Assert.Equal((window, silence), (PlayedSurvey.Text(dataset.Telemetry["window"]), (string?)dataset.Monitor["firstSilentAfter"]));
     }
 
     [Fact]
@@ -73,7 +76,7 @@ public sealed class ProposalRuleTests
     {
         _survey.Every(2, "zigbee2mqtt/washer", static at => $"{{'power':{at}}}");
 
-        Assert.Equal("3m", (string?)_survey.Single().Monitor["silentAfter"]);
+        Assert.Equal("3m", (string?)_survey.Single().Monitor["firstSilentAfter"]);
     }
 
     [Theory]
@@ -87,7 +90,7 @@ public sealed class ProposalRuleTests
         var dataset = _survey.Single();
 
         Assert.Equal("{'samples':1}", PlayedSurvey.Text(dataset.Telemetry["window"]));
-        Assert.Null(dataset.Monitor["silentAfter"]);
+        Assert.Null(dataset.Monitor["firstSilentAfter"]);
     }
 
     [Fact]
@@ -100,7 +103,7 @@ public sealed class ProposalRuleTests
 
         var dataset = _survey.Single();
 
-        Assert.Equal(("at", "50m"), ((string?)dataset.Telemetry["timeField"], (string?)dataset.Monitor["silentAfter"]));
+        Assert.Equal(("at", "50m"), ((string?)dataset.Telemetry["timeField"], (string?)dataset.Monitor["firstSilentAfter"]));
     }
 
     [Fact]
