@@ -55,7 +55,13 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         for (var value = 0; value < lows.Length; value++)
         {
             var missing = (((double)other.Highs[value] - other.Lows[value]) - ((double)highs[value] - lows[value])) / 2;
-            if (missing > 0)
+            if (float.IsNaN(lows[value]))
+            {
+                // Without a range, any number of a sensor that returns would fit this mode.
+                wide.Lows[value] = other.Lows[value];
+                wide.Highs[value] = other.Highs[value];
+            }
+            else if (missing > 0)
             {
                 wide.Lows[value] = (float)Math.Max(lows[value] - missing, float.MinValue);
                 wide.Highs[value] = (float)Math.Min(highs[value] + missing, float.MaxValue);

@@ -22,6 +22,9 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
     /// <summary>Fields that have had a value, but came without one last time, or were in no message for a day.</summary>
     public ulong Lacking => _missing | _stale;
 
+    /// <summary>True if a field came without a value last time.</summary>
+    public bool HasGap => _missing != 0;
+
     /// <summary>Restores the state of an earlier run, without fields that the dataset no longer has.</summary>
     public void Restore(SightMemory memory, TimeSpan now)
     {

@@ -67,6 +67,9 @@ internal sealed class SilenceWatch
     /// <summary>The fields that have ever had a value, and those of them that lack one at present, as bits.</summary>
     public (ulong Valued, ulong Lacking) Fields => (_fields.Valued, _fields.Lacking);
 
+    /// <inheritdoc cref="FieldGaps.HasGap"/>
+    public bool HasGap => _fields.HasGap;
+
     /// <summary>True if a field that was missing before the start is not in the dataset any more.</summary>
     public bool HasLostField { get; }
 

@@ -19,7 +19,7 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
 
     // A week must move a value by this part of its level, and by this many times the scatter of such changes.
     private const double LeastPart = 0.03;
-    private const double TimesScatter = 1.5;
+    private const double TimesScatter = 2.5;
 
     private const int HoursApart = 6;
 

@@ -26,7 +26,7 @@ internal static class MovingValues
     public static bool MovesAway(UsualRange range, IReadOnlyList<HistoryRow> alarm, IReadOnlyList<HistoryRow> all)
     {
         var side = range.Is > range.High ? 1 : -1;
-        var numbers = NumbersOf(alarm, range.Value, side);
+        var numbers = NumbersOf(alarm.Where(row => alarm[^1].Time - row.Time <= s_day), range.Value, side);
         if (numbers.Length < 2 * Parts || !(range.Is > range.High || range.Is < range.Low))
         {
             return false;

@@ -7,7 +7,13 @@ internal sealed class SilenceCause(string shown, SilenceWatch silence) : ICauseS
     private Blindness? _named = silence.Cause;
 
     /// <inheritdoc/>
-    public Verdict Look(LiveAlarm? cause, AlarmTime time) => silence.IsOn ? Verdict.Present : Verdict.Absent;
+    public Verdict Look(LiveAlarm? cause, AlarmTime time) =>
+        silence switch
+        {
+            { IsOn: true } => Verdict.Present,
+            { HasGap: true } => Verdict.CannotTell,
+            _ => Verdict.Absent,
+        };
 
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
