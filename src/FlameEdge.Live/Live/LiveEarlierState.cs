@@ -11,7 +11,7 @@ public sealed record LiveEarlierState
     /// <summary>Class that the model named. Missing while the model was not sure.</summary>
     public string? Class { get; init; }
 
-    /// <summary>Kind of the alarm: <c>silent</c>, <c>class</c>, <c>unusual</c> or <c>test</c>. Missing without an alarm.</summary>
+    /// <summary>Kind of the alarm, such as <c>silent</c> or <c>state</c>. Missing without an alarm.</summary>
     public string? Kind { get; init; }
 
     /// <summary>The alarm in words.</summary>

@@ -140,7 +140,7 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
     public IReadOnlyList<LiveAlarm>? Others { get; init; }
 
     /// <summary>This cause, and then the others.</summary>
-    internal IEnumerable<LiveAlarm> Causes => (Others ?? []).Prepend(this);
+    internal IEnumerable<LiveAlarm> Causes => (Others ?? []).OfType<LiveAlarm>().Prepend(this);
 
     internal static LiveAlarm Of(CauseKind kind, string text, string severity, DateTimeOffset time) =>
         new(text, severity, time, Kinds[(int)kind], []);

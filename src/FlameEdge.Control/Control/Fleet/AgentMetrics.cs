@@ -33,7 +33,7 @@ public sealed record AgentMetrics
     public IReadOnlyDictionary<string, int>? Devices { get; init; }
 
     /// <summary>
-    /// Number of devices with an alarm, by kind: <c>silent</c>, <c>class</c>, <c>unusual</c> or <c>test</c>. Missing without alarms.
+    /// Number of devices with an alarm, by kind, such as <c>silent</c> or <c>state</c>. Missing without alarms.
     /// </summary>
     public IReadOnlyDictionary<string, int>? Alarms { get; init; }
 

@@ -210,6 +210,12 @@ internal sealed class DatasetMonitor : IWindowObserver
                 return;
             }
 
+            // A fault during a pause changes no alarm, and the device may not send it again.
+            if (sender.States.Faults.IsChanged)
+            {
+                _devices.Note(sender);
+            }
+
             _turns.Note(sender);
         }
 

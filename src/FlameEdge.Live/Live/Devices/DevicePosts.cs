@@ -89,26 +89,24 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
     }
 
     /// <summary>Deletes all retained messages of a device.</summary>
-    public void Forget(string level)
+    /// <param name="why">Why its alarm ends, if it has one.</param>
+    public void Forget(string level, LiveAlarmEnd? why)
     {
-        _alarms.Remove(level);
+        EndedCause[] ended = _alarms.Remove(level, out var alarm) && alarm is not null ? [new(alarm, why)] : [];
         _questions.Remove(level);
         _posted.Forget(level);
-        _due.AddRange(RetainedKinds(terms.IsAnnounced).Select(kind => new LivePost(level, kind, null)));
+        _due.AddRange(RetainedKinds(terms.IsAnnounced).Select(kind => new LivePost(level, kind, null) { Ended = ended }));
     }
 
     /// <summary>Deletes the retained messages shared by all devices if too few devices are left.</summary>
-    public void ForgetShared(int devicesLeft)
+    /// <param name="wasShared">False if the alarm was one of the dataset itself, which has recovered.</param>
+    public void ForgetShared(int devicesLeft, bool wasShared = true)
     {
         if (devicesLeft < SharedAlarm.Fewest && _isSharedPosted && !_impaired.IsOn)
         {
             _isSharedPosted = false;
             _isSharedAnnounced = false;
-            Forget(LiveTopic.All);
-            if (_shared.Present is { } shared)
-            {
-                _due.Add(new(LiveTopic.All, LiveKind.Alarm, null) { Ended = [new(shared, LiveAlarmEnd.Unwatched)] });
-            }
+            Forget(LiveTopic.All, wasShared ? LiveAlarmEnd.Unwatched : null);
         }
     }
 
@@ -177,7 +175,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
         EndedCause[] ended = before is not null && before.Kind != _shared.Present?.Kind ? [new(before, _shared.LastEnd)] : [];
         if (devices.Count < SharedAlarm.Fewest && !_impaired.IsOn)
         {
-            ForgetShared(devices.Count);
+            ForgetShared(devices.Count, wasShared: before is not null);
             return;
         }
 

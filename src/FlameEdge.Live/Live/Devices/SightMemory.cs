@@ -18,6 +18,10 @@ internal sealed record SightMemory
     /// <summary>True if the device has reported that it is offline.</summary>
     public bool IsOffline { get; init; }
 
+    /// <summary>True if the device has last reported that it is online.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOnline { get; init; }
+
     /// <summary>True if the device goes offline between its readings.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Sleeps { get; init; }

@@ -42,6 +42,7 @@ internal sealed class SilenceWatch
         _terms = terms;
         _valueAt = memory?.Heard;
         _sleeps = sight.Sleeps;
+        _isOnline = sight.IsOnline;
         HasLostField = sight.Blind?.Except(terms.Fields).Any() == true;
         _held = HeldState.Of(TimeSpan.Zero, terms.ClearAfter, sight.Held, now);
         _quiet = new(now, TimeSpan.FromSeconds(sight.QuietSeconds));
@@ -229,6 +230,7 @@ internal sealed class SilenceWatch
             IsSending = _quiet.IsConfirmed,
             IsOffline = _isOffline,
             Sleeps = _sleeps,
+            IsOnline = _isOnline,
             Held = _held.Save(now),
         };
         return (sight, _rule.Save());

@@ -142,7 +142,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     private void TakeDown(string level)
     {
         _forgotten.Add(level);
-        posts.Forget(level);
+        posts.Forget(level, LiveAlarmEnd.Unwatched);
         recent.Forget(level);
         _peers?.Forget(level);
     }

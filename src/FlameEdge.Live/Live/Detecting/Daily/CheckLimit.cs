@@ -9,6 +9,9 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
 {
     // Keeps the logarithm finite.
     private const double LeastScore = 1e-3;
+
+    // Otherwise gross faults on two of the first days would lift the limit above all later ones.
+    private const double MostLimits = 3;
     private readonly List<double> _days = [];
     private readonly HeldLevel _held = new(settings.RaiseAfter);
     private int _allDays;
@@ -18,7 +21,8 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
     public double Value { get; private set; } = double.NaN;
 
     /// <summary>Counts a score for the day's highest, if it lasts long enough for an alarm.</summary>
-    public void Count(double score, TimeSpan age) => _highest = Math.Max(_highest, _held.Update(Math.Max(score, LeastScore), age));
+    public void Count(double score, TimeSpan age) =>
+        _highest = Math.Max(_highest, _held.Update(Math.Max(double.MinNumber(score, MostLimits * Value), LeastScore), age));
 
     /// <summary>Forgets the scores of this day.</summary>
     public void DropDay() => _highest = 0;

@@ -19,7 +19,7 @@ internal sealed class DeviceAlarm(string shown, ICauseSource[] sources)
     public LiveAlarm? Present { get; private set; }
 
     /// <summary>All causes in words, without the device's name; empty for none.</summary>
-    public string Text { get; private set; } = string.Empty;
+    public string Text => Present is null ? string.Empty : string.Join("; also ", Present.Causes.Select(TextOf));
 
     /// <summary>The last end of a cause of this alarm, or of the last one, that was no all-clear; otherwise null.</summary>
     public LiveAlarmEnd? LastEnd { get; private set; }
@@ -121,6 +121,12 @@ internal sealed class DeviceAlarm(string shown, ICauseSource[] sources)
         }
 
         Present = causes.Count > 1 ? causes[0] with { Others = [.. causes.Skip(1).Select(Shortened)] } : causes.FirstOrDefault();
-        Text = string.Join("; also ", (Present?.Causes ?? []).Select(cause => cause.TextWithout(shown)));
+    }
+
+    private string TextOf(LiveAlarm cause)
+    {
+        var isUnchecked =
+            (cause.Is(CauseKind.Class) && !IsFound(CauseKind.Class)) || (cause.Is(CauseKind.Behaviour) && !IsFound(CauseKind.Behaviour));
+        return cause.TextWithout(shown) + (isUnchecked ? " (cannot be checked at present)" : string.Empty);
     }
 }
