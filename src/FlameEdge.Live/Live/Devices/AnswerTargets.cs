@@ -48,11 +48,12 @@ internal sealed class AnswerTargets(string level, AlarmPeriods periods, ChangeWa
             ? DateTimeOffset.FromUnixTimeMilliseconds(window.Time.ToUnixTimeMilliseconds())
             : time;
 
-    /// <summary>Closes the question if the answer is about its time.</summary>
+    /// <summary>Closes the question if a person's answer is about its time.</summary>
     public void Close(GivenAnswer answer)
     {
         if (
-            Question is { Text: var asked }
+            !answer.IsByTime
+            && Question is { Text: var asked }
             && (ChangeOf(asked.Id)?.Overlaps(answer) ?? (asked.Time >= answer.From && asked.Time <= answer.To))
         )
         {

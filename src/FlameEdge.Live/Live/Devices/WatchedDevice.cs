@@ -15,10 +15,7 @@ internal sealed class WatchedDevice
     private static readonly TimeSpan s_day = TimeSpan.FromDays(1);
     private readonly MonitorRules _terms;
     private readonly SilenceWatch _silence;
-    private readonly DeviceAlarm _alarm;
-    private readonly AlarmPeriods _periods;
-    private readonly LevelAcceptance _acceptance;
-    private readonly TestCause _test;
+    private readonly AlarmSources _sources;
     private readonly UncheckedFields _unchecked;
     private readonly AnswerTargets _targets;
     private readonly UsualWatch _usual;
@@ -52,33 +49,15 @@ internal sealed class WatchedDevice
         _silence = new(terms, memory, now);
         _usual = new(terms, memory, now);
         _classes = new(terms, memory, now);
-        States = new(terms, Shown, memory);
-        Limits = new(terms, Shown, memory);
+        _sources = new(terms, Shown, _silence, _classes, _usual, memory, new(now, now, utc), AskAbout);
         _unchecked = new(terms, _silence, States);
-        _acceptance = new(terms, _usual, memory, AskAbout);
-        _test = new(Shown, _usual);
-        _alarm = new(
-            Shown,
-            [
-                States.Faults,
-                Limits.Faults,
-                new SilenceCause(Shown, _silence),
-                new ClassCause(Shown, _classes, _usual),
-                new BehaviourCause(Shown, _usual, _classes, _acceptance),
-                _test,
-            ]
-        );
-        _alarm.Restore(memory);
-        _periods = new(_alarm, terms.RaiseAfter);
-        _periods.Update(memory?.AlarmClass, utc, from => memory?.AlarmFrom ?? from);
-        if (memory is { Series: null } && _alarm[CauseKind.Behaviour] is { } older)
-        {
-            _acceptance.Begin(older, new(now, now, utc), memory.IsJudged);
-        }
 
         _changes = new(terms, memory?.Change);
         _first = new(terms.Fields);
-        _targets = new(level, _periods, _changes, _acceptance) { Question = terms.QuestionsPerDay > 0 ? memory?.Question : null };
+        _targets = new(level, _sources.Periods, _changes, _sources.Acceptance)
+        {
+            Question = terms.QuestionsPerDay > 0 ? memory?.Question : null,
+        };
         _savedQuestion = Question;
         _receivedBefore = memory?.Heard ?? memory?.Unusual?.Time;
         if (memory?.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
@@ -103,25 +82,25 @@ internal sealed class WatchedDevice
     public string Level { get; }
 
     /// <summary>The device's alarm; null for none.</summary>
-    public LiveAlarm? Alarm => _alarm.Present;
+    public LiveAlarm? Alarm => Causes.Present;
 
     /// <summary>The causes of its alarm.</summary>
-    public DeviceAlarm Causes => _alarm;
+    public DeviceAlarm Causes => _sources.Alarm;
 
     /// <summary>The classes that it shows.</summary>
     public ClassWatch Classes => _classes;
 
     /// <summary>Its states.</summary>
-    public StateWatch States { get; }
+    public StateWatch States => _sources.States;
 
     /// <summary>Its fixed limits.</summary>
-    public LimitWatch Limits { get; }
+    public LimitWatch Limits => _sources.Limits;
 
     /// <summary>The fields and states that any device of the dataset has had.</summary>
     public required HashSet<string> Known { get; init; }
 
     /// <summary>True if the device has an alarm for values that are still missing.</summary>
-    public bool IsBlind => _alarm[CauseKind.Silence] is not null && _silence.Cause is not null;
+    public bool IsBlind => Causes[CauseKind.Silence] is not null && _silence.Cause is not null;
 
     /// <summary>True if the device sends no values.</summary>
     public bool IsSilent => _silence.IsSilent;
@@ -157,7 +136,9 @@ internal sealed class WatchedDevice
     /// <inheritdoc cref="DeviceSnapshot.UntilDue"/>
     public TimeSpan UntilDue(TimeSpan now)
     {
-        var due = States.Faults.IsChanged ? TimeSpan.Zero : new(Math.Min(_silence.Left(now).Ticks, _acceptance.UntilDue(now).Ticks));
+        var due = States.Faults.IsChanged
+            ? TimeSpan.Zero
+            : new(Math.Min(_silence.Left(now).Ticks, _sources.Acceptance.UntilDue(now).Ticks));
         if (_fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds)
         {
             due = TimeSpan.FromSeconds(fit);
@@ -255,7 +236,7 @@ internal sealed class WatchedDevice
             Ask(new(question, features));
         }
 
-        var hasClass = _alarm[CauseKind.Class] is not null;
+        var hasClass = Causes[CauseKind.Class] is not null;
         var last = new HistoryRow(utc, features, hasClass || _usual.IsOn || _changes.ShowsFault);
         _targets.Add(last);
         if (_pausedUntil is not null)
@@ -274,7 +255,7 @@ internal sealed class WatchedDevice
 
         if (HasBehaviourAlarm)
         {
-            _periods.NoteWindow(_classes.Alarmed.Contains(_classes.Class), _usual.OfLimit > 1, utc);
+            _sources.Periods.NoteWindow(_classes.Alarmed.Contains(_classes.Class), _usual.OfLimit > 1, utc);
         }
 
         return last;
@@ -310,23 +291,21 @@ internal sealed class WatchedDevice
     public TimeSpan ClassLasted(TimeSpan now) => _classes.Lasted(_clock.Seen(now));
 
     /// <summary>True if the device has an alarm for a class or for unusual behaviour. People can judge such alarms.</summary>
-    public bool HasBehaviourAlarm => _periods.Present is not null;
+    public bool HasBehaviourAlarm => _sources.Periods.Present is not null;
 
     /// <summary>The answer that <c>acceptAfter</c> gives, if it is due; otherwise null.</summary>
     public GivenAnswer? TakeAcceptance(TimeSpan now, DateTimeOffset utc) =>
-        _acceptance.TakeDue(now) is { } from ? Present(isUsual: true, utc) with { From = from, IsUsual = true, IsByTime = true } : null;
+        _sources.Acceptance.TakeDue(now) is { } from
+            ? Present(isUsual: true, utc) with
+            {
+                From = from,
+                IsUsual = true,
+                IsByTime = true,
+            }
+            : null;
 
-    /// <summary>Ends the alarm for unusual behaviour as accepted, unless the history shows that a value still moves away.</summary>
-    public bool TryAccept(IReadOnlyList<HistoryRow> rows, DateTimeOffset utc)
-    {
-        if (_alarm[CauseKind.Behaviour] is not { } cause || _acceptance.TryAccept(cause, rows, utc) is not { } end)
-        {
-            return false;
-        }
-
-        _alarm.End(CauseKind.Behaviour, end);
-        return true;
-    }
+    /// <inheritdoc cref="AlarmSources.TryAccept"/>
+    public bool TryAccept(IReadOnlyList<HistoryRow> rows, DateTimeOffset utc) => _sources.TryAccept(rows, utc);
 
     /// <inheritdoc cref="AnswerTargets.CanBeAsked"/>
     public bool CanBeAsked(DateTimeOffset utc) => _targets.CanBeAsked(utc);
@@ -341,18 +320,19 @@ internal sealed class WatchedDevice
     public GivenAnswer Present(bool isUsual, DateTimeOffset utc) => _targets.Present(isUsual, utc);
 
     /// <inheritdoc cref="AlarmPeriods.Contradict"/>
-    public string? Contradict(GivenAnswer answer) => _periods.Contradict(answer);
+    public string? Contradict(GivenAnswer answer) => _sources.Periods.Contradict(answer);
 
     /// <summary>Applies an answer from a person, or from <c>acceptAfter</c>.</summary>
     /// <param name="windows">The device's windows in the answer's period.</param>
     /// <param name="isFitDue">True if the usual behaviour must be learned again.</param>
     public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue)
     {
-        var isPresent = answer.IsByTime || EndAnswered(answer);
+        var isPresent = answer.IsByTime || _sources.Judge(answer);
+        _targets.Close(answer);
         _changes.Judge(answer);
         if (answer.IsUsual == true)
         {
-            _usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || _periods.Overlaps(answer), isPresent);
+            _usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || _sources.Periods.Overlaps(answer), isPresent);
         }
         else if (answer.IsUsual == false)
         {
@@ -390,7 +370,7 @@ internal sealed class WatchedDevice
     }
 
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
-    public void Test(TimeSpan now) => _test.Until = now + _terms.RaiseAfter;
+    public void Test(TimeSpan now) => _sources.Test.Until = now + _terms.RaiseAfter;
 
     /// <summary>
     /// Advances the timers. Returns true if the device must be stored. A new class alone is no reason, because it can change every second.
@@ -412,8 +392,7 @@ internal sealed class WatchedDevice
 
         _usual.Tick(seen);
         _classes.Tick(seen);
-        Limits.Tick(now);
-        UpdateAlarm(new(now, seen, utc));
+        _sources.Update(new(now, seen, utc), IsPaused, _targets);
 
         if (Question is { Text.Text: not null } && CanBeAsked(utc))
         {
@@ -448,10 +427,10 @@ internal sealed class WatchedDevice
             States = _terms is { IsMetered: false, SendsHistory: true } ? States.Values : null,
             Limits = Limits.Texts,
             Unchecked = _unchecked.Of(Known),
-            Ended = Alarm is null ? _alarm.LastEnd : null,
+            Ended = Alarm is null ? Causes.LastEnd : null,
             Silent = IsSilent,
             Alarm = Alarm is not null,
-            Text = _alarm.Text,
+            Text = Causes.Text,
             Answer = Answer,
             Since = _since,
             Paused = _pausedUntil is { } until ? utc + (until - now) : null,
@@ -465,7 +444,7 @@ internal sealed class WatchedDevice
         var (learned, last) = _usual.Save(seen);
         _pending.NoteSave(seen);
         _savedQuestion = Question;
-        return new()
+        var memory = new DeviceMemory
         {
             Name = Name,
             OwnLevel = Level == DeviceName.LevelOf(Name) ? null : Level,
@@ -481,71 +460,18 @@ internal sealed class WatchedDevice
             FitSeconds = _fits.SecondsLeft(now),
             Unusual = last with { Time = _targets.Newest?.Time },
             Classes = _classes.Save(seen),
-            Alarm = Alarm,
-            Causes = Alarm?.Others is null ? null : [.. _alarm.Causes],
-            States = States.Values,
-            StateFaults = States.Faults.Save(),
-            Limits = Limits.Commanded,
-            LimitFaults = Limits.Faults.Save(),
-            Series = _acceptance.Series,
-            Accepted = _acceptance.Last,
-            AlarmFrom = _periods.Present?.From,
-            AlarmClass = AlarmClass,
             CorrectedClass = _classes.Corrected,
             Question = Question,
             Change = _changes.Last,
             Heard = LastValueTime(now, utc),
-            IsJudged = HasBehaviourAlarm && _acceptance.Series is { IsFault: true },
             Since = _since,
             Paused = utc + (_pausedUntil - now),
             PausedSeconds = (_pausedUntil - now)?.TotalSeconds,
         };
+        return _sources.Save(memory);
     }
 
     private DateTimeOffset? LastValueTime(TimeSpan now, DateTimeOffset utc) => utc - (now - _receivedAt) ?? _receivedBefore;
-
-    private void UpdateAlarm(AlarmTime time)
-    {
-        var before = Alarm;
-        if (IsPaused)
-        {
-            _alarm.Pause();
-            States.Faults.Pause();
-            Limits.Faults.Pause();
-        }
-        else
-        {
-            _alarm.Update(time, lacksOnlyFields: _silence.Cause?.Kind == BlindnessKind.Fields);
-        }
-
-        _acceptance.Tick(_alarm, time);
-        if (!ReferenceEquals(Alarm, before))
-        {
-            _periods.Update(AlarmClass, time.Utc, _targets.WindowTimeAt);
-        }
-    }
-
-    // Returns true if the answer is about a cause that is on. An answer that names a class without an alarm corrects the model.
-    private bool EndAnswered(GivenAnswer answer)
-    {
-        var isOfClass = _alarm[CauseKind.Class]?.Time <= answer.To;
-        var isPresent = isOfClass || _alarm[CauseKind.Behaviour]?.Time <= answer.To;
-        var end = LiveAlarmEnd.Answered(answer.Class ?? "usual");
-        if (isOfClass && answer.IsUsual != false)
-        {
-            _classes.Correct();
-            _alarm.End(CauseKind.Class, end);
-        }
-
-        if (isPresent && answer.IsUsual == true)
-        {
-            _alarm.End(CauseKind.Behaviour, end);
-        }
-
-        _acceptance.Judge(answer, isPresent);
-        _targets.Close(answer);
-        return isPresent;
-    }
 
     private void AskAbout(LiveQuestion question)
     {
@@ -554,8 +480,6 @@ internal sealed class WatchedDevice
             Ask(new(question, _targets.Newest?.Values ?? []));
         }
     }
-
-    private string? AlarmClass => _classes.Alarmed is [var newest, ..] ? newest : null;
 
     // A change of any of these values is stored at once.
     private (bool, ulong, LiveAlarm?, bool, string?) Essence => (IsSilent, _silence.BlindFields, Alarm, IsPaused, _classes.Corrected);
