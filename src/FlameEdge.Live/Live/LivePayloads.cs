@@ -124,7 +124,7 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
     /// <summary>The kinds of alarm, the most important first. An alarm shows its most important cause.</summary>
     public static readonly IReadOnlyList<string> Kinds = ["state", "limit", "silent", "class", "unusual", "test"];
 
-    /// <summary>Identifier of an alarm for a class or for unusual behaviour. An answer can refer to it.</summary>
+    /// <summary>Identifier of its first cause that is a class or unusual behaviour. An answer can refer to it.</summary>
     public string? Id { get; init; }
 
     /// <summary>Classes that are valid answers to this alarm.</summary>

@@ -208,7 +208,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
     // Returns true if a message was queued.
     private bool PostAlarm(string level, LiveAlarm? alarm, IReadOnlyList<EndedCause> ended, LiveState? state = null)
     {
-        var hasNewAnswers = _hasNewClasses && alarm is not null && AlarmPeriod.IdOf(alarm) is not null;
+        var hasNewAnswers = _hasNewClasses && alarm is not null && IdOf(alarm) is not null;
         if (_alarms.GetValueOrDefault(level) == alarm && !hasNewAnswers && !ended.Any(static end => end.Why?.IsAcceptance == true))
         {
             return false;
@@ -225,10 +225,13 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
         return true;
     }
 
+    // People can also answer a cause that is not the first one.
+    private static string? IdOf(LiveAlarm alarm) => alarm.Causes.Select(AlarmPeriod.IdOf).OfType<string>().FirstOrDefault();
+
     private LiveAlarm WithAnswers(LiveAlarm alarm)
     {
         var classes = terms.Classes.Count > 0 ? terms.AllClasses : _outputs.Classes;
-        return AlarmPeriod.IdOf(alarm) is { } id ? alarm with { Id = id, Classes = classes.Count > 0 ? classes : null } : alarm;
+        return IdOf(alarm) is { } id ? alarm with { Id = id, Classes = classes.Count > 0 ? classes : null } : alarm;
     }
 
     private LiveQuestion WithAnswers(LiveQuestion question) =>

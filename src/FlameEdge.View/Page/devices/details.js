@@ -84,7 +84,7 @@ export class Details {
 
   #showAlarm(row) {
     const { alarm } = row;
-    const canBeAnswered = alarm?.kind === "class" || alarm?.kind === "unusual";
+    const canBeAnswered = Boolean(alarm?.id) || alarm?.kind === "class" || alarm?.kind === "unusual";
     this.#show("alarm", alarm, () => [
       Array.isArray(alarm.checks) ? element("p", {}, readyChecks(alarm.checks)) : "",
       reasonTable(alarm.because ?? []),

@@ -96,6 +96,9 @@ public sealed class SeveralCausesTests
         Assert.Equal("plant: 3 of 3 devices show bearing: a, b, c", agent.Alarm("all")?.Text);
         Assert.Empty(agent.Kinds("a"));
         Assert.Equal(["limit", "class"], agent.Kinds("c"));
+        Assert.Null(agent.Monitor.Requests.Answer("c", $$"""{"id":"{{agent.Alarm("c")?.Id}}","class":"ok"}"""));
+        await agent.TurnAsync();
+        Assert.Equal(["limit"], agent.Kinds("c"));
     }
 
     [Fact]
