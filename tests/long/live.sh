@@ -392,3 +392,80 @@ answer_history() {
       <<<"{\"id\":\"${rest##* }\",\"part\":1,\"parts\":1,$columns,\"classes\":[\"ok\",\"bearing\"]}"
   done
 }
+
+# ./test long live-speed --other PATH [--program PATH]
+# Two native agents take turns three times, with the load of live-figures. Without --program this version is published.
+# Takes five minutes, and needs a quiet machine.
+live_speed() {
+  local program='' other='' one agent received seconds
+  read_options '--program --other' '' "$@"
+  [ -x "$other" ] || usage
+  require mosquitto mosquitto_pub
+  build tests/FlameEdge.Benchmarks
+  use_native src/FlameEdge.Agent flame-edge-agent
+  learn_two_classes
+  start_broker "$(random_port)" 'max_queued_messages 0'
+  for one in "$other" "$program" "$other" "$program" "$other" "$program"; do
+    rm -rf "$work/state"
+    taskset -c 0 "$one" serve --name line --state "$work/state" --data "$work/data" --broker "$url" >"$work/agent.log" 2>&1 &
+    agent=$!
+    configure_monitors 20
+    read -r _ received seconds _ < <(run_benchmark live-load "$url" "$agent" 12000 30) || fail "$(cat "$work/agent.log")"
+    echo "$(calculate %.0f "$received / $seconds") messages a CPU second: $one"
+    kill "$agent"
+    wait "$agent"
+  done
+}
+
+# ./test long live-restarts
+# Two gateways run watch. The second borrows a fault, and is stopped or killed ten times while its pump has that fault.
+# Fails if the alarm ends before the repair, or does not end after it. Takes twenty minutes.
+live_restarts() {
+  local gateway signal
+  require mosquitto mosquitto_pub mosquitto_sub
+  build src/FlameEdge.Cli
+  start_broker "$(random_port)"
+  for gateway in 1 2; do
+    mkdir "$work/gw-$gateway"
+    send_pump "$gateway" | mosquitto_pub -p "$port" -l -t "hall/pump-$gateway/data" &
+    in_gateway "$gateway" watch "hall/pump-$gateway/#" --name "gw-$gateway" --broker "$url" --port 0 &
+  done
+  gateway=$!
+  wait_for 120 controller grep -q 'runs here' "$work/gw-1/log" "$work/gw-2/log"
+  sleep 30
+  in_gateway 1 learn pump &
+  sleep 70
+  touch "$work/gw-1/worn"
+  sleep 65
+  mosquitto_pub -p "$port" -t flameedge/live/gw-1/pump/pump-1/answer -m '{"class":"bearing","add":true,"before":"ok"}'
+  sleep 20
+  mv "$work/gw-1/worn" "$work/gw-2/worn"
+  wait_for 180 'borrowed alarm' grep -q 'looks like bearing' "$work/gw-2/log"
+
+  mosquitto_sub -p "$port" -t flameedge/live/gw-2/pump/pump-2/alarm -F %l >"$work/lengths" &
+  for signal in TERM KILL TERM KILL TERM KILL TERM KILL TERM KILL; do
+    kill -s "$signal" "$gateway"
+    wait "$gateway" 2>/dev/null
+    in_gateway 2 watch --port 0 &
+    gateway=$!
+    sleep 90
+    ! grep -qx 0 "$work/lengths" || fail "The alarm has ended after $signal: $(cat "$work/gw-2/log")"
+  done
+  rm "$work/gw-2/worn"
+  wait_for 180 'end of the alarm' grep -qx 0 "$work/lengths"
+  echo 'The alarm lasted through ten restarts, and ended after the repair.'
+}
+
+# in_gateway NUMBER ARGUMENT…: becomes the tool, in that gateway's folder.
+in_gateway() {
+  cd "$work/gw-$1" && exec dotnet "$root/$tool_dll" "${@:2}" >>log 2>&1
+}
+
+send_pump() {
+  local wear
+  while sleep 0.5; do
+    wear=0
+    [ ! -e "$work/gw-$1/worn" ] || wear=1
+    echo "{\"vib\":$((200 + 30 * $1 + 220 * wear + RANDOM % 40)),\"temp\":$((500 + 70 * wear + RANDOM % 17))}" || return
+  done
+}

@@ -34,6 +34,8 @@ kill-cycles         kills      Kills trainers, aggregators and the broker, and c
 line-figures        transport  A model over a slow, lossy line, and 1,000 connections after a restart of the broker
 live-figures        live       Speed and memory of live monitors, and their exchanges of models
 live-learning       learning   How well live sites learn when labels come late
+live-restarts       live       Ten restarts of a gateway during a borrowed fault on the first day of its machine
+live-speed          live       Messages in a second of processor time, beside another version of the agent
 live-weeks          table      False alarms in five simulated weeks of fifty monitored machines
 live-year           table      A simulated year of live Canoe sites
 mode-kills          kills      Kills workers in every topology and algorithm

@@ -27,6 +27,8 @@ public sealed class WatchCommandTests : IDisposable
         await first.SaidAsync("The controller runs here.");
         await UntilListedAsync("oven-1");
         _kinds = ["oven", "fan"];
+        await session.Session.PublishAsync("loft/attic", """{"smoke":true}"""u8.ToArray(), retain: false, CancellationToken.None);
+        await first.SaidAsync("ALARM  attic: smoke is true");
         await first.SaidAsync("Added fan: fan-1 and 1 more");
         await UntilListedAsync("fan-2");
         var run = Assert.Single(await FleetReading.ReadAsync(session, CancellationToken.None)).Birth.Incarnation;
@@ -34,15 +36,18 @@ public sealed class WatchCommandTests : IDisposable
         first.Signal("TERM");
         var ended = await Outcome.OfAsync(first);
 
-        await using var second = Start("watch --port 0");
-        await second.SaidAsync("gw-1 goes on with oven, fan.");
+        await using var second = Start("watch --port 0 --listen 2s");
+        await second.SaidAsync("gw-1 goes on with oven, ");
         await second.SaidAsync("The controller runs here.");
         await using var beside = Start("watch --port 0");
         var refused = await Outcome.OfAsync(beside);
+        var kept = await File.ReadAllTextAsync(_folder["flame-edge/agent.json"]);
+        await session.Session.PublishAsync("home/washer", """{"water_leak":true}"""u8.ToArray(), retain: true, CancellationToken.None);
+        await second.SaidAsync("ALARM  washer: water_leak is true");
 
         Assert.Equal(1, run);
         Assert.Equal((ExitCode.Ok, string.Empty), (ended.Code, ended.Error));
-        Assert.Equal(written, await File.ReadAllTextAsync(_folder["flame-edge/agent.json"]));
+        Assert.Equal(written, kept);
         Assert.Equal(ExitCode.BadState, refused.Code);
         Assert.False(second.HasEnded);
     }

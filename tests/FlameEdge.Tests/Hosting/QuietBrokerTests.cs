@@ -1,3 +1,5 @@
+using FlameEdge.Testing;
+
 namespace FlameEdge.Tests.Hosting;
 
 /// <summary>A broker that has lost its power looks like sensors that send nothing. The limit of silence is a minute.</summary>
@@ -33,6 +35,25 @@ public sealed class QuietBrokerTests
 
         Assert.Empty(plant.Alarms);
         await PassUntilAsync(plant, () => !plant.Alarms.IsEmpty);
+    }
+
+    [Fact]
+    public async Task The_time_that_a_turn_waits_for_the_broker_is_no_silence()
+    {
+        await using var plant = await StartAsync();
+        var hasWaited = false;
+        plant.Posting = () =>
+        {
+            plant.Time.Advance(TimeSpan.FromMinutes(hasWaited ? 0 : 7));
+            hasWaited = true;
+            return Task.CompletedTask;
+        };
+
+        plant.Feed.Publish("plant/new/data", """{"x":1,"state":"ok"}""");
+        await Eventually.HoldsAsync(() => hasWaited);
+        await plant.PassAsync(steps: 3);
+
+        Assert.Empty(plant.Alarms);
     }
 
     [Fact]

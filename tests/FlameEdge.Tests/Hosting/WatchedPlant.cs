@@ -39,7 +39,7 @@ internal sealed class WatchedPlant : IAsyncDisposable
             new()
             {
                 Agent = new("line-1"),
-                Board = new TestBoard { Posted = NoteAlarm },
+                Board = new TestBoard { Posted = NoteAlarm, Posting = _ => Posting() },
                 State = Disk,
                 DataFolder = ".",
                 Open = static (_, _, _, _) => throw new NotSupportedException(),
@@ -64,6 +64,9 @@ internal sealed class WatchedPlant : IAsyncDisposable
     public ConcurrentQueue<string> Log { get; } = [];
 
     public ConcurrentQueue<LiveTopic> Alarms { get; } = [];
+
+    /// <summary>Runs before each message of the monitor.</summary>
+    public Func<Task> Posting { get; set; } = static () => Task.CompletedTask;
 
     public bool IsListening { get; set; } = true;
 

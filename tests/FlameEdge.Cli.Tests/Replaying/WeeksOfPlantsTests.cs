@@ -1,0 +1,67 @@
+using System.Text.Json.Nodes;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Cli.Tests.Replaying;
+
+/// <summary><c>watch --file</c> on weeks of plants, with its default settings.</summary>
+[Trait("group", "all")]
+public sealed class WeeksOfPlantsTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    [Trait("Category", "Golden")]
+    public async Task Each_real_recording_is_in_alarm_for_at_most_a_tenth_of_its_time()
+    {
+        Assert.SkipWhen(SharedData.IsAbsent || !Directory.Exists(SharedData.Path("data", "plants-weeks")), SharedData.Absent);
+        var files = Directory.GetFiles(SharedData.Path("data", "plants-weeks"), "*.csv*");
+
+        Assert.NotEmpty(files);
+        foreach (var file in files)
+        {
+            Assert.InRange((double)(await PlayAsync(file))["shareInAlarm"]!, 0, 0.1);
+        }
+    }
+
+    [Fact]
+    public async Task A_dead_sensor_hides_no_state_no_limit_and_no_unusual_value()
+    {
+        var file = Write("oil,room,status,leak", static hour =>
+            $"{(hour is >= 200 and < 210 ? 90 : 50 + (hour % 3))},{(hour < 100 ? "20" : "")},{(hour == 3 ? "Fault" : "run")},{hour == 205}"
+        );
+
+        var played = await PlayAsync(file, "--set", """limits=[{"field":"oil","above":80}]""");
+
+        Assert.Equal(
+            ["state", "silent", "limit", "unusual", "state"],
+            played["alarms"]!.AsArray().Select(static alarm => $"{alarm?["kind"]}")
+        );
+    }
+
+    [Fact]
+    public async Task A_file_with_only_a_state_has_an_alarm_for_each_leak_and_none_for_being_dry()
+    {
+        var played = await PlayAsync(Write("water_leak", static hour => hour % 100 is 50 or 51 ? "true" : "false"));
+
+        Assert.Equal(
+            Enumerable.Repeat("pump: water_leak is true", 3),
+            played["alarms"]!.AsArray().Select(static alarm => $"{alarm?["text"]}")
+        );
+    }
+
+    private string Write(string header, Func<int, string> cells)
+    {
+        var rows = Enumerable.Range(0, 300).Select(hour => $"2026-03-{1 + (hour / 24):00}T{hour % 24:00}:00Z,{cells(hour)}");
+        File.WriteAllLines(_folder["pump.csv"], rows.Prepend($"time,{header}"));
+        return _folder["pump.csv"];
+    }
+
+    private async Task<JsonNode> PlayAsync(string file, params string[] options)
+    {
+        var outcome = await Outcome.OfAsync(["watch", "--file", file, "--out", _folder["out"], "--format", "json", .. options]);
+        Assert.True(outcome.Code == 0, outcome.Error);
+        return JsonNode.Parse(outcome.Output)!;
+    }
+}
