@@ -82,7 +82,7 @@ internal sealed class JsonPage(Markdown page)
 
     /// <summary>A type with all types of ours within it.</summary>
     public static IEnumerable<Type> TypesIn(Type type) =>
-        FieldsOf(type).SelectMany(field => OwnIn(field.PropertyType)).SelectMany(TypesIn).Prepend(type);
+        FieldsOf(type).SelectMany(field => OwnIn(field.PropertyType)).Except([type]).SelectMany(TypesIn).Prepend(type);
 
     /// <summary>What each word of an enumeration means.</summary>
     public void WriteWords(Type words) =>
