@@ -32,8 +32,8 @@ public sealed class TelemetrySettings
     public List<string> Fields { get; set; } = [];
 
     /// <summary>
-    /// Fields with yes and no, or with a few texts, such as <c>water_leak</c>. A monitor shows them, and its <c>alarm.when</c> raises alarms
-    /// for them. Nothing learns from them. A dataset with only states needs no <c>fields</c> and no <c>window</c>.
+    /// Fields with yes and no, or with a few texts, such as <c>water_leak</c>. A monitor shows them, and its <c>alarm.when</c> raises
+    /// alarms for them. Nothing learns from them. A dataset with only states needs no <c>fields</c> and no <c>window</c>.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public List<string>? States { get; set; }

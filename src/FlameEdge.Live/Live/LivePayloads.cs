@@ -47,7 +47,9 @@ public sealed record LiveState
     /// <summary>Fields and states that are not checked at present, because they have no value. Missing if all are checked.</summary>
     public IReadOnlyList<string>? Unchecked { get; init; }
 
-    /// <summary>Why the last alarm since the agent's start has ended. Missing if the device was found normal, and during an alarm.</summary>
+    /// <summary>
+    /// Why the last alarm since the agent's start has ended. Missing if the device was found normal, and during an alarm.
+    /// </summary>
     public LiveAlarmEnd? Ended { get; init; }
 
     /// <summary><c>true</c> if the device sends no values.</summary>

@@ -37,7 +37,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     private readonly ConcurrentDictionary<string, AddedClasses> _addedClasses = new(StringComparer.Ordinal);
     private Running[] _running = [];
 
-    /// <summary>Returns the last messages of a search; null without one. New datasets then wait for <see cref="StartFoundAsync"/>.</summary>
+    /// <summary>
+    /// Returns the last messages of a search; null without one. New datasets then wait for <see cref="StartFoundAsync"/>.
+    /// </summary>
     internal Func<IReadOnlyList<TopicMessage>>? Found { get; init; }
 
     /// <summary>

@@ -141,7 +141,9 @@ internal sealed class TelemetryIntake
         return Finish();
     }
 
-    /// <summary>Chooses the messages of a search that a new dataset begins with: the last reading of each topic, and reports of availability.</summary>
+    /// <summary>
+    /// Chooses the messages of a search that a new dataset begins with: the last reading of each topic, and reports of availability.
+    /// </summary>
     public IEnumerable<TopicMessage> FirstOf(IReadOnlyList<TopicMessage> found) =>
         found
             .Index()

@@ -31,7 +31,9 @@ internal static class StateNames
     /// <summary>True for a name such as <c>status</c> or <c>machineState</c>.</summary>
     public static bool IsCondition(string name) => OwnWords(name) is [.., var last] && s_conditions.Contains(last);
 
-    /// <summary>True if a field holds a few words, and its name suggests a state. Yes and no are decided by <see cref="FieldKinds"/>.</summary>
+    /// <summary>
+    /// True if a field holds a few words, and its name suggests a state. Yes and no are decided by <see cref="FieldKinds"/>.
+    /// </summary>
     public static bool HasStateTexts(FieldTrace field) =>
         (IsCondition(field.Name) || (IsEvent(field.Name) && !field.Texts.Any(static text => text.Contains(' ', StringComparison.Ordinal))))
         && field.Texts.Count is > 0 and <= MaxTexts

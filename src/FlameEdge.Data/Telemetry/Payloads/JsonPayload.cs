@@ -42,7 +42,8 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
             // Invalid UTF-8 in a name throws InvalidOperationException or DecoderFallbackException.
             var rest = ReceivedText.Quote(payload[(int)Math.Min(reader.BytesConsumed, payload.Length - 1)..]);
             var why =
-                $"a message is not JSON at {rest}; send an object such as {{\"{settings.ReadFields.First()}\":21.5}}, or set 'format' to csv";
+                $"a message is not JSON at {rest}; "
+                + $"send an object such as {{\"{settings.ReadFields.First()}\":21.5}}, or set 'format' to csv";
             faults.Add(string.Empty, () => why);
         }
 

@@ -28,7 +28,9 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
     // The start of the tail, in units of the distribution's scale. A day lies beyond it about once a month.
     private const double TailStart = 3;
 
-    /// <summary>The lowest limit. One odd day widens a band for weeks, and the low scores of that time must not set the limit after it.</summary>
+    /// <summary>
+    /// The lowest limit. One odd day widens a band for weeks, and the low scores of that time must not set the limit after it.
+    /// </summary>
     public double Least { get; init; } = 1;
 
     /// <summary>The limit.</summary>

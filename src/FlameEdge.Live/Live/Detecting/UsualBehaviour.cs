@@ -145,7 +145,9 @@ internal sealed class UsualBehaviour
     /// <summary>
     /// Makes a permanent mode of windows that a person marked as usual. With four modes, the one seen least recently is dropped.
     /// </summary>
-    /// <param name="isKept">False for <c>acceptAfter</c>. The mode then lasts only until the next fit, which finds it in the history.</param>
+    /// <param name="isKept">
+    /// False for <c>acceptAfter</c>. The mode then lasts only until the next fit, which finds it in the history.
+    /// </param>
     public void Accept(IReadOnlyList<float[]> windows, bool isKept = true)
     {
         if (windows.Count == 0)

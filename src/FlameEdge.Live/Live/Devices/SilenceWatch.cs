@@ -128,7 +128,9 @@ internal sealed class SilenceWatch
         NoteValue(now);
     }
 
-    /// <summary>Records a state. It is a sign of life only of a device without numbers, because it says nothing about their sensors.</summary>
+    /// <summary>
+    /// Records a state. It is a sign of life only of a device without numbers, because it says nothing about their sensors.
+    /// </summary>
     public void NoteState(TimeSpan now)
     {
         _isOffline = false;

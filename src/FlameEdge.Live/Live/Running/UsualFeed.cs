@@ -75,7 +75,9 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         _fed.Remove(answer.Level);
     }
 
-    /// <summary>Adds the usual windows that are only in memory to the history of a young device, when its alarm for a class begins.</summary>
+    /// <summary>
+    /// Adds the usual windows that are only in memory to the history of a young device, when its alarm for a class begins.
+    /// </summary>
     /// <remarks>The history has one window a minute. After a restart those would be too few to recognise the fault, or its end.</remarks>
     public async Task KeepAsync(string level, CancellationToken cancellationToken)
     {

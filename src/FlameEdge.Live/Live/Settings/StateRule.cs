@@ -14,7 +14,8 @@ internal sealed record StateRule(string Field, IReadOnlyList<string> Values, boo
 
     /// <summary>The rule in words, such as <c>errorCode is not 0</c>.</summary>
     public string Text =>
-        $"{Field} is {(AreNormal ? "not " : string.Empty)}{string.Join(" or ", Values.Select(static one => one.Length == 0 ? "empty" : one))}";
+        $"{Field} is {(AreNormal ? "not " : string.Empty)}"
+        + string.Join(" or ", Values.Select(static one => one.Length == 0 ? "empty" : one));
 
     /// <summary>Reads <c>[true]</c> or <c>{"not":[0]}</c>; null for any other form.</summary>
     public static StateRule? Read(string field, JsonElement rule)

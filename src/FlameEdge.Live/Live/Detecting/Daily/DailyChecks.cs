@@ -122,7 +122,9 @@ internal sealed class DailyChecks
     /// <param name="from">When the alarm's cause began.</param>
     /// <param name="to">When the cause ended.</param>
     /// <param name="on">The checks that are on. <c>relation</c> learns again from the start if it is one of them.</param>
-    /// <param name="isByTime">True for <c>acceptAfter</c>. The change may be a fault that passes, so the checks keep what they know.</param>
+    /// <param name="isByTime">
+    /// True for <c>acceptAfter</c>. The change may be a fault that passes, so the checks keep what they know.
+    /// </param>
     public void Accept(DateTimeOffset from, DateTimeOffset to, CheckSet on, bool isByTime)
     {
         _bands.Accept(from, to, isByTime);

@@ -22,7 +22,9 @@ internal sealed class AlarmPeriods(DeviceAlarm alarm, TimeSpan raiseAfter)
 
     /// <summary>Begins a period for each new cause.</summary>
     /// <param name="name">The class of the alarm.</param>
-    /// <param name="startOf">Moves a period's start to the window that was the newest then. On a slow sensor only that shows the cause.</param>
+    /// <param name="startOf">
+    /// Moves a period's start to the window that was the newest then. On a slow sensor only that shows the cause.
+    /// </param>
     public void Update(string? name, DateTimeOffset utc, Func<DateTimeOffset, DateTimeOffset> startOf)
     {
         _ofClass = Next(_ofClass, alarm[CauseKind.Class], name);

@@ -47,7 +47,9 @@ internal sealed class DeviceAlarm(string shown, ICauseSource[] sources)
     }
 
     /// <summary>Asks each source, and begins, changes or ends its cause.</summary>
-    /// <param name="lacksOnlyFields">True if the device sends, but not all fields. What the other fields show is then more important.</param>
+    /// <param name="lacksOnlyFields">
+    /// True if the device sends, but not all fields. What the other fields show is then more important.
+    /// </param>
     public void Update(AlarmTime time, bool lacksOnlyFields)
     {
         var isChanged = false;

@@ -52,7 +52,9 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
         }
     }
 
-    /// <summary>Counts the time of unusual behaviour. The count starts again during a named fault, a state's fault or a broken limit.</summary>
+    /// <summary>
+    /// Counts the time of unusual behaviour. The count starts again during a named fault, a state's fault or a broken limit.
+    /// </summary>
     public void Tick(DeviceAlarm alarm, AlarmTime time)
     {
         _isBarred = (alarm[CauseKind.Class] ?? alarm[CauseKind.State] ?? alarm[CauseKind.Limit]) is not null;
