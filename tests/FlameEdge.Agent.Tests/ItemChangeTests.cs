@@ -26,6 +26,21 @@ public sealed class ItemChangeTests : IDisposable
         Assert.Equal(["hall/lathe", "x/y"], whole.Settings.Telemetry.Sources.Select(one => one.Filter));
     }
 
+    [Theory]
+    [InlineData("""{"monitors.lathe.limits":[{"field":"w","above":1}]}""", "limits")]
+    [InlineData("""{"monitors.lathe.alarm.when":{"leak":[true]}}""", "alarm.when.leak")]
+    [InlineData("""{"monitors":[{"dataset":"lathe","alarm":{"when":{"leak":true}}}]}""", "alarm.when.leak")]
+    [InlineData("""{"telemetry":[{"name":"lathe","filter":"hall/lathe","states":"leak"}]}""", "states")]
+    public void A_wrong_rule_is_refused_and_the_running_monitors_stay_also_after_a_restart(string json, string key)
+    {
+        var posted = Post(json, """{"monitors.lathe.silentAfter":"2h"}"""u8.ToArray());
+
+        Assert.Contains(key, posted.Report.Refused[0].Key, StringComparison.Ordinal);
+        Assert.All([posted, Post(Encoding.UTF8.GetString(posted.Text.Span))], static one =>
+            Assert.Equal(["2h", null], one.Configuration.Settings.Watched.Monitors.Select(static monitor => monitor.SilentAfter))
+        );
+    }
+
     [Fact]
     public void Whole_items_are_added_and_null_removes_an_item_or_a_key()
     {

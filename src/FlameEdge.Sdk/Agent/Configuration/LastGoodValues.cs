@@ -8,6 +8,7 @@ namespace FlameEdge.Agent.Configuration;
 internal static class LastGoodValues
 {
     private const string Telemetry = "telemetry";
+    private const string Monitors = "monitors";
 
     /// <summary>Adds the values that <paramref name="last"/> has for the rejected keys. Returns the same layer if there are none.</summary>
     /// <param name="layer">The accepted values of the new text.</param>
@@ -29,6 +30,21 @@ internal static class LastGoodValues
 
         return kept.Count == 0 ? layer : layer.With(kept);
     }
+
+    /// <summary>True if a mistake would stop a running monitor whose dataset and monitor are both still written.</summary>
+    public static bool StopsMonitor(AgentConfiguration next, AgentConfiguration last) =>
+        WatchedBy(last)
+            .Except(WatchedBy(next))
+            .Any(name => next.Items.Contains($"{Monitors}.{name}") && next.Items.Contains($"{Telemetry}.{name}"));
+
+    /// <summary>Replaces all keys of sensors and monitors by the last accepted ones. The rules of a monitor must fit its dataset.</summary>
+    public static ConfigLayer WithLastMonitors(ConfigLayer layer, ConfigLayer last) =>
+        layer.Without(layer.Values.Keys.Where(IsOfSensors)).With(last.Values.Where(static value => IsOfSensors(value.Key)));
+
+    private static bool IsOfSensors(string path) => (ItemKey.Of(path)?.List ?? path) is Telemetry or Monitors;
+
+    private static IEnumerable<string> WatchedBy(AgentConfiguration one) =>
+        one.Settings.Watched.Monitors.Select(static monitor => monitor.Dataset);
 
     // Replaces each rejected sensor with the previous sensor of the same name. Otherwise uses the previous sensor at the same index, if the
     // new list no longer has its name. Returns null if nothing changes.

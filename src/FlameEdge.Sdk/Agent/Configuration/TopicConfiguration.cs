@@ -82,6 +82,16 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
             refused.Count == 0 || before.IsEmpty ? layer : LastGoodValues.Fill(layer, refused, Of(local, started, policy, before).Accepted);
         whole = local.With(accepted);
         refused.AddRange(whole.Settings.Watched.Refused.Select(item => new RefusedKey(item.Key, item.Why)));
+        if (
+            refused.Count > 0
+            && Of(local, started, policy, before) is var running
+            && LastGoodValues.StopsMonitor(whole, running.Configuration)
+        )
+        {
+            accepted = LastGoodValues.WithLastMonitors(accepted, running.Accepted);
+            whole = local.With(accepted);
+        }
+
         Confine(accepted, whole, folder);
         return new(whole, new ConfigReport(HashOf(json), refused, Changed(whole, started)))
         {
