@@ -34,7 +34,11 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
     {
         try
         {
-            await page.WaitForExpressionAsync(condition, new() { Timeout = (int)Seat.Bound.TotalMilliseconds, PollingInterval = 50 });
+            // A condition may name an element that is not there yet. Its error would count as a fault of the page.
+            await page.WaitForExpressionAsync(
+                $"(() => {{ try {{ return {condition}; }} catch {{ return false; }} }})()",
+                new() { Timeout = (int)Seat.Bound.TotalMilliseconds, PollingInterval = 50 }
+            );
         }
         catch (WaitTaskTimeoutException error)
         {
