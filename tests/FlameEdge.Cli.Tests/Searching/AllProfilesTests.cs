@@ -64,7 +64,8 @@ public sealed class AllProfilesTests : IDisposable
 
     private static string FieldsOf(JsonNode? dataset) => $"{dataset?["fields"]?.ToJsonString()}";
 
-    private static JsonArray DatasetsOf(JsonObject settings) => settings["telemetry"] as JsonArray ?? [];
+    private static List<JsonNode?> DatasetsOf(JsonObject settings) =>
+        [.. (settings["telemetry"]?.AsArray() ?? []).Where(static one => one?["fields"] is not null)];
 
     private static async Task<JsonObject> ListAsync(string broker)
     {

@@ -22,10 +22,13 @@ public sealed class SensorSearchTests : Tool
         await using var sender = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("sender"), cancellationToken: Cancel);
         await SendAsync(sender, "flameedge/live/gw-1/saw/saw-1/state", "{}", isRetained: true);
         await SendAsync(sender, "flameedge/live/gw-1/saw/model", "{'fields':['heat'],'window':{'samples':7}}", isRetained: true);
-        await using var search = await SensorSearch.StartAsync(new() { Broker = broker.Uri }, [], "gw-2", new TestClock(), Cancel);
+        var clock = new TestClock();
+        await using var search = await SensorSearch.StartAsync(new() { Broker = broker.Uri }, [], "gw-2", clock, Cancel);
 
         await SendAsync(sender, "plant/saw-1", "{'heat':1}");
         await SendAsync(sender, "plant/saw-2", "{'heat':1}");
+        await Eventually.HoldsAsync(() => search.Propose(settings: null).Topics == 2);
+        clock.Advance(TimeSpan.FromSeconds(10));
 
         var proposal = await Eventually.ValueAsync(
             () => Task.FromResult(search.Propose(settings: null)),
@@ -72,7 +75,7 @@ public sealed class SensorSearchTests : Tool
 
         Assert.Equal(ExitCode.Ok, outcome.Code);
         var settings = JsonNode.Parse(outcome.Output[outcome.Output.IndexOf('{', StringComparison.Ordinal)..]);
-        Assert.Equal("climate 3h", $"{settings?["telemetry"]?[0]?["name"]} {settings?["monitors"]?[0]?["silentAfter"]}");
+        Assert.Equal("climate 3h", $"{settings?["telemetry"]?[0]?["name"]} {settings?["monitors"]?[0]?["firstSilentAfter"]}");
     }
 
     [Theory]

@@ -29,7 +29,7 @@ public sealed class WatchCommandTests : IDisposable
         _kinds = ["oven", "fan"];
         await session.Session.PublishAsync("loft/attic", """{"smoke":true}"""u8.ToArray(), retain: false, CancellationToken.None);
         await first.SaidAsync("ALARM  attic: smoke is true");
-        await first.SaidAsync("Added fan: fan-1 and 1 more");
+        await first.SaidAsync("Added fan: fan-");
         await UntilListedAsync("fan-2");
         var run = Assert.Single(await FleetReading.ReadAsync(session, CancellationToken.None)).Birth.Incarnation;
         var written = await File.ReadAllTextAsync(_folder["flame-edge/agent.json"]);

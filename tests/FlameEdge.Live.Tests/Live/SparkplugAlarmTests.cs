@@ -12,8 +12,10 @@ public sealed class SparkplugAlarmTests
     private static readonly byte[] s_session = Metric(Name("bdSeq"), LongValue(3));
 
     private readonly PlayedAgent _agent = new(
-        PlayedReader.SettingsOf(""" "format":"sparkplug", "filter":"spBv1.0/dairy/#", "deviceLevel":4, "fields":["heat"] """).Sources[0],
-        MonitorReading.Read("""[{"dataset":"x","silentAfter":"10m"}]"""u8).For(["x"]).Monitors[0]
+        PlayedReader
+            .SettingsOf(""" "format":"sparkplug", "filter":"spBv1.0/dairy/#", "deviceLevel":4, "fields":["heat"], "states":["mode"] """)
+            .Sources[0],
+        MonitorReading.Read("""[{"dataset":"x","silentAfter":"10m","alarm":{"when":{"mode":["fault"]}}}]"""u8).For(["x"]).Monitors[0]
     );
 
     private ulong Now => Midnight + (ulong)_agent.Time.Elapsed.TotalMilliseconds;
@@ -31,6 +33,19 @@ public sealed class SparkplugAlarmTests
         await _agent.PlayAsync(s_minute, s_minute, SendBirths);
         await _agent.PlayAsync(5 * s_minute, s_minute, SendData);
         Assert.Null(_agent.Alarm("vat"));
+    }
+
+    [Fact]
+    public async Task A_state_is_known_by_its_alias_after_a_restart()
+    {
+        await _agent.PlayAsync(s_minute, s_minute, SendBirths);
+        await _agent.StopAsync();
+        await _agent.StartAsync();
+
+        _agent.Send("spBv1.0/dairy/DDATA/plc/vat", Message(Now, Metric(Alias(7), Text(15, "FAULT"))));
+        await _agent.TurnAsync();
+
+        Assert.Equal("vat: mode is FAULT", _agent.Alarm("vat")?.Text);
     }
 
     [Fact]
@@ -64,7 +79,10 @@ public sealed class SparkplugAlarmTests
     private void SendBirths()
     {
         _agent.Send("spBv1.0/dairy/NBIRTH/plc", Message(Now, s_session));
-        _agent.Send("spBv1.0/dairy/DBIRTH/plc/vat", Message(Now, Metric(Name("heat"), Alias(1), DoubleValue(4))));
+        _agent.Send(
+            "spBv1.0/dairy/DBIRTH/plc/vat",
+            Message(Now, Metric(Name("heat"), Alias(1), DoubleValue(4)), Metric(Name("mode"), Alias(7), Text(15, "run")))
+        );
     }
 
     private void SendData() => _agent.Send("spBv1.0/dairy/DDATA/plc/vat", Message(Now, Metric(Alias(1), DoubleValue(4))));

@@ -1,5 +1,3 @@
-using FlameEdge.Testing;
-
 namespace FlameEdge.Tests.Hosting;
 
 /// <summary>A broker that has lost its power looks like sensors that send nothing. The limit of silence is a minute.</summary>
@@ -50,7 +48,7 @@ public sealed class QuietBrokerTests
         };
 
         plant.Feed.Publish("plant/new/data", """{"x":1,"state":"ok"}""");
-        await Eventually.HoldsAsync(() => hasWaited);
+        await PassUntilAsync(plant, () => hasWaited);
         await plant.PassAsync(steps: 3);
 
         Assert.Empty(plant.Alarms);

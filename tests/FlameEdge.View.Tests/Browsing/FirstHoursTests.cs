@@ -39,6 +39,30 @@ public sealed class FirstHoursTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task States_limits_and_unchecked_fields_are_shown_as_text()
+    {
+        await using var fleet = await StartAsync();
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
+        var states = new Dictionary<string, string>(StringComparer.Ordinal) { ["mode"] = "<b>run</b>" };
+
+        await PostAsync(
+            await fleet.AddAgentAsync("line-1"),
+            "press-1",
+            s_press with
+            {
+                States = states,
+                Limits = ["oil above 80"],
+                Unchecked = ["oil"],
+            }
+        );
+
+        await tab.UntilTextAsync(".device[data-state=partial] .why", "not checked: no value of oil");
+        await tab.UntilTextAsync(".device .value .number", "<b>run</b>");
+        await tab.UntilTextAsync("dl.values dd", "<b>run</b>");
+        await tab.UntilAsync("document.querySelector('.pairs')?.textContent.includes('Limitsoil above 80')");
+    }
+
+    [Fact]
     public async Task A_change_gets_a_new_class_and_the_time_before_it_is_ok()
     {
         await using var fleet = await StartAsync();

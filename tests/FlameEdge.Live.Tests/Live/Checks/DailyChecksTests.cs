@@ -4,6 +4,7 @@ using FlameEdge.Live.Devices;
 using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
+using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Live.Checks;
 
@@ -90,6 +91,23 @@ public sealed class DailyChecksTests
             Play(read, 24 * 6, (24 * 7) + 1);
             Assert.All(s_daily.SelectMany(read.Findings), static finding => Assert.Contains(finding.Value, s_names));
         }
+    }
+
+    // The release has learned 150 hours of a made pump, whose current follows the time of day in UTC.
+    [Theory]
+    [InlineData(6, 13.1f, false)]
+    [InlineData(18, 13.1f, true)]
+    public void What_the_third_release_has_learned_holds_in_any_time_zone(int hour, float current, bool isUnusual)
+    {
+        var path = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Live.Tests", "Live", "Checks", "checks-7779a861.bin");
+        var settings = new DetectorSettings { Zone = TimeZoneInfo.FindSystemTimeZoneById("America/Chicago") };
+        var checks = DailyChecks.Of(settings, ["oil mean", "current mean"], "|1", File.ReadAllBytes(path));
+        var step = TimeSpan.FromHours(1);
+
+        checks.Take([30 + (2 * current), current], [], new(150 * step, new(2026, 7, 1, hour, 0, 0, TimeSpan.Zero), step, step));
+
+        Assert.All([Check.Stuck, Check.Relation, Check.Record, Check.Jump, Check.Clock], check => Assert.True(checks.IsReady(check)));
+        Assert.Equal(isUnusual, checks.OfLimit(Check.Clock) > 1);
     }
 
     [Fact]

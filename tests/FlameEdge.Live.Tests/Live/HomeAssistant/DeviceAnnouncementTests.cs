@@ -187,6 +187,19 @@ public sealed class DeviceAnnouncementTests
         Assert.Equal("temperature of zone '1'", names[0]);
     }
 
+    [Fact]
+    public void Each_state_is_a_sensor_and_its_name_stays_text()
+    {
+        var terms = MonitorRules.Of(new() { Dataset = "presses" }, new() { States = ["it's wet"] });
+
+        using var json = JsonDocument.Parse(new DeviceAnnouncement(new TestBoard(), new("line-3"), terms).Of("a", "a", new([])));
+
+        var sensor = Assert.Single(json.RootElement.GetProperty("cmps").EnumerateObject(), static one =>
+            one.Name.EndsWith("_state", StringComparison.Ordinal)
+        );
+        Assert.Equal(@"{{ value_json.get('states', {}).get('it\u0027s wet', 'None') }}", sensor.Value.GetProperty("val_tpl").GetString());
+    }
+
     private static string[] Split(string classes) => classes.Split(", ", StringSplitOptions.RemoveEmptyEntries);
 
     private static string Choices(JsonElement entity) =>
