@@ -134,6 +134,16 @@ internal sealed record SilenceMemory(int Day, double[] LongestSeconds)
 
     /// <summary>The last pause, if it was too long and the device has only reported once since; otherwise null.</summary>
     public double? LastLongSeconds { get; init; }
+
+    /// <summary>In older agents three nights lifted the limit. This lowers it to an hour, so that they become rests.</summary>
+    /// <param name="stepSeconds">The usual time between the device's windows. A slow sender keeps its limit.</param>
+    public SilenceMemory WithoutNights(double? stepSeconds)
+    {
+        const double HalfHour = 1800;
+        return stepSeconds is > 0 and <= HalfHour && Outages?.Count(static outage => outage.Seconds > 2 * HalfHour) >= 3
+            ? new(Day, Array.ConvertAll(LongestSeconds, static seconds => Math.Min(seconds, HalfHour)))
+            : this;
+    }
 }
 
 /// <summary>A pause that was too long to count, with its day of watching.</summary>

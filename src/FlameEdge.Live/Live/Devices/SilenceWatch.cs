@@ -38,7 +38,7 @@ internal sealed class SilenceWatch
     public SilenceWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
     {
         var sight = memory is null ? new() : memory.Sight ?? OfReleased(memory, terms);
-        _rule = new(terms.SilentAfter, memory?.Silence) { First = terms.FirstSilentAfter };
+        _rule = new(terms.SilentAfter, memory?.Silence?.WithoutNights(memory.Unusual?.StepSeconds)) { First = terms.FirstSilentAfter };
         _terms = terms;
         _valueAt = memory?.Heard;
         _sleeps = sight.Sleeps;

@@ -44,6 +44,16 @@ public sealed class SilenceRuleTests
         Assert.All(Enumerable.Range(5, 20), day => Assert.Equal(172_000, LimitAfter(86_000, day, isInterrupted: true)));
     }
 
+    [Theory]
+    [InlineData(60, 1)]
+    [InlineData(36_000, 20)]
+    public void Nights_that_a_release_has_stored_lift_only_the_limit_of_a_slow_sender(double step, int hours)
+    {
+        var stored = new SilenceMemory(5, [36_000, 36_000]) { Outages = [new(1, 36_000), new(2, 36_000), new(3, 36_000)] };
+
+        Assert.Equal(TimeSpan.FromHours(hours), new SilenceRule(null, stored.WithoutNights(step)).Limit);
+    }
+
     // Through the disk each time.
     private double LimitAfter(double seconds, int day, bool isInterrupted = false)
     {
