@@ -15,11 +15,16 @@ internal sealed class PostedStates(bool isMetered)
     {
         if (_posted.TryGetValue(level, out var last))
         {
+            if (now - last.At < s_soonest)
+            {
+                return false;
+            }
+
             var isChanged =
                 Essence(last.State) != Essence(state)
                 || hasValues != last.HasValues
                 || (last.State.LearningUntil - state.LearningUntil)?.Duration() > s_sameEnd;
-            if (now - last.At < s_soonest || (!isChanged && (isMetered || now - last.At < s_latest)))
+            if (!isChanged && (isMetered || now - last.At < s_latest))
             {
                 return false;
             }

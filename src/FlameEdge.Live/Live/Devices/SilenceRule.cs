@@ -22,8 +22,11 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     private double _lastLong = memory?.LastLongSeconds ?? 0;
     private TimeSpan _awake;
 
+    // Each turn asks several times for the limit of each device.
+    private TimeSpan? _known;
+
     /// <summary>The longest usual pause; zero while none is known.</summary>
-    public TimeSpan Longest => TimeSpan.FromSeconds(Math.Min(_longest.Max(), int.MaxValue));
+    public TimeSpan Longest => _known ??= TimeSpan.FromSeconds(Math.Min(_longest.Max(), int.MaxValue));
 
     /// <summary>How long a device may send no value.</summary>
     public TimeSpan Limit =>
@@ -86,6 +89,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
         }
 
         _longest[^1] = Math.Max(_longest[^1], seconds);
+        _known = null;
     }
 
     private static bool AreAlike(double one, double other) => one <= other * AboutAsLong && other <= one * AboutAsLong;
