@@ -394,10 +394,10 @@ answer_history() {
 }
 
 # ./test long live-speed --other PATH [--program PATH]
-# Two native agents take turns three times, with the load of live-figures. Without --program this version is published.
+# Two native agents share one core and get the same messages. Without --program this version is published.
 # Takes five minutes, and needs a quiet machine.
 live_speed() {
-  local program='' other='' one agent received seconds
+  local program='' other='' peer agent sent received
   read_options '--program --other' '' "$@"
   [ -x "$other" ] || usage
   require mosquitto mosquitto_pub
@@ -405,16 +405,18 @@ live_speed() {
   use_native src/FlameEdge.Agent flame-edge-agent
   learn_two_classes
   start_broker "$(random_port)" 'max_queued_messages 0'
-  for one in "$other" "$program" "$other" "$program" "$other" "$program"; do
-    rm -rf "$work/state"
-    taskset -c 0 "$one" serve --name line --state "$work/state" --data "$work/data" --broker "$url" >"$work/agent.log" 2>&1 &
-    agent=$!
-    configure_monitors 20
-    read -r _ received seconds _ < <(run_benchmark live-load "$url" "$agent" 12000 30) || fail "$(cat "$work/agent.log")"
-    echo "$(calculate %.0f "$received / $seconds") messages a CPU second: $one"
-    kill "$agent"
-    wait "$agent"
-  done
+  taskset -c 0 "$other" serve --name other --state "$work/other" --data "$work/data" --broker "$url" >"$work/other.log" 2>&1 &
+  peer=$!
+  taskset -c 0 "$program" serve --name line --state "$work/state" --data "$work/data" --broker "$url" >"$work/agent.log" 2>&1 &
+  agent=$!
+  configure_monitors 20
+  mosquitto_sub -p "$port" -C 1 -t flameedge/fleet/line/config | mosquitto_pub -V 5 -p "$port" -r -t flameedge/fleet/other/config -s
+  sleep 15
+  read -r sent received _ < <(run_benchmark live-load "$url" "$agent" 6000 60) || fail "$(cat "$work/agent.log")"
+  ! grep dropped "$work/other.log" "$work/agent.log" || fail 'An agent has dropped messages. Try a quieter machine.'
+  awk -v count="$received of $sent" '{ ticks[NR] = $14 + $15 }
+    END { printf "%s messages in %d ticks; the other took %d. Ratio: %.2f\n", count, ticks[1], ticks[2], ticks[2] / ticks[1] }' \
+    "/proc/$agent/stat" "/proc/$peer/stat"
 }
 
 # ./test long live-restarts

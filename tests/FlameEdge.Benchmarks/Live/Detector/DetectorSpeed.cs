@@ -6,7 +6,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Benchmarks.Live.Detector;
 
-/// <summary>What all six checks cost for a window of 40 values, with the ends of the days.</summary>
+/// <summary>What all checks cost for a window of 40 values, with the ends of the days.</summary>
 internal static class DetectorSpeed
 {
     private const int Values = 40;
