@@ -41,10 +41,10 @@ internal sealed class SharedAlarm(string dataset)
         {
             var left = MembersOf(devices, _kind);
             Present = left.Count >= needed ? Describe(left, devices.Count, present.Time) : null;
-            LastEnd = Present is null ? EndOf(left, devices) : null;
+            LastEnd = Present is null ? EndOf(devices) : null;
         }
 
-        foreach (var kind in s_kinds.Where(kind => Present is null && devices.Count(device => device.Causes[kind] is not null) >= needed))
+        foreach (var kind in s_kinds.Where(kind => Present is null && devices.Count(device => CauseOf(device, kind) is not null) >= needed))
         {
             // The alarms' own times are stored, so a restart finds the same alarm again.
             var members = MembersOf(devices, kind);
@@ -70,11 +70,15 @@ internal sealed class SharedAlarm(string dataset)
             Since = since,
         };
 
+    // Unusual behaviour that a class explains has no common reason with that of other devices.
+    private static LiveAlarm? CauseOf(WatchedDevice device, CauseKind kind) =>
+        kind == CauseKind.Behaviour && device.Causes[CauseKind.Class] is not null ? null : device.Causes[kind];
+
     // The newest come first, so that a message names the device that has joined.
     private static List<Member> MembersOf(IEnumerable<WatchedDevice> devices, CauseKind kind) =>
         [
             .. from device in devices
-            let cause = device.Causes[kind]
+            let cause = CauseOf(device, kind)
             where cause is not null
             orderby cause.Renewed ?? cause.Time descending
             select new Member(device, cause),
@@ -104,8 +108,12 @@ internal sealed class SharedAlarm(string dataset)
         return LiveAlarm.Of(_kind, text, severity, since) with { Renewed = newest > since ? newest : null };
     }
 
-    private LiveAlarmEnd? EndOf(List<Member> left, IReadOnlyCollection<WatchedDevice> devices)
+    private LiveAlarmEnd? EndOf(IReadOnlyCollection<WatchedDevice> devices)
     {
+        List<Member> left =
+        [
+            .. from device in devices let cause = device.Causes[_kind] where cause is not null select new Member(device, cause),
+        ];
         if (left.Count > 0)
         {
             return new("divided", $"the alarm goes on only at {NamesOf(left)}");
