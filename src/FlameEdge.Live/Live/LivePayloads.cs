@@ -135,6 +135,9 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
     /// <summary>When a further check, field or device last joined the alarm. Missing if none has.</summary>
     public DateTimeOffset? Renewed { get; init; }
 
+    /// <summary>When a person acknowledged the alarm. Missing until then, and again once a further cause joins.</summary>
+    public DateTimeOffset? Acknowledged { get; init; }
+
     /// <summary>In a test alarm, the checks that have learned enough to raise an alarm.</summary>
     public IReadOnlyList<string>? Checks { get; init; }
 
