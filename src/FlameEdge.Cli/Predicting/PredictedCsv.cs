@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Agent.Running;
+using FlameEdge.Cli.Output;
 using FlameEdge.Predicting;
 
 namespace FlameEdge.Cli.Predicting;

@@ -1,3 +1,4 @@
+using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
 
 namespace FlameEdge.Cli.Tests.Output;

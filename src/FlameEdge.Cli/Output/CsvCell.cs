@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Text;
 using FlameEdge.Models.Description;
 
-namespace FlameEdge.Cli.Predicting;
+namespace FlameEdge.Cli.Output;
 
 /// <summary>Formats a text as a CSV cell that every program reads as the same text.</summary>
 /// <remarks>The rule is that of the page's export, in <c>charts/table.js</c>: change both together.</remarks>
@@ -24,6 +24,9 @@ internal static class CsvCell
         var safe = IsValue(text) ? text : Harmless(text, separator);
         return isPlain && !hasParts ? safe : $"\"{safe.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
     }
+
+    /// <summary>Returns the cell of a name or a note in a file with commas. A number with a sign stays text too.</summary>
+    public static string OfText(string text) => Of(Harmless(text, ','), ',');
 
     // True for a number, with or without a unit, and for a lone sign that marks a missing number.
     private static bool IsValue(string text) =>
