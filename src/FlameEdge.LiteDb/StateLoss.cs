@@ -107,6 +107,8 @@ internal static class StateLoss
             MonitorStore.Copies => "the devices that had no file yet",
             MonitorStore.Checks => "what all checks but range have learned, which they learn anew",
             "live_history" or "live_states" => "the history of devices",
+            Live.Journal.AgentJournal.Collection => "the last day of the journal",
+            MonitorStore.Datasets => "notes and acknowledgements under 'all'",
             "live_questions" => "the record of questions",
             "live_models" => "the models of jobs, which the controller sends again",
             "budget" => "the count of today's bytes",

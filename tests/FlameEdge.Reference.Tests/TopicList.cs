@@ -137,7 +137,7 @@ internal static class TopicList
         OfLive(LiveKind.Refusal, "the agent", "people, dashboards", ("Refusal", typeof(LiveRefusal))),
         OfLive(LiveKind.History, "the agent", "the program that asked") with
         {
-            Text = "[fields](#history)",
+            Text = "[history](#history), [journal](#journal)",
         },
         OfLive(LiveKind.Pong, "the agent", "the program that asked") with
         {

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Live;
 using FlameEdge.Live.History;
+using FlameEdge.Live.Journal;
 
 namespace FlameEdge.Reference.Tests;
 
@@ -137,5 +138,6 @@ internal static class TopicsPage
         page.Table(["field", "meaning"], [.. fields.Select(static field => (string[])[$"`{field}`", s_historyFields[field]])]);
         json.Write(typeof(LiveEarlierState), "History: states", 4);
         json.Write(typeof(LiveLabel), "History: labels", 4);
+        json.Write(typeof(JournalPage), "Journal", 3);
     }
 }

@@ -27,7 +27,10 @@ public static class Durations
     }
 
     /// <summary>Parses a duration above zero and of at most a year.</summary>
-    public static bool TryParse(string text, out TimeSpan value)
+    public static bool TryParse(string text, out TimeSpan value) => TryParse(text, TimeSpan.FromDays(366), out value);
+
+    /// <summary>Parses a duration above zero and of at most <paramref name="longest"/>.</summary>
+    internal static bool TryParse(string text, TimeSpan longest, out TimeSpan value)
     {
         value = default;
         foreach (var (unit, milliseconds) in s_units)
@@ -43,7 +46,7 @@ public static class Durations
             )
             {
                 var total = count * milliseconds;
-                var isFit = total >= 1 && total <= TimeSpan.FromDays(366).TotalMilliseconds;
+                var isFit = total >= 1 && total <= longest.TotalMilliseconds;
                 value = isFit ? TimeSpan.FromMilliseconds(total) : default;
                 return isFit;
             }

@@ -61,6 +61,12 @@ public sealed record LiveState
     /// <summary><c>true</c> if the alarm of the device <c>all</c> replaces this device's alarm. Missing otherwise.</summary>
     public bool? Covered { get; init; }
 
+    /// <summary>When a person acknowledged the alarm. Missing until then, and without an alarm.</summary>
+    public DateTimeOffset? Acknowledged { get; init; }
+
+    /// <summary>The last note. Missing without one.</summary>
+    public LiveNote? Note { get; init; }
+
     /// <summary>The alarm in words, with all its causes.</summary>
     public string Text { get; init; } = string.Empty;
 
@@ -151,6 +157,14 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
         new(text, severity, time, Kinds[(int)kind], []);
 
     internal bool Is(CauseKind kind) => Kind == Kinds[(int)kind];
+
+    /// <summary>True if a class, a field or a check has joined an earlier form of this cause, or it has become major.</summary>
+    internal bool IsWorseThan(LiveAlarm before) =>
+        Time != before.Time || Renewed != before.Renewed || (Severity != before.Severity && Severity == "major");
+
+    /// <summary>The time of the last acknowledgement, if each of the causes has one; otherwise null.</summary>
+    internal static DateTimeOffset? AcknowledgementOf(IReadOnlyCollection<LiveAlarm> causes) =>
+        causes.All(static cause => cause.Acknowledged is not null) ? causes.Max(static cause => cause.Acknowledged) : null;
 
     /// <summary>The text without the name of its device.</summary>
     internal string TextWithout(string name) => Text.StartsWith($"{name}: ", StringComparison.Ordinal) ? Text[(name.Length + 2)..] : Text;

@@ -13,7 +13,7 @@ internal sealed partial class HeldRequests(ILogger logger)
     public const int MaxRequests = 1000;
 
     /// <summary>Monitors read at most this number of bytes of a request.</summary>
-    public const int LongestBytes = 1024;
+    public const int LongestBytes = 2048;
 
     private readonly List<LiveMessage> _held = [];
     private bool _hasWarned;

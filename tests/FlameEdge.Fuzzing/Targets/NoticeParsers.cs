@@ -9,6 +9,7 @@ using FlameEdge.Federated.Exchange;
 using FlameEdge.Fuzzing.Inputs;
 using FlameEdge.Fuzzing.Running;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Journal;
 using FlameEdge.Models.Description;
 using FlameEdge.Testing;
 using FlameEdge.Tests.Control.Jobs;
@@ -112,7 +113,7 @@ internal static class NoticeParsers
         );
         yield return new(
             "answer or command of a person",
-            "Live.Answers.AnswerText Live.Devices.AnswerReader Live.Devices.DeviceCommands",
+            "Live.Answers.AnswerText Live.Devices.AnswerReader Live.Devices.DeviceCommands Live.Journal.JournalRequest",
             () =>
                 new[]
                 {
@@ -120,6 +121,8 @@ internal static class NoticeParsers
                     "usual",
                     "pause 8h",
                     "history 8h a",
+                    "acknowledge on it",
+                    "journal 7d before 9 most 2 a",
                 }.Select(static text => Parts.Of(text)),
             input => Ask(Encoding.UTF8.GetString(input))
         );
@@ -168,6 +171,7 @@ internal static class NoticeParsers
         clock.Advance(TimeSpan.FromSeconds(1));
         monitor.Requests.Answer("a", text);
         monitor.Requests.Command("a", text);
+        JournalRequest.Read(CommandText.WordsOf(text));
         monitor.TakeDue();
     }
 }

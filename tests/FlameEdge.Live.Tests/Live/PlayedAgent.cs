@@ -4,6 +4,7 @@ using FlameEdge.Channels;
 using FlameEdge.Live;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
@@ -55,6 +56,8 @@ internal sealed class PlayedAgent
     public Notifier? Notifier { get; set; }
 
     public DatasetMonitor Monitor => _run.Monitor;
+
+    public AgentJournal Journal => _run.Journal;
 
     private Func<IWindowClassifier>? Model { get; }
 
@@ -116,16 +119,18 @@ internal sealed class PlayedAgent
     /// <summary>Starts again with what is on disk.</summary>
     public async Task StartAsync()
     {
-        (_intake, _run) = Begin(await new MonitorStore(State).LoadAsync(CancellationToken.None));
+        var store = new MonitorStore(State);
+        var datasets = await store.LoadDatasetsAsync(CancellationToken.None);
+        (_intake, _run) = Begin(await store.LoadAsync(CancellationToken.None), datasets.GetValueOrDefault(_dataset.Name));
         _store = new(State, _dataset, _intake, Time);
         await _store.LoadAsync(0, CancellationToken.None);
         await TurnAsync();
     }
 
-    private (TelemetryIntake Intake, MonitorRun Run) Begin(IReadOnlyList<DeviceMemory> memories)
+    private (TelemetryIntake Intake, MonitorRun Run) Begin(IReadOnlyList<DeviceMemory> memories, DatasetMemory? dataset = null)
     {
         var monitor = new DatasetMonitor(MonitorRules.Of(_settings, _dataset), Time);
-        monitor.Restore(memories);
+        monitor.Restore(memories, dataset);
         monitor.Model.Use(Model?.Invoke());
         var host = new MonitorHost
         {

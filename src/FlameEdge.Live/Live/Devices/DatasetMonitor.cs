@@ -1,5 +1,7 @@
+using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.History;
+using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -34,9 +36,10 @@ internal sealed class DatasetMonitor : IWindowObserver
         _terms = terms;
         _time = time;
         _start = time.GetTimestamp();
-        _posts = new(terms, time.GetUtcNow()) { Announcement = announcement };
+        var journal = new DatasetJournal(terms.Dataset, time);
+        _posts = new(terms, time.GetUtcNow(), new(terms.Dataset, journal.Of(LiveTopic.All, terms.Dataset))) { Announcement = announcement };
         Recent = new(terms.Values.Count);
-        _devices = new(terms, _posts, Recent);
+        _devices = new(terms, _posts, Recent, journal);
         _questions = new(terms, _devices);
         _blind = new(terms, _devices, _posts);
         Model = new(_gate, _model, _devices, _posts, () => Now);
@@ -123,10 +126,11 @@ internal sealed class DatasetMonitor : IWindowObserver
     public long Windows => Interlocked.Read(ref _windows);
 
     /// <summary>Restores the devices from the state of an earlier run.</summary>
-    public void Restore(IEnumerable<DeviceMemory> memories)
+    public void Restore(IEnumerable<DeviceMemory> memories, DatasetMemory? dataset = null)
     {
         lock (_gate)
         {
+            _posts.Impaired.Restore(dataset);
             _devices.Restore(memories, Now, _time.GetUtcNow());
         }
     }
@@ -239,6 +243,7 @@ internal sealed class DatasetMonitor : IWindowObserver
                 return;
             }
 
+            _devices.Note(sender);
             _turns.Note(sender);
         }
 

@@ -1,3 +1,4 @@
+using FlameEdge.Channels;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.History;
 using FlameEdge.Topology.Reading;
@@ -12,55 +13,120 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
     public const string HistoryIsOff = "the device's policy does not allow 'history'; only its owner can change that";
 
     private const int MaxHistoryRequests = 16;
+    private const string Usage =
+        "write pause 8h, resume, acknowledge, note TEXT, test, forget, limit FIELD above 80, history 8h a1 or journal 7d a1";
 
     /// <summary>The pending requests for a device's history.</summary>
     public RequestQueue<HistoryRequest> HistoryRequests { get; } = new(MaxHistoryRequests);
 
     /// <summary>Executes a command. Returns null, or the reason why it is rejected.</summary>
     /// <param name="level">The device's topic level, or <c>all</c>.</param>
-    public string? Do(string level, string text, TimeSpan now)
+    public string? Do(string level, string text, TimeSpan now, DateTimeOffset utc)
     {
         var meant = devices.MeantBy(level);
-        if (meant.Count == 0)
+        var words = CommandText.WordsOf(text);
+        if (meant.Count == 0 && !(level == LiveTopic.All && words is ["acknowledge" or "note", ..]))
         {
             return devices.Unknown(level);
         }
 
-        string[] words = text.Trim().Trim('"').Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-        switch (words)
+        if (words is ["history", .. var rest])
         {
-            case ["pause", var length] when Durations.TryParse(length, out var pause):
-                meant.ForEach(device => device.Pause(now + pause));
-                break;
-            case ["resume"]:
-                meant.ForEach(device => device.Resume(now));
-                break;
-            case ["test"]:
-                meant.ForEach(device => device.Test(now));
-                break;
-            case ["limit", .. var limit]:
-                if (LimitCommand.Do(limit, terms.Fields, meant.ConvertAll(static device => device.Limits)) is { } why)
-                {
-                    return why;
-                }
-
-                devices.HasLimits = true;
-                break;
-            case ["forget"]:
-                meant.ForEach(devices.Forget);
-                posts.ForgetShared(devices.All.Count);
-                return null;
-            case ["history", ..] when !terms.SendsHistory:
-                return HistoryIsOff;
-            case ["history", .. var rest] when HistoryRequest.Read(meant[0].Level, rest) is { } request:
-                return meant.Count > 1 ? "ask one device for its history, not all"
-                    : HistoryRequests.TryAdd(request) ? null
-                    : $"{MaxHistoryRequests} others wait for a history; ask again in a moment";
-            default:
-                return "write pause 8h, resume, test, forget, limit FIELD above 80 or history 8h a1";
+            return AskForHistory(meant, rest);
         }
 
-        meant.ForEach(devices.Note);
+        var why = words switch
+        {
+            _ when devices.Journal.IsFull => "the agent has not stored the earlier commands yet; send it again in a moment",
+            ["acknowledge" or "note", ..] when CommandText.RestOf(text).Length > LiveNote.LongestText =>
+                $"a note has at most {LiveNote.LongestText} characters; shorten it, or send several",
+            ["acknowledge", ..] => Acknowledge(level, meant, words.Length > 1 ? new(CommandText.RestOf(text), utc) : null, utc),
+            ["note", _, ..] => Note(level, meant, new(CommandText.RestOf(text), utc)),
+            ["pause", var length] when Durations.TryParse(length, out var pause) => ForEach(meant, device =>
+                Pause(device, pause, now, utc)
+            ),
+            ["resume"] => ForEach(meant, device => Resume(device, now)),
+            ["test"] => ForEach(meant, device => device.Test(now)),
+            ["limit", .. var limit] => Limit(meant, limit),
+            ["forget"] => Forget(meant),
+            _ => Usage,
+        };
+        return why ?? ForEach(meant, devices.Note);
+    }
+
+    private static string? ForEach(List<WatchedDevice> meant, Action<WatchedDevice> act)
+    {
+        meant.ForEach(act);
         return null;
     }
+
+    private static void Pause(WatchedDevice device, TimeSpan length, TimeSpan now, DateTimeOffset utc)
+    {
+        device.Pause(now + length);
+        device.Journal.Pause(TimeWords.Of(length), utc + length);
+    }
+
+    private static void Resume(WatchedDevice device, TimeSpan now)
+    {
+        if (device.IsPaused)
+        {
+            device.Journal.Resume();
+        }
+
+        device.Resume(now);
+    }
+
+    private string? Acknowledge(string level, List<WatchedDevice> meant, LiveNote? note, DateTimeOffset utc)
+    {
+        var hasAlarm = level == LiveTopic.All && posts.Impaired.Acknowledge(note, utc);
+        foreach (var device in meant)
+        {
+            hasAlarm |= device.Acknowledge(note, utc);
+        }
+
+        if (hasAlarm && level == LiveTopic.All && note is not null)
+        {
+            posts.Impaired.Journal.LastNote = note;
+        }
+
+        // The alarm may have ended while the person wrote, and the text must not be lost.
+        return hasAlarm ? null
+            : note is null ? "there is no alarm to acknowledge"
+            : Note(level, meant, note);
+    }
+
+    private string? Note(string level, List<WatchedDevice> meant, LiveNote note)
+    {
+        (level == LiveTopic.All ? posts.Impaired.Journal : meant[0].Journal).Note(note);
+        return null;
+    }
+
+    private string? Limit(List<WatchedDevice> meant, string[] words)
+    {
+        if (LimitCommand.Do(words, terms.Fields, meant.ConvertAll(static device => device.Limits)) is { } why)
+        {
+            return why;
+        }
+
+        devices.HasLimits = true;
+        return ForEach(meant, device => device.Journal.Limit(string.Join(' ', words)));
+    }
+
+    private string? Forget(List<WatchedDevice> meant)
+    {
+        meant.ForEach(device => devices.Forget(device, "a person has removed the device"));
+        posts.ForgetShared(devices.All.Count);
+        return null;
+    }
+
+    private string? AskForHistory(List<WatchedDevice> meant, string[] words) =>
+        HistoryRequest.Read(meant[0].Level, words) switch
+        {
+            _ when !terms.SendsHistory => HistoryIsOff,
+            null => Usage,
+            _ when meant.Count > 1 => "ask one device for its history, not all",
+            var request => HistoryRequests.TryAdd(request)
+                ? null
+                : $"{MaxHistoryRequests} others wait for a history; ask again in a moment",
+        };
 }

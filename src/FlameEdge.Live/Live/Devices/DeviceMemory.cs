@@ -69,6 +69,9 @@ internal sealed record DeviceMemory
     /// <summary>All causes of the alarm in full; null unless it has several.</summary>
     public LiveAlarm[]? Causes { get; init; }
 
+    /// <inheritdoc cref="LiveState.Note"/>
+    public LiveNote? Note { get; init; }
+
     /// <inheritdoc cref="StateWatch.Values"/>
     public IReadOnlyDictionary<string, string>? States { get; init; }
 
@@ -153,6 +156,7 @@ internal sealed record DeviceMemory
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
 )]
+[JsonSerializable(typeof(DatasetMemory))]
 [JsonSerializable(typeof(DeviceMemory))]
 [JsonSerializable(typeof(byte[]))]
 internal sealed partial class DeviceJson : JsonSerializerContext;

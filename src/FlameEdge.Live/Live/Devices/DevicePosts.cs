@@ -6,14 +6,13 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Queues a message for a dataset's devices whenever a retained message is out of date. Not thread-safe.</summary>
 /// <param name="begun">When watching began.</param>
-internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
+internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, ImpairmentAlarm impaired)
 {
     private readonly Dictionary<string, LiveAlarm?> _alarms = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OpenQuestion?> _questions = new(StringComparer.Ordinal);
     private readonly List<LivePost> _due = [];
     private readonly PostedStates _posted = new(terms.IsMetered);
     private readonly SharedAlarm _shared = new(terms.Dataset);
-    private readonly ImpairmentAlarm _impaired = new(terms.Dataset);
     private ModelOutputs _outputs = new(terms.AllClasses) { IsAssumed = true };
     private int _addedClasses = terms.Added?.Count ?? 0;
     private DateTimeOffset _sharedSince = begun;
@@ -33,6 +32,9 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
 
     /// <summary>Why the monitor cannot see the dataset as a whole; null while it can.</summary>
     public string? Impairment { get; set; }
+
+    /// <summary>The alarm of the dataset as a whole.</summary>
+    public ImpairmentAlarm Impaired => impaired;
 
     /// <summary>Restores a device of an earlier run.</summary>
     /// <param name="wasAnnounced">True if the broker retains a discovery message for the device.</param>
@@ -102,7 +104,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
     /// <param name="wasShared">False if the alarm was one of the dataset itself, which has recovered.</param>
     public void ForgetShared(int devicesLeft, bool wasShared = true)
     {
-        if (devicesLeft < SharedAlarm.Fewest && _isSharedPosted && !_impaired.IsOn)
+        if (devicesLeft < SharedAlarm.Fewest && _isSharedPosted && !impaired.IsOn)
         {
             _isSharedPosted = false;
             _isSharedAnnounced = false;
@@ -115,7 +117,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
     {
         NoteClasses(devices);
         var isPaused = devices.Count > 0 && devices.All(static device => device.IsPaused);
-        _impaired.Update(isPaused ? null : Impairment, utc);
+        impaired.Update(Impairment, isPaused, now, utc);
         if (terms.HasDevices || devices.Count == 0)
         {
             Share(devices, now, utc);
@@ -173,7 +175,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
         var before = _shared.Present;
         _shared.Update(devices);
         EndedCause[] ended = before is not null && before.Kind != _shared.Present?.Kind ? [new(before, _shared.LastEnd)] : [];
-        if (devices.Count < SharedAlarm.Fewest && !_impaired.IsOn)
+        if (devices.Count < SharedAlarm.Fewest && !impaired.IsOn)
         {
             ForgetShared(devices.Count, wasShared: before is not null);
             return;
@@ -186,23 +188,23 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun)
             _due.Add(new(LiveTopic.All, LiveKind.Discovery, Announcement(LiveTopic.All, LiveTopic.All, _outputs)));
         }
 
-        var alarm = _impaired.AddTo(_shared.Present);
+        var alarm = impaired.AddTo(_shared.Present);
         if (PostAlarm(LiveTopic.All, alarm, ended))
         {
             _sharedSince = alarm?.Time ?? utc;
         }
 
-        PostState(LiveTopic.All, _impaired.AddTo(_shared.State(_sharedSince)), now, utc);
+        PostState(LiveTopic.All, impaired.AddTo(_shared.State(_sharedSince)), now, utc);
     }
 
     private void Post(WatchedDevice device, TimeSpan now, DateTimeOffset utc)
     {
         var isCovered = _shared.Covers(device);
-        var alarm = terms.HasDevices ? device.Alarm : _impaired.AddTo(device.Alarm);
+        var alarm = terms.HasDevices ? device.Alarm : impaired.AddTo(device.Alarm);
         var state = device.State(now, utc) with { Covered = isCovered ? true : null, Question = ShownQuestion(device)?.Text.Id };
         PostAlarm(device.Level, isCovered ? null : alarm, device.Causes.TakeEnded(), state);
         PostQuestion(device);
-        PostState(device.Level, terms.HasDevices ? state : _impaired.AddTo(state), now, utc, device, alarm?.Kind);
+        PostState(device.Level, terms.HasDevices ? state : impaired.AddTo(state), now, utc, device, alarm?.Kind);
     }
 
     // Returns true if a message was queued.

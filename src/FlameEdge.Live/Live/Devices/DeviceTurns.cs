@@ -117,6 +117,8 @@ internal sealed class DeviceTurns(
         {
             Questions = questions.TakeMemory(),
             Causes = causes,
+            Journal = devices.Journal.Take(),
+            Dataset = posts.Impaired.TakeMemory(),
         };
     }
 
@@ -126,7 +128,12 @@ internal sealed class DeviceTurns(
         List<WatchedDevice> fresh = [.. _fresh.Where(IsWatched)];
         var (rows, causes) = Tick(fresh, now, utc, isLast: false);
         posts.UpdateOnly(fresh.Where(IsWatched), now, utc);
-        return new(devices.TakeMemories(isAll: false, isLast: false, now, utc), rows, posts.TakeDue()) { Causes = causes };
+        return new(devices.TakeMemories(isAll: false, isLast: false, now, utc), rows, posts.TakeDue())
+        {
+            Causes = causes,
+            Journal = devices.Journal.Take(),
+            Dataset = posts.Impaired.TakeMemory(),
+        };
     }
 
     private bool IsWatched(WatchedDevice device) => devices.At(device.Level) == device;
@@ -161,7 +168,7 @@ internal sealed class DeviceTurns(
 
             if (device.IsSilent && device.SilentFor(now) > ForgottenAfter)
             {
-                devices.Forget(device);
+                devices.Forget(device, $"it was silent for {TimeWords.Of(ForgottenAfter)}");
             }
         }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Questions;
 using FlameEdge.Telemetry;
 
@@ -18,6 +19,12 @@ internal sealed record LiveOutput(
 {
     /// <summary>The question state to store before a question is published; null if unchanged.</summary>
     public QuestionMemory? Questions { get; init; }
+
+    /// <summary>The state of the dataset as a whole; null if unchanged.</summary>
+    public DatasetMemory? Dataset { get; init; }
+
+    /// <summary>Entries to store together with the states.</summary>
+    public IReadOnlyList<JournalEntry> Journal { get; init; } = [];
 
     /// <summary>Periods that have led to an alarm for a class. The history must not count them as usual.</summary>
     public IReadOnlyList<(string Level, DateTimeOffset From, DateTimeOffset To)> Causes { get; init; } = [];
@@ -81,13 +88,14 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         };
     }
 
-    /// <summary>Serializes a state. Its lists, and then its text, are shortened until the message fits.</summary>
+    /// <summary>Serializes a state. Its note, its lists and then its text, are shortened until the message fits.</summary>
     public static byte[] Of(LiveState state)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(state, LiveJson.Default.LiveState);
         return state switch
         {
             _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
+            { Note: { Text.Length: > ShortText } note } => Of(state with { Note = note with { Text = Shorter(note.Text) } }),
             { Unchecked: [var first, _, ..] } => Of(state with { Unchecked = [first] }),
             { Values: { Count: > 0 } values } => Of(state with { Values = Fewer(values) }),
             { Numbers: { Count: > 0 } numbers } => Of(state with { Numbers = Fewer(numbers) }),

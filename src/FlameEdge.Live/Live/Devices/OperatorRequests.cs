@@ -68,8 +68,14 @@ internal sealed class OperatorRequests(
             if (devices.At(answer.Level) is { } device)
             {
                 devices.Mark(device, answer.From, answer.To, isUnusual: answer.IsUsual == false);
+                var name = answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual");
+                if (!answer.IsByTime)
+                {
+                    device.Journal.Answer(name, answer.From, answer.To);
+                }
+
                 device.Judge(answer, windows, isFitDue);
-                device.Answer = new(answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual"), rows, utc)
+                device.Answer = new(name, rows, utc)
                 {
                     From = answer.From,
                     To = answer.To,
@@ -112,7 +118,8 @@ internal sealed class OperatorRequests(
     {
         lock (gate)
         {
-            if (_commands.Do(level, text, clock().Now) is { } why)
+            var (now, utc) = clock();
+            if (_commands.Do(level, text, now, utc) is { } why)
             {
                 return why;
             }

@@ -23,6 +23,7 @@ internal sealed class PostedStates(bool isMetered)
             var isChanged =
                 Essence(last.State) != Essence(state)
                 || hasValues != last.HasValues
+                || (last.State.Paused - state.Paused)?.Duration() > s_soonest
                 || (last.State.LearningUntil - state.LearningUntil)?.Duration() > s_sameEnd;
             if (!isChanged && (isMetered || now - last.At < s_latest))
             {

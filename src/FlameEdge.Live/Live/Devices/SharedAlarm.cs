@@ -66,6 +66,7 @@ internal sealed class SharedAlarm(string dataset)
             Silent = Present is not null && _kind == CauseKind.Silence,
             Alarm = Present is not null,
             Text = Present?.TextWithout(dataset) ?? string.Empty,
+            Acknowledged = Present?.Acknowledged,
             Ended = Present is null ? LastEnd : null,
             Since = since,
         };
@@ -105,7 +106,11 @@ internal sealed class SharedAlarm(string dataset)
         var severity = members.Exists(static member => member.Cause.Severity == AlarmWords.Major) ? AlarmWords.Major : AlarmWords.Warning;
         var newest = members[0].Cause.Renewed ?? members[0].Cause.Time;
         var text = $"{dataset}: {members.Count} of {all} devices {words}: {NamesOf(members)}";
-        return LiveAlarm.Of(_kind, text, severity, since) with { Renewed = newest > since ? newest : null };
+        return LiveAlarm.Of(_kind, text, severity, since) with
+        {
+            Renewed = newest > since ? newest : null,
+            Acknowledged = LiveAlarm.AcknowledgementOf(members.ConvertAll(static member => member.Cause)),
+        };
     }
 
     private LiveAlarmEnd? EndOf(IReadOnlyCollection<WatchedDevice> devices)

@@ -1,6 +1,7 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.History;
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Live.Questions;
 using FlameEdge.Telemetry;
@@ -40,16 +41,26 @@ internal sealed class WatchedDevice
     /// <param name="name">The device's name; empty for the only device of a dataset.</param>
     /// <param name="level">The device's topic level.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
-    public WatchedDevice(string name, string level, MonitorRules terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
+    public WatchedDevice(
+        string name,
+        string level,
+        MonitorRules terms,
+        DatasetJournal journal,
+        TimeSpan now,
+        DateTimeOffset utc,
+        DeviceMemory? memory = null
+    )
     {
         Name = name;
         Level = level;
         _terms = terms;
+        Journal = journal.Of(level, Shown);
+        Journal.LastNote = memory?.Note;
         _clock = new(now, TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0));
         _silence = new(terms, memory, now);
         _usual = new(terms, memory, now);
         _classes = new(terms, memory, now);
-        _sources = new(terms, Shown, _silence, _classes, _usual, memory, new(now, now, utc), AskAbout);
+        _sources = new(terms, Shown, _silence, _classes, _usual, memory, new(now, now, utc), AskAbout, Journal);
         _unchecked = new(terms, _silence, States);
 
         _changes = new(terms, memory?.Change);
@@ -86,6 +97,9 @@ internal sealed class WatchedDevice
 
     /// <summary>The causes of its alarm.</summary>
     public DeviceAlarm Causes => _sources.Alarm;
+
+    /// <summary>Its part of the journal.</summary>
+    public DeviceJournal Journal { get; }
 
     /// <summary>The classes that it shows.</summary>
     public ClassWatch Classes => _classes;
@@ -148,7 +162,7 @@ internal sealed class WatchedDevice
     }
 
     /// <summary>The name in messages. It is shortened, because a topic level may be longer than a retained message allows.</summary>
-    public string Shown => Name.Length == 0 ? _terms.Dataset : Name[..Math.Min(Name.Length, LongestShown)];
+    public string Shown => ShownOf(Name, _terms.Dataset);
 
     /// <summary>The usual range of each value, in the device's last mode.</summary>
     public IReadOnlyList<UsualRange> Usual => _usual.Ranges();
@@ -165,6 +179,9 @@ internal sealed class WatchedDevice
         !ShowsValues ? null
         : _targets.Newest is { } last ? ShownValues.Of(_terms, last.Values, Usual, _changes.Changed)
         : _first.Shown;
+
+    /// <inheritdoc cref="Shown"/>
+    public static string ShownOf(string name, string dataset) => name.Length == 0 ? dataset : name[..Math.Min(name.Length, LongestShown)];
 
     /// <summary>Records a single reading. Returns false once the device has a window.</summary>
     public bool Preview(int field, double value, TimeSpan now)
@@ -359,6 +376,17 @@ internal sealed class WatchedDevice
     /// <summary>Subtracts a period that has already counted as silence.</summary>
     public void ExcuseSilence(TimeSpan from, TimeSpan to) => _silence.Excuse(from, to);
 
+    /// <inheritdoc cref="DeviceAlarm.Acknowledge"/>
+    public bool Acknowledge(LiveNote? note, DateTimeOffset utc)
+    {
+        var isShown = _ticked.Alarm == Alarm;
+        var hasAlarm = Causes.Acknowledge(note, utc);
+
+        // The device's state does not begin anew.
+        _ticked.Alarm = isShown ? Alarm : _ticked.Alarm;
+        return hasAlarm;
+    }
+
     /// <summary>Suspends alarms and learning until the given time.</summary>
     public void Pause(TimeSpan until) => _pausedUntil = until;
 
@@ -380,6 +408,7 @@ internal sealed class WatchedDevice
         if (_pausedUntil <= now)
         {
             Resume(now);
+            Journal.EndPause(utc);
         }
 
         _silence.Tick(now, utc, (int)(_clock.Age(now) / s_day), IsPaused, States.SendsEvents);
@@ -430,6 +459,8 @@ internal sealed class WatchedDevice
             Ended = Alarm is null ? Causes.LastEnd : null,
             Silent = IsSilent,
             Alarm = Alarm is not null,
+            Acknowledged = Alarm?.Acknowledged,
+            Note = Journal.LastNote,
             Text = Causes.Text,
             Answer = Answer,
             Since = _since,

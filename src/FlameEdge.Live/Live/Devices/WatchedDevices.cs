@@ -1,6 +1,7 @@
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Live.History;
+using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
@@ -9,7 +10,7 @@ namespace FlameEdge.Live.Devices;
 /// <summary>The devices of a dataset, and which of them have changed since they were written. Not thread-safe.</summary>
 /// <param name="posts">Announces new devices, and deletes the retained messages of forgotten ones.</param>
 /// <param name="recent">The devices' recent windows.</param>
-internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, RecentWindows recent)
+internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, RecentWindows recent, DatasetJournal journal)
 {
     private readonly Dictionary<string, WatchedDevice> _byName = new(StringComparer.Ordinal);
     private readonly Dictionary<string, WatchedDevice> _byLevel = new(StringComparer.Ordinal);
@@ -20,6 +21,9 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
 
     /// <summary>True once any device has had a fixed limit. It may be read without the monitor's lock.</summary>
     public bool HasLimits { get; set; }
+
+    /// <summary>The journal entries that belong to the changes.</summary>
+    public DatasetJournal Journal => journal;
 
     public IReadOnlyCollection<WatchedDevice> All => _byName.Values;
 
@@ -67,9 +71,19 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
             {
                 var level = _byLevel.ContainsKey(memory.Level) ? FreeLevel(name) : memory.Level;
                 var device = Add(
-                    new(name, level, terms, now, utc, memory.IsPosted ? memory : memory.WithoutPresent()) { Peers = _peers, Known = _known }
+                    new(name, level, terms, journal, now, utc, memory.IsPosted ? memory : memory.WithoutPresent())
+                    {
+                        Peers = _peers,
+                        Known = _known,
+                    }
                 );
                 posts.Restore(device, memory.IsAnnounced);
+                if (memory.Paused is { } until && !device.IsPaused)
+                {
+                    device.Journal.EndPause(until);
+                    Note(device);
+                }
+
                 if (level != memory.Level)
                 {
                     Note(device);
@@ -90,7 +104,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
         if (device is null && !IsFull)
         {
             var composed = ComposedText.Of(name);
-            device = Add(new(composed, FreeLevel(composed), terms, now, utc) { Peers = _peers, Known = _known });
+            device = Add(new(composed, FreeLevel(composed), terms, journal, now, utc) { Peers = _peers, Known = _known });
             Note(device);
             posts.Announce(device);
         }
@@ -99,8 +113,10 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     }
 
     /// <summary>Removes a device and its retained messages.</summary>
-    public void Forget(WatchedDevice device)
+    /// <param name="why">The reason, for the journal.</param>
+    public void Forget(WatchedDevice device, string why)
     {
+        device.Journal.Remove(device.Causes.Causes, why);
         _byName.Remove(device.Name);
         _byLevel.Remove(device.Level);
         TakeDown(device.Level);

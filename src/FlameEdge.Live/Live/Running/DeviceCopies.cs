@@ -20,6 +20,7 @@ internal static class DeviceCopies
     /// <summary>True after an answer, a change of the alarm, a limit or the pause, and each day of watching.</summary>
     public static bool IsOutdated(DeviceMemory copy, DeviceMemory memory) =>
         EssenceOf(copy) != EssenceOf(memory)
+        || copy.Alarm?.Acknowledged != memory.Alarm?.Acknowledged
         || copy.Causes?.Length != memory.Causes?.Length
         || !(copy.Limits ?? []).SequenceEqual(memory.Limits ?? [])
         || (copy.Paused - memory.Paused)?.Duration() > s_samePause;

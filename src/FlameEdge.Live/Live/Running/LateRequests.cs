@@ -33,7 +33,7 @@ internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset start
     public (string? Text, string? Why) Command(string text)
     {
         var away = started - (stopped ?? started);
-        return text.Trim().Trim('"').Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) switch
+        return CommandText.WordsOf(text) switch
         {
             ["history", ..] => (null, null),
             ["pause", var length] when away > s_doubt && Durations.TryParse(length, out var pause) => Shorten(pause, away),

@@ -4,6 +4,7 @@ using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Live;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.HomeAssistant;
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Running;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
@@ -25,6 +26,8 @@ public sealed class LiveMonitors : IAsyncDisposable
     private readonly TelemetryCollector _collector;
     private readonly MonitorHost _host;
     private readonly MonitorStore _store;
+    private readonly RemovedMonitors _removed;
+    private readonly JournalReplies _replies;
     private readonly TrackedBoard _board;
     private readonly RetainedKeeper _retained;
     private readonly RequestListener _requests;
@@ -43,10 +46,13 @@ public sealed class LiveMonitors : IAsyncDisposable
     {
         _collector = collector;
         _board = new(host.Board);
-        _host = host with { Board = _board };
-        _store = new(host.State);
+        var journal = new AgentJournal(host.State, host.Time);
+        _host = host with { Board = _board, Journal = journal };
+        _store = new(host.State, journal);
+        _removed = new(_host, _store, journal);
+        _replies = new(journal, host);
         _retained = new(host, _board);
-        _requests = new(host, () => _monitors.Select(static run => run.Monitor), _turned.Task);
+        _requests = new(host, () => _monitors.Select(static run => run.Monitor), _turned.Task, _replies);
     }
 
     /// <summary>The current numbers for the agent's metrics; null without monitors. Thread-safe.</summary>
@@ -109,15 +115,13 @@ public sealed class LiveMonitors : IAsyncDisposable
             }
 
             var known = await _store.LoadAsync(cancellationToken);
+            var wholes = await _store.LoadDatasetsAsync(cancellationToken);
             _discoveries = announced;
-            _monitors = [.. kept, .. added.Select(terms => Start(terms, known))];
+            _monitors = [.. kept, .. added.Select(terms => Start(terms, known, wholes.GetValueOrDefault(terms.Dataset)))];
             LiveMetrics.Watch(_host.Agent.Value, () => Figures?.Devices);
             _isBegun = true;
             await _collector.ObserveAsync(Of, cancellationToken);
-            await ClearAsync(
-                [.. known.Where(memory => memory.IsPosted && !wanted.Any(terms => terms.Dataset == memory.Dataset))],
-                cancellationToken
-            );
+            await _removed.ClearAsync(known, wholes, wanted.Select(static terms => terms.Dataset), cancellationToken);
             if (_monitors.Length == 0)
             {
                 await _retained.TidyAsync(isUrgent: true, cancellationToken);
@@ -134,7 +138,7 @@ public sealed class LiveMonitors : IAsyncDisposable
 
     /// <summary>Publishes the monitors' results and handles people's answers and commands, until cancelled.</summary>
     public Task RunAsync(CancellationToken cancellationToken) =>
-        TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, FindRetainedAsync);
+        TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, FindRetainedAsync, _replies.RunAsync);
 
     /// <summary>Stores the monitors' state. Their retained messages stay, because the agent is expected to start again.</summary>
     public async ValueTask DisposeAsync()
@@ -160,7 +164,7 @@ public sealed class LiveMonitors : IAsyncDisposable
         LiveMetrics.Unwatch(_host.Agent.Value);
     }
 
-    private MonitorRun Start(MonitorRules terms, IReadOnlyList<DeviceMemory> known)
+    private MonitorRun Start(MonitorRules terms, IReadOnlyList<DeviceMemory> known, DatasetMemory? whole)
     {
         DeviceAnnouncement? announcement = null;
         if (_discoveries[terms.Dataset] is ({ } prefix, var id))
@@ -175,7 +179,7 @@ public sealed class LiveMonitors : IAsyncDisposable
         }
 
         var monitor = new DatasetMonitor(terms, _host.Time, announcement is null ? null : announcement.Of) { Hurry = _hurry.Send };
-        monitor.Restore(known.Where(memory => memory.Dataset == terms.Dataset));
+        monitor.Restore(known.Where(memory => memory.Dataset == terms.Dataset), whole);
         return new(monitor, _host with { LearnerOf = _collector.LearnerOf });
     }
 
@@ -247,25 +251,6 @@ public sealed class LiveMonitors : IAsyncDisposable
         if (!Array.Exists(_monitors, static run => run.Monitor.Requests.Answers.HasMore))
         {
             confirm?.Invoke();
-        }
-    }
-
-    private async Task ClearAsync(IReadOnlyList<DeviceMemory> ended, CancellationToken cancellationToken)
-    {
-        foreach (var devices in ended.GroupBy(memory => memory.Dataset, StringComparer.Ordinal))
-        {
-            var levels = devices.Select(memory => memory.Level).Append(LiveTopic.All).Distinct();
-            foreach (var level in levels)
-            {
-                foreach (var kind in DevicePosts.RetainedKinds(devices.Any(static memory => memory.IsAnnounced)))
-                {
-                    await _host.TryPostAsync(new(_host.Agent, devices.Key, level, kind), null, cancellationToken);
-                }
-            }
-
-            var cleared = devices.Select(memory => memory with { IsPosted = false, IsAnnounced = false, Alarm = null, Question = null });
-            await _store.SaveAsync(devices.Key, [.. cleared.Select(memory => (memory.Level, (DeviceMemory?)memory))], cancellationToken);
-            await _store.CopyAsync(int.MaxValue, cancellationToken);
         }
     }
 

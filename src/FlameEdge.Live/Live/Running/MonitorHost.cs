@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
@@ -42,6 +43,9 @@ public sealed record MonitorHost
 
     /// <summary>True if the broker is a cluster, which keeps no requests for an agent that is away.</summary>
     internal bool IsCluster { get; init; }
+
+    /// <summary>The journal of all the agent's monitors; null for a monitor that runs alone.</summary>
+    internal AgentJournal? Journal { get; init; }
 
     /// <summary>Reports alarms to webhooks.</summary>
     internal Notifier? Notifier { get; init; }

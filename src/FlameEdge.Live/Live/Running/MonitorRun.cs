@@ -3,6 +3,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.History;
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Questions;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
@@ -44,7 +45,8 @@ internal sealed class MonitorRun
     {
         _monitor = monitor;
         _host = host;
-        _store = new(host.State);
+        Journal = host.Journal ?? new(host.State, host.Time);
+        _store = new(host.State, Journal);
         _history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
         _shown = new(host.State, monitor.Terms.Dataset);
         _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);
@@ -57,6 +59,8 @@ internal sealed class MonitorRun
     }
 
     public DatasetMonitor Monitor => _monitor;
+
+    public AgentJournal Journal { get; }
 
     /// <summary>The topic that describes the model in use.</summary>
     public LiveTopic ModelTopic => _model.Topic;
@@ -76,6 +80,7 @@ internal sealed class MonitorRun
 
         await PublishAsync(_monitor.TakeDue(), isOfAll: true, cancellationToken);
         await ReportingAsync(_store.CopyAsync(MaxCopiesPerTurn, cancellationToken));
+        await ReportingAsync(Journal.TidyAsync(cancellationToken).AsTask());
         await _replies.SendAsync(cancellationToken);
     }
 
@@ -96,12 +101,16 @@ internal sealed class MonitorRun
     public async Task EndAsync(CancellationToken cancellationToken)
     {
         _monitor.Model.Use(null);
-        await KeepAsync(_monitor.TakeDue(isEnding: true), cancellationToken);
+        var output = _monitor.TakeDue(isEnding: true);
+        Record(output);
+        await KeepAsync(output, cancellationToken);
         await ReportingAsync(_store.CopyAsync(int.MaxValue, cancellationToken));
     }
 
     private async Task PublishAsync(LiveOutput output, bool isOfAll, CancellationToken cancellationToken)
     {
+        Record(output);
+
         // Webhooks come first, because publishing waits while the broker is offline.
         _host.Notifier?.Take(output.Posts, _host.Agent.Value, _monitor.Terms);
         while (_monitor.Lines.TryTake(out var line))
@@ -127,6 +136,16 @@ internal sealed class MonitorRun
         }
 
         await PostAsync(posts[false], cancellationToken);
+    }
+
+    // A turn can be cancelled or fail before it has stored anything. A later one then stores these.
+    private void Record(LiveOutput output)
+    {
+        Journal.Add(output.Journal);
+        if (output.Dataset is { } memory)
+        {
+            _store.Add(_monitor.Terms.Dataset, memory);
+        }
     }
 
     private async Task StudyAsync(CancellationToken cancellationToken)

@@ -1,13 +1,15 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Journal;
 using FlameEdge.State;
 
 namespace FlameEdge.Live.Running;
 
 /// <summary>Stores the state of an agent's watched devices. Not thread-safe.</summary>
 /// <remarks>Each device also has a copy in a file beside the database, which replaces a lost state.</remarks>
-internal sealed class MonitorStore(IStateStore state)
+/// <param name="journal">Its new entries are committed together with the states; null for none.</param>
+internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = null)
 {
     /// <summary>The collection that holds the copies.</summary>
     public const string Copies = "live_devices";
@@ -15,7 +17,12 @@ internal sealed class MonitorStore(IStateStore state)
     /// <summary>The collection that holds the state of the daily checks. It has no copy, and older agents ignore it.</summary>
     public const string Checks = "live_checks";
 
+    /// <summary>The collection that holds the state of each dataset as a whole.</summary>
+    public const string Datasets = "live_datasets";
+
     private const string Collection = "live";
+
+    private readonly Dictionary<string, StateChange> _unsaved = new(StringComparer.Ordinal);
 
     // Device states that were stored after their copy was last compared.
     private readonly Dictionary<string, DeviceMemory> _uncopied = new(StringComparer.Ordinal);
@@ -37,6 +44,21 @@ internal sealed class MonitorStore(IStateStore state)
         ];
     }
 
+    /// <summary>Loads the stored states of the datasets as a whole, by name.</summary>
+    public async Task<Dictionary<string, DatasetMemory>> LoadDatasetsAsync(CancellationToken cancellationToken) =>
+        (await state.ListAsync(Datasets, cancellationToken)).ToDictionary(
+            static entry => entry.Key,
+            static entry => Read(entry.Value, DeviceJson.Default.DatasetMemory) ?? DatasetMemory.Empty,
+            StringComparer.Ordinal
+        );
+
+    /// <summary>Adds the state of a dataset as a whole to the next <see cref="SaveAsync"/> that succeeds.</summary>
+    public void Add(string dataset, DatasetMemory memory)
+    {
+        var change = new StateChange(Datasets, dataset, JsonSerializer.SerializeToUtf8Bytes(memory, DeviceJson.Default.DatasetMemory));
+        _unsaved[dataset] = memory == DatasetMemory.Empty ? change with { Document = null } : change;
+    }
+
     /// <summary>Stores the changed device states; null deletes a device. <see cref="CopyAsync"/> writes the copies.</summary>
     public async Task SaveAsync(
         string dataset,
@@ -44,7 +66,7 @@ internal sealed class MonitorStore(IStateStore state)
         CancellationToken cancellationToken
     )
     {
-        var changes = new List<StateChange>();
+        var changes = new List<StateChange>(_unsaved.Values);
         foreach (var (level, memory) in memories)
         {
             var key = $"{dataset}.{level}";
@@ -65,10 +87,8 @@ internal sealed class MonitorStore(IStateStore state)
             }
         }
 
-        if (changes.Count > 0)
-        {
-            await state.CommitAsync(changes, cancellationToken);
-        }
+        await (journal?.CommitAsync(changes, cancellationToken) ?? state.CommitAsync(changes, cancellationToken));
+        _unsaved.Clear();
     }
 
     /// <summary>Writes copies that are outdated.</summary>

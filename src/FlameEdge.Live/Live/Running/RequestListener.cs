@@ -2,18 +2,20 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Journal;
 
 namespace FlameEdge.Live.Running;
 
 /// <summary>Passes people's answers and commands to an agent's monitors, and reports what they refuse.</summary>
 /// <param name="monitors">Returns the agent's present monitors.</param>
 /// <param name="firstTurn">Completes when the monitors have opened their models.</param>
-internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<DatasetMonitor>> monitors, Task firstTurn)
+internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<DatasetMonitor>> monitors, Task firstTurn, JournalReplies journal)
 {
     /// <summary>The start of the command <c>ping</c>. The agent sends the rest of the command back.</summary>
     public const string Ping = "ping ";
 
-    private const int LongestRequest = 1024;
+    // A note that is cut at this length is still too long, so it is refused.
+    private const int LongestRequest = 2048;
     private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromMinutes(1);
     private static readonly LiveKind[] s_kinds = [LiveKind.Command, LiveKind.Answer, LiveKind.HomeAssistant];
     private readonly LateRequests _late = new(host.LastActive, host.Time.GetUtcNow());
@@ -96,6 +98,11 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
     private string? Pass(LiveMessage message, string text)
     {
         var topic = message.Topic;
+        if (topic.Kind == LiveKind.Command && CommandText.WordsOf(text) is [JournalRequest.Word, ..] words)
+        {
+            return message.IsLate ? null : journal.Take(topic, words);
+        }
+
         if (monitors().FirstOrDefault(one => one.Terms.Dataset == topic.Dataset) is not { } monitor)
         {
             return $"there is no monitor of '{topic.Dataset}'";

@@ -59,6 +59,27 @@ public sealed class AcceptanceTests
         Assert.DoesNotContain("counts as usual", _agent.Shown("a")?.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(70, 0.1)]
+    [InlineData(70, 0.95)]
+    [InlineData(51, 0.95)]
+    public async Task An_acknowledged_alarm_lasts_for_weeks_until_the_repair(double level, double daysUnseen)
+    {
+        await PlayAsync(4, static _ => 50);
+        await PlayAsync(daysUnseen, _ => level);
+        Assert.Null(_agent.Monitor.Requests.Command("a", "acknowledge"));
+        await PlayAsync(7, _ => level);
+        await _agent.StartAsync();
+        await PlayAsync(14, _ => level);
+
+        Assert.Empty(_agent.Ended);
+        Assert.NotNull(_agent.Alarm("a")?.Acknowledged);
+        Assert.DoesNotContain("counts as usual", _agent.Shown("a")?.Text, StringComparison.Ordinal);
+
+        await PlayAsync(1, static _ => 50);
+        Assert.True(_agent.Shown("a") is { Alarm: false, Ended: null });
+    }
+
     [Fact]
     public async Task A_value_that_still_moves_away_is_accepted_only_when_it_has_come_to_rest()
     {

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices.Alarms;
@@ -7,6 +8,7 @@ internal sealed class AlarmSources
 {
     private readonly SilenceWatch _silence;
     private readonly ClassWatch _classes;
+    private readonly DeviceJournal _journal;
 
     /// <param name="shown">The device's name in messages.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
@@ -19,11 +21,13 @@ internal sealed class AlarmSources
         UsualWatch usual,
         DeviceMemory? memory,
         AlarmTime time,
-        Action<LiveQuestion> ask
+        Action<LiveQuestion> ask,
+        DeviceJournal journal
     )
     {
         _silence = silence;
         _classes = classes;
+        _journal = journal;
         States = new(terms, shown, memory);
         Limits = new(terms, shown, memory);
         Acceptance = new(terms, usual, memory, ask);
@@ -37,7 +41,8 @@ internal sealed class AlarmSources
                 new ClassCause(shown, _classes, usual),
                 new BehaviourCause(shown, usual, _classes, Acceptance),
                 Test,
-            ]
+            ],
+            journal
         );
         Alarm.Restore(memory);
         Periods = new(Alarm, terms.RaiseAfter);
@@ -71,8 +76,8 @@ internal sealed class AlarmSources
         if (isPaused)
         {
             Alarm.Pause();
-            States.Faults.Pause();
-            Limits.Faults.Pause();
+            States.Faults.Pause(_journal);
+            Limits.Faults.Pause(_journal);
         }
         else
         {
@@ -125,6 +130,7 @@ internal sealed class AlarmSources
         {
             Alarm = Alarm.Present,
             Causes = Alarm.Present?.Others is null ? null : [.. Alarm.Causes],
+            Note = _journal.LastNote,
             States = States.Values,
             StateFaults = States.Faults.Save(),
             Limits = Limits.Commanded,

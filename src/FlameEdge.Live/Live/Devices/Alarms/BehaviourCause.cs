@@ -10,7 +10,8 @@ internal sealed class BehaviourCause(string shown, UsualWatch usual, ClassWatch 
     /// <inheritdoc/>
     public Verdict Look(LiveAlarm? cause, AlarmTime time)
     {
-        if (usual.IsOn)
+        // The checks may have learned the new level before a person acknowledged the alarm.
+        if (usual.IsOn || (cause?.Acknowledged is not null && acceptance.HasStayed(cause)))
         {
             return Verdict.Present;
         }

@@ -1,11 +1,12 @@
 using FlameEdge.Channels;
+using FlameEdge.Live.Journal;
 
 namespace FlameEdge.Live.Devices.Alarms;
 
 /// <summary>The causes of a device's alarm, and their life cycle. No cause replaces another, and each end has its reason.</summary>
 /// <param name="shown">The device's name in messages.</param>
 /// <param name="sources">One source for each <see cref="CauseKind"/>, in that order.</param>
-internal sealed class DeviceAlarm(string shown, ICauseSource[] sources)
+internal sealed class DeviceAlarm(string shown, ICauseSource[] sources, DeviceJournal journal)
 {
     // The texts of all causes must fit one retained message.
     private const int LongestOther = 200;
@@ -59,7 +60,7 @@ internal sealed class DeviceAlarm(string shown, ICauseSource[] sources)
             _verdicts[kind] = sources[kind].Look(before, time);
             if (_verdicts[kind] == Verdict.Present)
             {
-                _causes[kind] = sources[kind].Describe(before, time);
+                _causes[kind] = Follow(before, sources[kind].Describe(before, time));
             }
             else if (_verdicts[kind] == Verdict.Absent && before is not null)
             {
@@ -85,8 +86,27 @@ internal sealed class DeviceAlarm(string shown, ICauseSource[] sources)
             _causes[(int)kind] = null;
             _ended = [.. _ended.Where(other => !other.Cause.Is(kind)), new(cause, why)];
             LastEnd = why ?? LastEnd;
+            journal.End(cause with { Text = LevelAcceptance.WithoutNotice(cause.Text) }, why);
             Join();
         }
+    }
+
+    /// <summary>Marks the causes that are on as seen by a person. Returns false if there is none.</summary>
+    public bool Acknowledge(LiveNote? note, DateTimeOffset utc)
+    {
+        if (Present is null)
+        {
+            return false;
+        }
+
+        journal.Acknowledge(Present, note);
+        for (var kind = 0; kind < _causes.Length; kind++)
+        {
+            _causes[kind] = _causes[kind] is { } cause ? cause with { Acknowledged = utc } : null;
+        }
+
+        Join();
+        return true;
     }
 
     /// <summary>Ends all causes for a pause.</summary>
@@ -114,6 +134,22 @@ internal sealed class DeviceAlarm(string shown, ICauseSource[] sources)
             Id = AlarmPeriod.IdOf(cause),
         };
 
+    // A cause that grows needs a new acknowledgement. The checks of unusual behaviour come and go during one fault, also beside its class.
+    private LiveAlarm Follow(LiveAlarm? before, LiveAlarm cause)
+    {
+        if (ReferenceEquals(before, cause))
+        {
+            return cause;
+        }
+
+        journal.Alarm(before, cause with { Text = LevelAcceptance.WithoutNotice(cause.Text) });
+        var same =
+            cause.Is(CauseKind.Behaviour) ? before ?? this[CauseKind.Class]
+            : before is not null && !cause.IsWorseThan(before) ? before
+            : null;
+        return cause with { Acknowledged = same?.Acknowledged };
+    }
+
     private void Join()
     {
         var causes = Causes.OrderBy(cause => cause.Is(CauseKind.Test) || (_isSilenceLast && cause.Is(CauseKind.Silence))).ToList();
@@ -122,7 +158,14 @@ internal sealed class DeviceAlarm(string shown, ICauseSource[] sources)
             LastEnd = null;
         }
 
-        Present = causes.Count > 1 ? causes[0] with { Others = [.. causes.Skip(1).Select(Shortened)] } : causes.FirstOrDefault();
+        Present =
+            causes.Count > 1
+                ? causes[0] with
+                {
+                    Others = [.. causes.Skip(1).Select(Shortened)],
+                    Acknowledged = LiveAlarm.AcknowledgementOf(causes.FindAll(static cause => !cause.Is(CauseKind.Test))),
+                }
+                : causes.FirstOrDefault();
     }
 
     private string TextOf(LiveAlarm cause)

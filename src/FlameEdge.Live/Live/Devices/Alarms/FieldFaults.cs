@@ -1,3 +1,5 @@
+using FlameEdge.Live.Journal;
+
 namespace FlameEdge.Live.Devices.Alarms;
 
 /// <summary>A cause that consists of faults of single fields, as states and fixed limits have them.</summary>
@@ -45,9 +47,15 @@ internal sealed class FieldFaults(CauseKind kind, string shown, IReadOnlyDiction
         }
     }
 
-    /// <summary>Drops the faults that have come and gone, because the device is paused.</summary>
-    public void Pause()
+    /// <summary>Writes new faults only to the journal, and drops those that are over, because the device is paused.</summary>
+    public void Pause(DeviceJournal journal)
     {
+        foreach (var fault in _faults.Where(static fault => fault.IsNew))
+        {
+            journal.Mute(kind, fault.Text);
+            fault.IsNew = false;
+        }
+
         _faults.RemoveAll(static fault => fault.IsOver);
         _isRemoved = false;
         IsChanged = false;

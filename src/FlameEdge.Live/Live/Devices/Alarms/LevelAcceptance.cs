@@ -58,6 +58,12 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
     public void Tick(DeviceAlarm alarm, AlarmTime time)
     {
         _isBarred = (alarm[CauseKind.Class] ?? alarm[CauseKind.State] ?? alarm[CauseKind.Limit]) is not null;
+        if (alarm[CauseKind.Behaviour]?.Acknowledged is not null && Series is { IsFault: false } acknowledged)
+        {
+            Series = acknowledged with { IsFault = true };
+            usual.Confirm();
+        }
+
         var isOn = alarm.IsFound(CauseKind.Behaviour);
         if (Series is { } series && _isBarred)
         {
@@ -97,7 +103,12 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
 
         // A check may stay on for hours after its value is back. Then there is nothing to accept.
         var reason = usual.Reasons().Where(IsOutside).OrderBy(static one => one.Expected is not null).FirstOrDefault();
-        if (!IsPossible || reason is null || usual.Ranges().Any(range => MovingValues.MovesAway(range, ofAlarm, rows)))
+        if (
+            !IsPossible
+            || cause.Acknowledged is not null
+            || reason is null
+            || usual.Ranges().Any(range => MovingValues.MovesAway(range, ofAlarm, rows))
+        )
         {
             return null;
         }
@@ -108,9 +119,16 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
 
     /// <summary>The end of an alarm whose value has stayed while the checks have learned it; null if the value is back.</summary>
     public LiveAlarmEnd? OfLearned(LiveAlarm cause, DateTimeOffset utc) =>
-        cause.Because.Take(1).FirstOrDefault(HasStayed) is { } reason && utc - cause.Time > terms.Detector.Hour * 2
-            ? Accept(cause, reason, usual.ValueOf(reason.Value), utc)
+        HasStayed(cause) && utc - cause.Time > terms.Detector.Hour * 2
+            ? Accept(cause, cause.Because[0], usual.ValueOf(cause.Because[0].Value), utc)
             : null;
+
+    /// <summary>True if the value that raised an alarm is still at that level.</summary>
+    public bool HasStayed(LiveAlarm cause) =>
+        cause.Because is [{ Is: { } then, Expected: null } reason, ..]
+        && usual.ValueOf(reason.Value) is { } now
+        && (now > reason.AlarmAbove || now < reason.AlarmBelow)
+        && 2 * Math.Abs(now - then) < Math.Abs(now - OldLevelOf(reason));
 
     /// <summary>Applies a person's answer.</summary>
     /// <param name="isPresent">True if it is about the present alarm.</param>
@@ -160,12 +178,6 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
         var numbers = $"from {NumberWords.Of(OldLevelOf(reason), digits)} to {NumberWords.Of(after, digits)}";
         return $"{ValueChoice.FieldOf(reason.Value)} went {numbers}, and the new level now counts as usual";
     }
-
-    private bool HasStayed(LiveReason reason) =>
-        reason is { Is: { } then, Expected: null }
-        && usual.ValueOf(reason.Value) is { } now
-        && (now > reason.AlarmAbove || now < reason.AlarmBelow)
-        && 2 * Math.Abs(now - then) < Math.Abs(now - OldLevelOf(reason));
 
     private LiveAlarmEnd Accept(LiveAlarm cause, LiveReason reason, double? level, DateTimeOffset utc)
     {

@@ -1,0 +1,34 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using FlameEdge.Channels;
+
+namespace FlameEdge.Live.Journal;
+
+/// <summary>JSON of the journal, generated ahead of time.</summary>
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true,
+    Converters = [typeof(UtcSeconds)]
+)]
+[JsonSerializable(typeof(JournalPage))]
+[JsonSerializable(typeof(JournalSegment))]
+internal sealed partial class JournalJson : JsonSerializerContext
+{
+    /// <summary>Reads a value; null if the bytes are something else.</summary>
+    public static T? Read<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
+        where T : class
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(json, type);
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}

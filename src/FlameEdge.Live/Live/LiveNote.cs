@@ -1,0 +1,9 @@
+namespace FlameEdge.Live;
+
+/// <summary>What a person has written about a device.</summary>
+/// <param name="Text">The note, of at most 500 characters. It can contain anything.</param>
+/// <param name="Time">When the agent received it.</param>
+public sealed record LiveNote(string Text, DateTimeOffset Time)
+{
+    internal const int LongestText = 500;
+}
