@@ -96,6 +96,7 @@ public static class FlameEdgeHost
             WatchVerb.Create(parts),
             LearnVerb.Create(),
             LiveVerb.Create(),
+            AlarmsVerb.Create(),
             ViewVerb.Create(),
             FleetVerbs.Create(),
             ControllerVerb.Create(parts.Time),

@@ -32,6 +32,7 @@ internal sealed class DeviceText(TimeProvider time)
     public string Why(DeviceReading device) =>
         device.Condition switch
         {
+            DeviceCondition.Alarm when device.State?.Value.Acknowledged is not null => $"acknowledged: {PlainText.Of(device.Text)}",
             DeviceCondition.Alarm => PlainText.Of(device.Text),
             DeviceCondition.Unknown => $"{device.Id.Agent} is lost",
             DeviceCondition.Paused when device.State?.Value.Paused is { } until => $"until {Clock(until)}",
@@ -107,6 +108,9 @@ internal sealed class DeviceText(TimeProvider time)
     public string Answer(LiveAnswer answer) =>
         $"Kept at {Clock(answer.Time)}: {answer.Rows} {(answer.Rows == 1 ? "row" : "rows")} of {PlainText.Of(answer.Class)}"
         + (answer is { Before: { } before, BeforeRows: { } rows } ? $", {rows} of {PlainText.Of(before)}." : ".");
+
+    /// <summary>A person's note with its time.</summary>
+    public string Note(LiveNote note) => $"Note of {Clock(note.Time)}: {PlainText.Of(note.Text)}";
 
     /// <summary>The text that explains why a request was refused.</summary>
     public string Refusal(LiveRefusal refusal) =>

@@ -6,7 +6,8 @@ namespace FlameEdge.Cli.Live;
 /// <summary>Reads the keys that a person presses.</summary>
 internal static class KeyReader
 {
-    private const int Capacity = 64;
+    // A pasted note arrives at once.
+    private const int Capacity = 1024;
 
     /// <summary>Starts reading keys, and continues until the process ends.</summary>
     public static ChannelReader<ConsoleKeyInfo> Start()

@@ -10,14 +10,16 @@ namespace FlameEdge.Cli.Live;
 internal sealed class LiveScreen(DeviceText text)
 {
     // The lines that hold no device: empty lines, the table's rule and header, the lines below it, and the cursor's line.
-    private const int OtherLines = 8;
+    private const int OtherLines = 9;
 
     // The reasons get at most a third of the lines, so that most lines show devices.
     private const int PartForReasons = 3;
     private const int LinesOfRefusal = 3;
     private const string Keys = "up, down: select  u: usual  t: test  p: pause 8 h  r: resume  f: forget  q: end";
+    private const string PromptKeys = "a: acknowledge  n: note  w: pause for a while  l: limit";
     private readonly DeviceTable _table = new(text);
     private DeviceReading? _forgotten;
+    private CommandPrompt? _prompt;
     private string? _askedId;
 
     /// <summary>The devices on the screen.</summary>
@@ -36,6 +38,13 @@ internal sealed class LiveScreen(DeviceText text)
     public DeviceRequest? Press(ConsoleKeyInfo key)
     {
         Notice = string.Empty;
+        if (_prompt is { } prompt)
+        {
+            var request = prompt.Press(key);
+            _prompt = prompt.IsClosed ? null : prompt;
+            return request;
+        }
+
         if (_forgotten is { } device)
         {
             _forgotten = null;
@@ -72,6 +81,7 @@ internal sealed class LiveScreen(DeviceText text)
     {
         if (Devices.All.Count == 0)
         {
+            _prompt = null;
             return new Rows(
                 new Text("No device is watched at this broker. Agents watch their sensors once their configuration has 'monitors'."),
                 new Text("q: end")
@@ -88,7 +98,8 @@ internal sealed class LiveScreen(DeviceText text)
                 ? $"Forget {(device.Id.Device == LiveTopic.All ? $"all devices of {device.Id.Dataset}" : PlainText.Of(device.Name))} "
                     + $"on {device.Id.Agent}, and what is usual? y: yes  any other key: no"
                 : Notice,
-            Keys,
+            _prompt?.Line(width - 1) ?? PromptKeys,
+            _prompt?.Help ?? Keys,
         ];
         return new Rows([_table.Of(shown, Devices.Selected?.Id, width), .. below.Select(line => new Text(PlainText.Cut(line, width - 1)))]);
     }
@@ -102,6 +113,7 @@ internal sealed class LiveScreen(DeviceText text)
         return
         [
             .. alarm is null ? [] : new[] { PlainText.Of(alarm.Text) },
+            .. device?.State?.Value.Note is { Text: not null } note ? Fold(text.Note(note), width).Take(lines) : [],
             .. alarm?.Checks is { } checks ? new[] { DeviceText.Ready(checks) } : [],
             .. (alarm?.Because ?? question?.Because ?? []).Take(lines).Select(DeviceText.Reason),
             .. question is not null && question.Id == _askedId ? new[] { text.Question(question) } : [],
@@ -131,7 +143,14 @@ internal sealed class LiveScreen(DeviceText text)
             return null;
         }
 
-        if (Devices.Selected is not { } device || RequestOf(letter, device) is not { } request)
+        if (Devices.Selected is not { } device)
+        {
+            return null;
+        }
+
+        var request = RequestOf(letter, device);
+        var prompt = CommandPrompt.Of(letter, device);
+        if (request is null && prompt is null)
         {
             return null;
         }
@@ -157,6 +176,7 @@ internal sealed class LiveScreen(DeviceText text)
             return null;
         }
 
+        _prompt = prompt;
         return request;
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Playing;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.IO.Enumeration;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
@@ -37,20 +36,7 @@ internal static class LiveVerb
             async (parsed, cancellationToken) =>
             {
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                var pattern = parsed.GetValue(agents);
-                var feed = new LiveFeed(
-                    session.Session.Live,
-                    session.Bulletin,
-                    session.Self,
-                    agent => IsShown(session, agent, pattern),
-                    TimeProvider.System
-                )
-                {
-                    Finder = new(session.Session, session.Controller)
-                    {
-                        Only = pattern is not null && SafeName.IsSafe(pattern) ? new AgentId(pattern) : null,
-                    },
-                };
+                var feed = new SelectedAgents(session, parsed.GetValue(agents)).NewFeed();
                 var streams = parsed.InvocationConfiguration;
                 if (!asking.IsJson(parsed) && !parsed.GetValue(list) && Terminal.IsInteractive(streams.Output))
                 {
@@ -70,9 +56,6 @@ internal static class LiveVerb
         );
         return verb;
     }
-
-    private static bool IsShown(OperatorSession session, AgentId agent, string? pattern) =>
-        session.Senders.MayWork(agent.Value) && FileSystemName.MatchesSimpleExpression(pattern, agent.Value, ignoreCase: false);
 
     private static Task ShowAsync(OperatorSession session, LiveFeed feed, CancellationToken cancellationToken)
     {

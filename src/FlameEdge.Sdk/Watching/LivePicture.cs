@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Live;
+using FlameEdge.Live.Journal;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Watching;
@@ -28,7 +29,9 @@ internal sealed class LivePicture
                     State = state,
                     Refusal = HasObeyed(device.State?.Value, state.Value) ? null : device.Refusal,
                 },
-            LiveKind.Refusal when Posted<LiveRefusal>.Read(message.Payload, LiveJson.Default.LiveRefusal) is { } refusal => device with
+            LiveKind.Refusal
+                when Posted<LiveRefusal>.Read(message.Payload, LiveJson.Default.LiveRefusal) is { } refusal
+                    && !IsOfJournal(refusal.Value) => device with
             {
                 Refusal = refusal,
             },
@@ -83,7 +86,15 @@ internal sealed class LivePicture
     }
 
     private static bool HasObeyed(LiveState? before, LiveState now) =>
-        before?.Answer != now.Answer || (before?.Paused is null) != (now.Paused is null);
+        before?.Answer != now.Answer
+        || (before?.Paused is null) != (now.Paused is null)
+        || before?.Note != now.Note
+        || before?.Acknowledged != now.Acknowledged
+        || !(before?.Limits ?? []).SequenceEqual(now.Limits ?? []);
+
+    // A chart asks for the journal by itself, also an agent that keeps none.
+    private static bool IsOfJournal(LiveRefusal refusal) =>
+        refusal.Command?.StartsWith($"{JournalRequest.Word} ", StringComparison.Ordinal) == true;
 
     // A list from JSON may contain nulls, although its type allows none.
     private static bool AreWhole(IReadOnlyList<LiveReason>? reasons) =>

@@ -53,6 +53,25 @@ public class LiveScreenTests
         Assert.Equal((new LiveTopic(new("line-1"), "presses", "press-2-a1b2", kind), text), (request!.Topic, request.Text));
     }
 
+    [Theory]
+    [InlineData("a", "acknowledge")]
+    [InlineData("aquit for 1 h", "acknowledge quit for 1 h")]
+    [InlineData("nÖl fehlt", "note Öl fehlt")]
+    [InlineData("w90m", "pause 90m")]
+    [InlineData("loil above 80", "limit oil above 80")]
+    public void A_typed_command_is_sent_with_Enter_and_dropped_with_Escape(string keys, string command)
+    {
+        _screen.Devices.Update(Of(StateOf("press-1")));
+        Assert.All(keys, key => Assert.Null(Press(key)));
+        Press(ConsoleKey.Escape);
+        Assert.All($"{keys}🔧", key => Assert.Null(Press(key)));
+        Press(ConsoleKey.Backspace);
+
+        Assert.StartsWith($"press-1: {command}", Lines()[^2], StringComparison.Ordinal);
+        Assert.Equal(command, _screen.Press(new('\r', ConsoleKey.Enter, shift: false, alt: false, control: false))?.Text);
+        Assert.False(_screen.IsOver);
+    }
+
     [Fact]
     public void All_devices_together_are_selected_by_people_only()
     {

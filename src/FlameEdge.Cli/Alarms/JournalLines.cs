@@ -1,0 +1,84 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using FlameEdge.Channels;
+using FlameEdge.Cli.Live;
+using FlameEdge.Cli.Output;
+using FlameEdge.Live.Devices;
+using FlameEdge.Live.Journal;
+using FlameEdge.Watching;
+
+namespace FlameEdge.Cli.Alarms;
+
+/// <summary>The formats of <c>alarms</c>. Each has the oldest entry first.</summary>
+internal static class JournalLines
+{
+    /// <summary>Columns for people, with local times. No cell is cut.</summary>
+    public static IEnumerable<string> Table(IReadOnlyList<JournalReading> readings)
+    {
+        List<string[]> rows =
+        [
+            ["time", "agent", "dataset", "device", "event", "text"],
+            .. FleetJournal.Merged(readings).Select(static one => CellsOf(one.Agent, one.Entry)),
+        ];
+        int[] widths = [.. Enumerable.Range(0, rows[0].Length - 1).Select(column => rows.Max(row => row[column].Length)), 0];
+        return rows.Count == 1
+            ? ["No entries in this time."]
+            : rows.Select(row => string.Join("  ", row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd());
+    }
+
+    /// <summary>CSV (RFC 4180) in which no cell is a formula.</summary>
+    public static IEnumerable<string> Csv(IReadOnlyList<JournalReading> readings)
+    {
+        yield return "time,agent,dataset,device,event,kind,severity,reason,since,until,text";
+        foreach (var (agent, entry) in FleetJournal.Merged(readings))
+        {
+            string?[] cells =
+            [
+                Utc(entry.Time),
+                agent,
+                entry.Dataset,
+                entry.Name ?? entry.Device,
+                entry.Event,
+                entry.Kind,
+                entry.Severity,
+                entry.Reason,
+                Utc(entry.Since),
+                Utc(entry.Until),
+                entry.Text,
+            ];
+            yield return string.Join(',', cells.Select(static cell => CsvCell.OfText(cell ?? string.Empty)));
+        }
+    }
+
+    /// <summary>One object with the lists <c>missing</c> and <c>entries</c>. Each entry has a line of its own.</summary>
+    public static IEnumerable<string> Json(IReadOnlyList<JournalReading> readings)
+    {
+        var missing = readings
+            .Where(static one => one.Problem is not null)
+            .Select(static one => new JsonObject { ["agent"] = one.Agent, ["why"] = one.Problem });
+        var left = readings.Sum(static reading => reading.Entries.Count);
+        yield return $$"""{"missing":{{new JsonArray([.. missing]).ToJsonString()}},"entries":[""";
+        foreach (var (agent, entry) in FleetJournal.Merged(readings))
+        {
+            var members = JsonSerializer.Serialize(entry with { Name = entry.Name ?? entry.Device }, JournalJson.Default.JournalEntry)[1..];
+            yield return $$"""{"agent":"{{JsonEncodedText.Encode(agent)}}",{{members}}{{(--left > 0 ? "," : string.Empty)}}""";
+        }
+
+        yield return "]}";
+    }
+
+    private static string? Utc(DateTimeOffset? time) => time?.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);
+
+    private static string[] CellsOf(string agent, JournalEntry entry) =>
+        [
+            entry.Time.ToLocalTime().ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture),
+            agent,
+            PlainText.Of(entry.Dataset ?? string.Empty),
+            PlainText.Of(entry.Name ?? entry.Device ?? string.Empty),
+            PlainText.Of(entry.Event),
+            PlainText.Of(
+                entry is { Event: "ended", Since: { } since } ? $"after {TimeWords.Of(entry.Time - since)}: {entry.Text}" : entry.Text
+            ),
+        ];
+}

@@ -1,0 +1,79 @@
+using System.Text.Json.Nodes;
+using FlameEdge.Cli.Alarms;
+using FlameEdge.Diagnostics;
+using FlameEdge.Testing;
+using FlameEdge.Watching;
+
+namespace FlameEdge.Cli.Tests.Alarms;
+
+/// <summary>The formats and the period of <c>alarms</c>.</summary>
+public sealed class JournalLinesTests
+{
+    private static readonly DateTimeOffset s_noon = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
+
+    [Theory]
+    [InlineData("=1+1", "'=1+1")]
+    [InlineData("+49", "'+49")]
+    [InlineData("-5 bar", "'-5 bar")]
+    [InlineData("@anna", "'@anna")]
+    [InlineData(" =1", "\" '=1\"")]
+    [InlineData("a;=1", "\"a;'=1\"")]
+    [InlineData("hot, \"E4\"\n-ok", "\"hot, \"\"E4\"\"\n'-ok\"")]
+    public void A_name_and_a_note_stay_text_in_each_format(string text, string cell)
+    {
+        JournalReading[] readings =
+        [
+            new(
+                "gw",
+                [
+                    new("note", text)
+                    {
+                        Time = s_noon,
+                        Dataset = "cnc",
+                        Device = "x",
+                        Name = text,
+                    },
+                ]
+            ),
+        ];
+
+        Assert.Equal($"2026-03-01T12:00:00Z,gw,cnc,{cell},note,,,,,,{cell}", JournalLines.Csv(readings).Last());
+        Assert.Equal(text, $"{JsonNode.Parse(string.Concat(JournalLines.Json(readings)))?["entries"]?[0]?["text"]}");
+        Assert.EndsWith(text.Replace('\n', '·'), JournalLines.Table(readings).Last(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Agents_are_merged_by_time_and_missing_ones_are_named()
+    {
+        JournalReading[] readings =
+        [
+            new(
+                "a",
+                [new("note", "4") { Time = s_noon.AddHours(2) }, new("note", "2") { Time = s_noon }, new("note", "1") { Time = s_noon }]
+            ),
+            new("b", [new("note", "3") { Time = s_noon.AddHours(1) }]) { Problem = "is lost" },
+        ];
+
+        var json = JsonNode.Parse(string.Concat(JournalLines.Json(readings)));
+
+        Assert.Equal(["a1", "a2", "b3", "a4"], json?["entries"]?.AsArray().Select(static entry => $"{entry?["agent"]}{entry?["text"]}"));
+        Assert.Equal("""[{"agent":"b","why":"is lost"}]""", json?["missing"]?.ToJsonString());
+    }
+
+    [Theory]
+    [InlineData("400d", 9600)]
+    [InlineData("2026-02-28T06:00+01:00", 31)]
+    public void A_period_is_a_length_or_a_time(string text, int hours) =>
+        Assert.Equal(s_noon.AddHours(-hours), JournalPeriod.Read(text, new TestClock(s_noon)));
+
+    [Theory]
+    [InlineData("401d")]
+    [InlineData("2026-03-05")]
+    [InlineData("01/02/2026")]
+    public void Another_period_is_refused(string text) =>
+        Assert.Contains(
+            text,
+            Assert.Throws<TopologyException>(() => JournalPeriod.Read(text, new TestClock(s_noon))).Message,
+            StringComparison.Ordinal
+        );
+}
