@@ -2,6 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.View.Agents;
 using FlameEdge.View.Devices;
 using FlameEdge.View.Jobs;
+using FlameEdge.View.Journal;
 using FlameEdge.View.Serving;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -82,7 +83,7 @@ internal sealed class ViewServer : IAsyncDisposable
         var app = builder.Build();
         try
         {
-            var key = new PageKey();
+            var key = KeyOf(settings, entrance.Password, log);
             var board = app.Services.GetRequiredService<DeviceBoard>();
             var client = app.Services.GetRequiredService<FlameEdgeClient>();
             var requests = new PageRequests(client, time);
@@ -96,6 +97,10 @@ internal sealed class ViewServer : IAsyncDisposable
             app.MapPost("/api/command", posts.CommandAsync);
             app.MapPost("/api/label", posts.LabelAsync);
             app.MapGet("/api/history", new DeviceHistories(board, client, requests, time).SendAsync);
+            app.MapGet(
+                "/api/journal",
+                new JournalQueries(board, app.Services.GetRequiredService<ClassBoard>(), client, requests, time).SendAsync
+            );
             app.MapGet("/api/curve", new DeviceCurves(board, client, requests, time).SendAsync);
             app.MapGet("/api/agents", new AgentStreams(app.Services.GetRequiredService<AgentBoard>(), beat, new(app.Lifetime)).SendAsync);
             JobEndpoints.Map(app, requests, beat, time);
@@ -133,5 +138,16 @@ internal sealed class ViewServer : IAsyncDisposable
     {
         await _app.StopAsync();
         await _app.DisposeAsync();
+    }
+
+    private static PageKey KeyOf(IConfiguration settings, PagePassword? password, TextWriter log)
+    {
+        string[] login = ["Mqtt:Broker", "Mqtt:Prefix", "Mqtt:User", "Mqtt:CertificateFile", "Client:Name"];
+        var secret = PageSecret.Keep(settings["View:SecretFile"], settings["View:NewKey"] == "true", log);
+        return new(secret, string.Join('\n', login.Select(name => LoginPart(name, settings[$"FlameEdge:{name}"]))), password);
+
+        // A path is relative on the command line, and absolute in the settings file that watch writes.
+        static string? LoginPart(string name, string? value) =>
+            name.EndsWith("File", StringComparison.Ordinal) ? Path.GetFileName(value) : value;
     }
 }

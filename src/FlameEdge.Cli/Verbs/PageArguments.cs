@@ -21,13 +21,17 @@ internal sealed class PageArguments
     );
     private readonly Option<string?> _certificate = FileOption("--page-cert-file", "PEM file with the page's certificate, for TLS");
     private readonly Option<string?> _key = FileOption("--page-key-file", "PEM file with the key of that certificate");
+    private readonly Option<bool> _newKey = new("--new-page-key")
+    {
+        Description = "change the key in the page's address; browsers with the old one lose their access",
+    };
 
     /// <param name="verb">The verb to which the options are added.</param>
     /// <param name="defaultPort">Describes the verb's default port in the help text.</param>
     public PageArguments(Command verb, string defaultPort)
     {
         _port.Description = $"port of the page; 0 for a free one. By default {defaultPort}";
-        Option[] all = [_port, _address, _password, _certificate, _key];
+        Option[] all = [_port, _address, _password, _certificate, _key, _newKey];
         Array.ForEach(all, verb.Add);
     }
 
@@ -39,6 +43,7 @@ internal sealed class PageArguments
             PasswordFile = parsed.GetValue(_password),
             CertificateFile = parsed.GetValue(_certificate),
             KeyFile = parsed.GetValue(_key),
+            HasNewKey = parsed.GetValue(_newKey),
         };
 
     private static Option<string?> FileOption(string name, string description) =>

@@ -14,6 +14,12 @@ internal sealed record PageSettings(int? Port)
 
     public string? KeyFile { get; init; }
 
+    /// <summary>The file that keeps the page's key over restarts; null for a key that ends with the page.</summary>
+    public string? SecretFile { get; init; }
+
+    /// <summary>True to replace the page's key.</summary>
+    public bool HasNewKey { get; init; }
+
     /// <summary>The configuration of the page's program.</summary>
     /// <param name="mqtt">The broker and the login.</param>
     /// <param name="name">The page's name at the broker, if it needs one.</param>
@@ -35,5 +41,7 @@ internal sealed record PageSettings(int? Port)
             ("View:PasswordFile", PasswordFile),
             ("View:CertificateFile", CertificateFile),
             ("View:KeyFile", KeyFile),
+            ("View:SecretFile", SecretFile),
+            ("View:NewKey", HasNewKey ? "true" : null),
         ];
 }

@@ -31,7 +31,7 @@ internal static class ViewVerb
         verb.SetAction(
             (parsed, cancellationToken) =>
                 ViewProgram.RunAsync(
-                    page.Read(parsed).For(broker.Read(parsed), parsed.GetValue(name)),
+                    (page.Read(parsed) with { SecretFile = SecretFile() }).For(broker.Read(parsed), parsed.GetValue(name)),
                     parsed.InvocationConfiguration,
                     static line => line,
                     cancellationToken
@@ -39,4 +39,11 @@ internal static class ViewVerb
         );
         return verb;
     }
+
+    // A user of a service may have no home folder.
+    private static string? SecretFile() =>
+        Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify)
+            is [_, ..] folder
+            ? Path.Combine(folder, "flame-edge", "page-secret")
+            : null;
 }

@@ -29,7 +29,11 @@ internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WatchScreen 
 
     /// <summary>Runs until cancelled.</summary>
     public Task RunAsync(AgentId agent, PageSettings page, CancellationToken cancellationToken) =>
-        TaskGroup.RunAsync(cancellationToken, token => WatchPage.RunAsync(page, mqtt, screen, token), token => FollowAsync(agent, token));
+        TaskGroup.RunAsync(
+            cancellationToken,
+            token => WatchPage.RunAsync(page with { SecretFile = folder.PageSecret }, mqtt, screen, token),
+            token => FollowAsync(agent, token)
+        );
 
     private async Task FollowAsync(AgentId agent, CancellationToken cancellationToken)
     {

@@ -17,6 +17,9 @@ internal sealed record WatchFolder(string Root)
     /// <summary>The filters of the search, and the datasets that it has added.</summary>
     public string SearchFile => Path.Combine(Root, "search.json");
 
+    /// <summary>The file that keeps the page's key.</summary>
+    public string PageSecret => Path.Combine(Root, "page-secret");
+
     /// <summary>The agent's state.</summary>
     public string State => Path.Combine(Root, "state");
 

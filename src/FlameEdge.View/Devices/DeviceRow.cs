@@ -50,6 +50,10 @@ internal sealed record DeviceRow
 
     public IReadOnlyList<string>? Unchecked { get; init; }
 
+    public DateTimeOffset? Acknowledged { get; init; }
+
+    public LiveNote? Note { get; init; }
+
     public LiveAlarmEnd? Ended { get; init; }
 
     public LiveAlarm? Alarm { get; init; }
@@ -87,6 +91,8 @@ internal sealed record DeviceRow
             States = device.State.States,
             Limits = device.State.Limits,
             Unchecked = device.State.Unchecked,
+            Acknowledged = device.State.Acknowledged,
+            Note = device.State.Note,
             Ended = device.State.Ended,
             Alarm = device.Alarm,
             Question = device.Alarm is { Kind: "class" or "unusual" } ? null : device.Question, // Older agents ask during an alarm too.

@@ -11,6 +11,7 @@ import { DevicesView } from "./devices/view.js";
 import { JobsView } from "./jobs/list.js";
 import { Together } from "./jobs/together.js";
 import { JobView } from "./jobs/view.js";
+import { JournalView } from "./journal/view.js";
 
 // Texts such as "23 h left" depend on the time.
 const renewEvery = 20_000;
@@ -26,6 +27,7 @@ const connection = new Connection(part("connection"), part("trouble"), part("cer
 const views = {
   devices: new DevicesView(fleet),
   device: new DeviceView(fleet),
+  journal: new JournalView(fleet),
   agents: new AgentsView(fleet),
   jobs: new JobsView(),
   job: new JobView(),

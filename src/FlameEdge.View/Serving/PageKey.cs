@@ -4,13 +4,20 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>The random key that gives a browser access. It is part of the printed address and then becomes a cookie.</summary>
-internal sealed class PageKey
+/// <summary>The key that gives a browser access. It is part of the printed address and then becomes a cookie.</summary>
+/// <param name="secret">See <see cref="PageSecret"/>.</param>
+/// <param name="login">The broker and the page's login there. A page with other rights gets another key.</param>
+/// <param name="password">The page's password; null for none. Another password gives another key, so old cookies end with it.</param>
+internal sealed class PageKey(byte[] secret, string login, PagePassword? password)
 {
     private const int Bytes = 16;
 
+    // Browsers keep no cookie for longer. A page with a password asks again after the browser was closed.
+    private static readonly TimeSpan s_cookieLasts = TimeSpan.FromDays(400);
+
     /// <summary>The key, in letters and digits.</summary>
-    public string Text { get; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(Bytes));
+    public string Text { get; } =
+        Convert.ToHexStringLower(HMACSHA256.HashData(secret, Encoding.UTF8.GetBytes($"{login}\n{password?.Fingerprint}")).AsSpan(0, Bytes));
 
     /// <summary>True if a request's query has the key.</summary>
     public bool IsIn(IQueryCollection query) => IsKey(query["key"]);
@@ -29,6 +36,7 @@ internal sealed class PageKey
                 SameSite = SameSiteMode.Strict,
                 Secure = context.Request.IsHttps,
                 Path = "/",
+                MaxAge = password is null ? s_cookieLasts : null,
             }
         );
 

@@ -37,6 +37,9 @@ internal sealed class PagePassword
         _begun = time.GetTimestamp();
     }
 
+    /// <summary>A text that changes with the password. It is as secret as the password.</summary>
+    public string Fingerprint => Convert.ToHexString(_hash);
+
     /// <summary>True if a request has the right password. Any user name is accepted.</summary>
     /// <param name="request">The request.</param>
     /// <param name="isBlocked">True if there were too many wrong passwords, so this one was not checked.</param>

@@ -19,8 +19,8 @@ public class RefusalTests(Chromium chromium)
         await PostAsync(agent, "press-1", new() { Device = "press-1", Since = OpenPage.Noon });
         var posted = await NextMessage.ListenAsync(agent, "press-1", LiveKind.Command);
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/press-1"));
-        await tab.UntilAsync("document.querySelectorAll('.commands button').length === 2");
-        await tab.UntilAsync($"{Report}.startsWith('Sen') || document.querySelector('.commands button').click()");
+        await tab.UntilAsync("document.querySelector('.pausing button')");
+        await tab.UntilAsync($"{Report}.startsWith('Sen') || document.querySelector('.pausing button').click()");
         Assert.Equal("pause 8h", await posted);
 
         await RefuseAsync("1", "stop", "there is no such command");

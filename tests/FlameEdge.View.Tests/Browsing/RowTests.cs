@@ -88,6 +88,41 @@ public sealed class RowTests(Chromium chromium)
         await tab.UntilTextAsync(".alarm p", "Ready checks: range, stuck.");
     }
 
+    [Theory]
+    [InlineData(1280)]
+    [InlineData(390)]
+    public async Task Each_of_200_machines_shows_its_whole_name_and_no_rows_overlap(int width)
+    {
+        const string Whole = """
+            [...document.querySelectorAll('.device')].every((row, index, rows) => {
+              const [box, name, cell] = [row, row.querySelector('.name'), row.querySelector('.device-name')]
+                .map(one => one.getBoundingClientRect());
+              return name.right <= cell.right + 1 && name.bottom <= box.bottom && document.documentElement.scrollWidth <= innerWidth
+                && (index === 0 || Math.abs(rows[index - 1].getBoundingClientRect().bottom - box.top) <= 1);
+            })
+            """;
+        await using var fleet = await StartAsync();
+        var agent = await fleet.AddAgentAsync("line-1");
+        await Task.WhenAll(
+            Enumerable
+                .Range(1, 200)
+                .Select(number =>
+                    PostAsync(
+                        agent,
+                        $"m-{number}",
+                        s_press with
+                        {
+                            Device = $"injection-moulder-{number}-{new string('W', number * 37 % 78)}",
+                        }
+                    )
+                )
+        );
+        await using var tab = await chromium.OpenAsync(fleet.Address, width);
+
+        await tab.UntilAsync($"document.querySelector('#shown').innerText.startsWith('200 of 200') && {Whole}");
+        await tab.UntilAsync($"(scrollTo(0, 1e6), document.querySelector('[data-id$=m-200]') && {Whole})");
+    }
+
     [Fact]
     public async Task Only_a_paused_device_can_be_resumed()
     {
@@ -96,9 +131,9 @@ public sealed class RowTests(Chromium chromium)
         await PostAsync(agent, "press-1", s_press);
         await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
 
-        await tab.UntilAsync($"{Commands} === 'Pause for 8 hours,Test alarm'");
+        await tab.UntilAsync($"{Commands} === 'Test alarm,Remove…'");
         await PostAsync(agent, "press-1", s_press with { Paused = OpenPage.Noon.AddHours(8) });
-        await tab.UntilAsync($"{Commands} === 'Resume,Test alarm'");
+        await tab.UntilAsync($"{Commands} === 'Resume,Test alarm,Remove…'");
     }
 
     [Fact]

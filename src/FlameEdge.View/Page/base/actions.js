@@ -29,7 +29,8 @@ export class Actions {
       return;
     }
 
-    if (refusal?.kind === awaited.kind && refusal.id !== awaited.refused && (refusal.command ?? awaited.text) === awaited.text) {
+    // A refusal quotes only the start of a long command.
+    if (refusal?.kind === awaited.kind && refusal.id !== awaited.refused && awaited.text.startsWith(refusal.command ?? "")) {
       this.tell(`Refused: ${refusal.why}.`, true);
       return;
     }
@@ -47,11 +48,6 @@ export class Actions {
   /** A button that sends the answer `text`. The line reports `done` until the agent confirms or refuses it. */
   answer(label, effect, text, send, done) {
     return this.button(label, effect, send, done, { kind: "answer", text });
-  }
-
-  /** A button that sends the command `text`. The line reports `done` unless the agent refuses it. */
-  command(label, effect, text, send, done) {
-    return this.button(label, effect, send, done, { kind: "command", text });
   }
 
   /** Creates a button. `send` returns an error text or null. On success, `done` (a text or a function) is reported. */

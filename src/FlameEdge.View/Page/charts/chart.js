@@ -61,7 +61,7 @@ export class Chart {
 
   /**
    * Shows `{ x: "time" | "number", xName, lines: [{ name, unit, points: [[x, y or null], …], usual: [low, high], panel }],
-   * bands: [{ from, to, state, text, row }] }`.
+   * bands: [{ from, to, state, text, row }], pins: [{ at, state, text }] }`.
    * Times are milliseconds or ISO texts. Lines with the same `panel`, else with the same unit, share an axis.
    * States are those of devices/states.js.
    * A band's `caption` names its row, and `short` replaces its text inside the band.

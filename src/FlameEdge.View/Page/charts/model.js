@@ -7,7 +7,7 @@ const gapFactor = 4;
 const neighbours = 6;
 
 /** Sorts lines and bands, and drops what is outside the axis. Lines with the same `panel` or unit share an axis. */
-export function modelOf({ x, xName = "", lines = [], bands = [], from, to, nothing = "No values" }) {
+export function modelOf({ x, xName = "", lines = [], bands = [], pins = [], from, to, nothing = "No values" }) {
   const isTime = x === "time";
   const place = value => typeof value === "number" ? value : isTime ? Date.parse(value) : Number.NaN;
   const isShown = at => Number.isFinite(at) && !(at < place(from) || at > place(to));
@@ -37,6 +37,7 @@ export function modelOf({ x, xName = "", lines = [], bands = [], from, to, nothi
     stops,
     panels: [...Map.groupBy(all, line => line.panel).values()],
     lines: all,
+    pins: pins.filter(pin => isShown(pin.at)).map(pin => ({ ...pin, stop: nearest(stops, pin.at) })),
     bands: bands.map(band => ({ ...band, text: band.text ?? "", from: Math.max(start, place(band.from ?? start)), to: Math.min(end, place(band.to ?? end)) })).filter(band => band.to > band.from),
   };
 }
@@ -53,7 +54,12 @@ export function gapsOf(times) {
 }
 
 /** The bands at a position. */
-export const bandsAt = (model, at) => model.bands.filter(band => band.from <= at && at < band.to || (at === model.to && band.to === at));
+const bandsAt = (model, at) => model.bands.filter(band => band.from <= at && at < band.to || (at === model.to && band.to === at));
+
+/** The texts of the bands and pins at a position. A pin belongs to the position that is nearest to it. */
+export const textsAt = (model, at) => [...bandsAt(model, at), ...model.pins.filter(pin => pin.stop === at)].map(one => one.text);
+
+const nearest = (stops, at) => stops.reduce((best, stop) => Math.abs(stop - at) < Math.abs(best - at) ? stop : best, Infinity);
 
 const rangeOf = usual => Array.isArray(usual) && usual.length === 2 && usual.every(Number.isFinite) ? usual : null;
 

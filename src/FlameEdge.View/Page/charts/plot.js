@@ -3,6 +3,7 @@ import { colourOf, isTinted } from "./colours.js";
 import { Legend } from "./legend.js";
 import { fitted, letters, widthOf } from "./lettering.js";
 import { Panel } from "./panel.js";
+import { Pins } from "./pins.js";
 import { Strip } from "./strip.js";
 import { numberTicks, timeTicks } from "./ticks.js";
 
@@ -15,8 +16,9 @@ export function plot(model, { width, size, theme, title = "" }) {
   const panelHeight = between(size * share[1], width * share[0], size * share[2]);
   const panels = model.panels.map(lines => new Panel(lines, panelHeight, size));
   const strip = new Strip(model.bands, size);
+  const pins = new Pins(model.pins, size);
   const tickWidths = panels.flatMap(panel => panel.ticks.map(tick => widthOf(tick.text, size)));
-  const left = Math.ceil(Math.max(size * 2, strip.captionWidth, ...tickWidths) + size);
+  const left = Math.ceil(Math.max(size * 2, strip.captionWidth, pins.captionWidth, ...tickWidths) + size);
   const right = width - Math.ceil(size * 0.8);
   const xOf = at => left + (at - model.from) / (model.to - model.from) * (right - left);
   const parts = [];
@@ -29,7 +31,7 @@ export function plot(model, { width, size, theme, title = "" }) {
 
   parts.push(strip.draw(top, left, xOf, theme));
   const start = top;
-  top += strip.height;
+  top += strip.height + pins.height;
   const shades = drawing("g", {});
   parts.push(shades);
   for (const panel of panels) {
@@ -46,6 +48,7 @@ export function plot(model, { width, size, theme, title = "" }) {
     parts.push(letters(model.nothing, (left + right) / 2, top - panelHeight / 2, size * 1.1, theme.soft, { "text-anchor": "middle" }));
   }
 
+  parts.push(pins.draw(start + strip.height, top, left, xOf, theme));
   parts.push(axis(model, top, left, right, xOf, size, theme));
   const height = Math.ceil(top + size * 3.6);
   return {

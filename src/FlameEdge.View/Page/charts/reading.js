@@ -1,7 +1,8 @@
 import { element } from "../base/dom.js";
 import { digits, measured } from "../base/words.js";
-import { bandsAt } from "./model.js";
+import { textsAt } from "./model.js";
 
+const mostTexts = 8;
 const times = new Intl.DateTimeFormat("en-GB", { weekday: "short", day: "numeric", month: "short", hour: "2-digit", minute: "2-digit", second: "2-digit" });
 
 /** A position as people read it. */
@@ -9,7 +10,7 @@ export const positionOf = (model, at) => model.isTime ? times.format(at) : `${mo
 
 /** The names and values of all lines at a position, followed by the states there. */
 export function readingsAt(model, at) {
-  const states = bandsAt(model, at).map(band => ["", band.text]);
+  const states = textsAt(model, at).slice(0, mostTexts).map(text => ["", text]);
   return [...model.lines.map(line => [line.name, measured(line.values.get(at), line.unit), line]), ...states];
 }
 

@@ -1,6 +1,7 @@
 import { element, write } from "../base/dom.js";
 import { clock, nameOf, units } from "../base/words.js";
 import { Chart } from "../charts/chart.js";
+import { Marks } from "../journal/marks.js";
 import { bandsOf } from "./bands.js";
 import { spans } from "./choice.js";
 import { History } from "./history.js";
@@ -23,6 +24,7 @@ export class Past {
   #signals = new SignalChoice(names => this.#choose({ signals: names }));
   #period = new Period((from, to) => this.#choose({ period: [from, to] }));
   #labels = new Labels(period => this.#visit(period));
+  #marks = new Marks(() => this.#draw());
   #spans = element("fieldset", { class: "spans" }, element("legend", { class: "unseen" }, "Time"));
   #readAt = element("span");
   #note = element("span", { class: "note", role: "status" });
@@ -54,7 +56,8 @@ export class Past {
       this.chart.element,
       element("div", { class: "reading" }, element("p", {}, this.#readAt, this.#note), this.#again),
       this.#period.element,
-      this.#labels.element);
+      this.#labels.element,
+      this.#marks.element);
     this.follow();
   }
 
@@ -62,6 +65,7 @@ export class Past {
   update(row) {
     const isNews = newsOf(row) !== newsOf(this.row);
     this.row = row;
+    this.#marks.follow(row, this.choice.hours);
     this.#showPeriod();
     if (isNews) {
       this.#read();
@@ -70,6 +74,7 @@ export class Past {
 
   /** Called when the chart's settings have changed. */
   follow() {
+    this.#marks.follow(this.row, this.choice.hours);
     this.#spans.querySelector(`[value="${this.choice.hours}"]`).checked = true;
     if (this.choice.hours !== this.#history.hours) {
       this.chart.zoom.show(null);
@@ -82,6 +87,7 @@ export class Past {
   /** Called when the chart is closed. */
   end() {
     this.#history.close();
+    this.#marks.close();
   }
 
   // If the device has no recent windows, the chart switches to the longest period.
@@ -111,16 +117,18 @@ export class Past {
     const names = signals.map(signal => signal.name);
     const times = [...answer?.windows.keys() ?? []].sort((one, other) => one - other);
     const shown = (this.choice.signals ?? this.#urgentSignals(answer)).filter(name => names.includes(name));
-    const to = Math.max(answer?.to ?? Date.now(), times.at(-1) ?? 0);
+    const pins = this.#marks.all;
+    const to = Math.max(answer?.to ?? Date.now(), times.at(-1) ?? 0, pins.at(-1)?.at ?? 0);
     const asked = answer?.from ?? to - this.choice.hours * units.h;
     const lineOf = index => ({ ...signals[index], panel: names[index], points: times.map(at => [at, answer.windows.get(at)[index]]) });
     this.#signals.show(names, shown, this.choice.signals === null);
     this.chart.show({
       x: "time",
-      from: Math.min(to - shortestTime, Math.max(asked, times[0] ?? asked)),
+      from: Math.min(to - shortestTime, Math.max(asked, Math.min(times[0] ?? asked, pins[0]?.at ?? to))),
       to,
       lines: shown.map(name => lineOf(names.indexOf(name))),
       bands: answer === null ? [] : bandsOf({ ...answer, to }, times),
+      pins,
       nothing: answer === null && isReading ? "Asking the agent…" : "No values",
     });
     this.#labels.show(answer?.labels ?? []);

@@ -1,13 +1,14 @@
 import { Actions } from "../base/actions.js";
 import { linkTo } from "../base/address.js";
 import { element, write } from "../base/dom.js";
-import { answer, command } from "../base/requests.js";
+import { answer } from "../base/requests.js";
 import { nameOf, statesOf } from "../base/words.js";
 import { Answers } from "./answers.js";
+import { Commands } from "./commands.js";
 import { factList, factsOf, numberTable, reasonTable, valueList } from "./facts.js";
 import { alarmOf, questionOf } from "./reasons.js";
 
-const movesButtons = ["question", "alarm", "commands"];
+const movesButtons = ["question", "alarm"];
 const usual = ["usual", "This is usual", "Raises no alarm again."];
 
 // The chart marks this many milliseconds before and after a question's window.
@@ -18,6 +19,7 @@ export class Details {
   #parts = new Map();
   #actions = new Actions();
   #row;
+  #commands;
   #title = element("h3");
   #alarm = new Answers(this.#actions, (text, more) => this.#answer(text, "alarm", more), text => `Sent: this is ${text}.`);
   #question = new Answers(this.#actions, (text, more) => this.#answer(text, "question", more), text => `Sent: it was ${text}.`);
@@ -28,12 +30,12 @@ export class Details {
 
   /** @param row The device. @param hasPage Whether to lead to the device's own page. */
   constructor(row, hasPage = false) {
-    this.hasPage = hasPage;
+    this.#commands = new Commands(this.#actions, hasPage);
     this.needs = element("div", { class: "needs" });
     this.element = element("div", { class: "details", role: "group", tabindex: "-1", "aria-label": nameOf(row) },
       this.needs,
       element("div", { class: "facts" }, this.#add("values"), this.#add("numbers"), this.#add("place")),
-      this.#add("commands"),
+      this.#commands.element,
       this.#actions.report);
     this.update(row);
   }
@@ -53,7 +55,7 @@ export class Details {
     this.#show("values", shown.length > 0 && row.condition !== "lost" ? shown : null, values => [valueList(values)]);
     this.#show("numbers", row.numbers, numbers => [numberTable(numbers)]);
     this.#show("place", factsOf(row), pairs => [factList(pairs)]);
-    this.#show("commands", [Boolean(row.isGroup), Boolean(row.paused)], content => this.#commands(...content));
+    this.#commands.update(row);
     this.#actions.confirm(row.answer, row.refusal);
     if (hadFocus && !this.element.contains(document.activeElement)) {
       this.element.focus({ preventScroll: true });
@@ -122,21 +124,6 @@ export class Details {
 
     const [from, to] = [-aroundQuestion, aroundQuestion].map(shift => new Date((Date.parse(time) || 0) + shift).toISOString());
     return linkTo({ device: this.#row.id, hours: 1, from, to });
-  }
-
-  // The row of all devices does not show whether some of them are paused.
-  #commands(isGroup, isPaused) {
-    const { id } = this.#row;
-    const whom = isGroup ? " For all devices of the dataset." : "";
-    const one = (label, effect, text) => this.#actions.command(label, effect + whom, text, () => command(id, text),
-      `Sent: ${label.toLowerCase()}. The row changes when the agent has done it.`);
-    const chart = element("a", { href: linkTo({ device: id }) },
-      element("strong", {}, "Last hours"), element("span", {}, "Shows its signals and states as a chart."));
-    return [element("div", { class: "buttons" },
-      this.hasPage && !isGroup ? chart : null,
-      isGroup || !isPaused ? one("Pause for 8 hours", "No alarms, no questions and no learning.", "pause 8h") : null,
-      isGroup || isPaused ? one("Resume", "Ends a pause at once.", "resume") : null,
-      one("Test alarm", "Raises an alarm for a short time.", "test"))];
   }
 }
 

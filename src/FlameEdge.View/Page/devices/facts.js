@@ -29,7 +29,7 @@ export function numberTable(numbers) {
 
 /** The values of the last window, and the states. */
 export const valueList = values => element("dl", { class: "values" }, ...values.map(({ name, value, text }) =>
-  element("div", {}, element("dt", { title: name }, name), element("dd", {}, text ?? measured(value)))));
+  element("div", {}, element("dt", {}, name), element("dd", {}, text ?? measured(value)))));
 
 /** What is known of a device, as pairs of texts. */
 export function factsOf(row) {
@@ -39,6 +39,8 @@ export function factsOf(row) {
     ["Agent", row.agent],
     ["Dataset", row.dataset],
     ["Alarm", row.alarm ? `${row.alarm.severity}, since ${clock(row.alarm.time)}` : ""],
+    ["Acknowledged", clock(row.acknowledged)],
+    ["Last note", row.note ? `${clock(row.note.time)}: ${row.note.text}` : ""],
     ["Class", row.class ? `${row.class}${sure}${row.from ? `, known from ${row.from}` : ""}` : ""],
     ["Last alarm", row.ended?.text ?? ""],
     ["Limits", row.limits?.join(", ") ?? ""],

@@ -1,27 +1,46 @@
-/** The positions of the rows in a long list. All rows have the same height, but one may be open. */
+/** The positions of the rows in a long list. A row with a long name or with open details is higher than the others. */
 export class Layout {
   #index = new Map();
+  #heights = new Map();
+  #tops = null;
 
   /** Identities of all rows, from top to bottom. */
   order = [];
 
-  /** Height of a closed row, in pixels. */
-  height = 44;
-
-  /** Identity of the open row; empty without one. */
-  open = "";
-
-  /** The additional height of the open row, in pixels. */
-  extra = 0;
+  /** The height of a row that has not been measured, in pixels. */
+  usual = 48;
 
   /** Height of the whole list. */
   get total() {
-    return this.order.length * this.height + (this.has(this.open) ? this.extra : 0);
+    return this.topOf(this.order.length);
   }
 
   arrange(order) {
     this.order = order;
     this.#index = new Map(order.map((id, index) => [id, index]));
+    this.#heights = new Map([...this.#heights].filter(([id]) => this.has(id)));
+    this.#tops = null;
+  }
+
+  /** Takes the heights of rows, as pairs of identity and pixels. Returns true if one has changed. */
+  measure(heights) {
+    const changed = heights.filter(([id, height]) => height > 0 && height !== this.#heights.get(id));
+    if (this.#heights.size === 0 && changed.length > 0) {
+      this.usual = Math.min(...changed.map(([, height]) => height));
+    }
+
+    for (const [id, height] of changed) {
+      this.#heights.set(id, height);
+      this.#tops = null;
+    }
+
+    return changed.length > 0;
+  }
+
+  /** Forgets the height of a row. */
+  forget(id) {
+    this.#heights.delete(id);
+    this.#tops = null;
   }
 
   has(id) {
@@ -34,17 +53,20 @@ export class Layout {
   }
 
   topOf(index) {
-    return index * this.height + (index > this.#openIndex ? this.extra : 0);
+    return this.#allTops[index] ?? 0;
   }
 
-  /** The row at a height in the list. It may be beyond the last one. */
+  /** The row at a height in the list. It may be the one after the last. */
   indexAt(y) {
-    const open = this.#openIndex;
-    const index = y < (open + 1) * this.height ? y / this.height : Math.max(open, (y - this.extra) / this.height);
-    return Math.max(0, Math.floor(index));
+    return Math.max(0, this.#allTops.findLastIndex(top => top <= y));
   }
 
-  get #openIndex() {
-    return this.#index.get(this.open) ?? Infinity;
+  get #allTops() {
+    if (this.#tops === null) {
+      this.#tops = [0];
+      this.order.forEach((id, index) => this.#tops.push(this.#tops[index] + (this.#heights.get(id) ?? this.usual)));
+    }
+
+    return this.#tops;
   }
 }

@@ -15,11 +15,11 @@ export class DeviceList {
   #layout = new Layout();
   #rows = new Map();
   #curves = new Curves(id => this.find(id), () => this.drawSoon());
-  #isMeasured = false;
+  #open = "";
   #current = "";
   #frame = 0;
   #touched = -Infinity;
-  #sizes = new ResizeObserver(() => this.#resize());
+  #sizes = new ResizeObserver(() => this.drawSoon());
 
   /** @param find Returns the device for an id. @param opened Called with the identity of the open row, or with an empty text. */
   constructor(element, find, opened) {
@@ -27,7 +27,7 @@ export class DeviceList {
     this.find = find;
     this.opened = opened;
     addEventListener("scroll", () => this.drawSoon(), { passive: true });
-    addEventListener("resize", () => this.#resize());
+    addEventListener("resize", () => this.drawSoon());
     addEventListener("pointerup", () => this.#release());
     addEventListener("pointercancel", () => this.#release());
     element.addEventListener("pointerdown", () => this.#touched = Infinity);
@@ -84,14 +84,14 @@ export class DeviceList {
       wanted.splice(held < from ? 0 : wanted.length, 0, layout.order[held]);
     }
 
-    this.#place(wanted, wanted.includes(this.#current) ? this.#current : layout.order[layout.indexAt(layout.height - 1 - top)]);
+    this.#place(wanted, wanted.includes(this.#current) ? this.#current : layout.order[layout.indexAt(layout.usual - 1 - top)]);
     if (focused !== document.activeElement && this.element.contains(focused)) {
       focused.focus({ preventScroll: true });
     }
 
     this.#curves.want(this.element.offsetParent !== null ? wanted : []);
-    this.element.style.height = `${layout.total}px`;
-    this.#measure();
+    this.#position();
+    this.#measure(top);
   }
 
   #place(wanted, reachable) {
@@ -112,8 +112,6 @@ export class DeviceList {
         this.element.insertBefore(row.element, next);
       }
 
-      const index = this.#layout.indexOf(id);
-      row.place(this.#layout.topOf(index), index, this.#layout.order.length);
       row.update(this.find(id), this.#curves.get(id));
       row.reach(id === reachable);
       this.#expand(row);
@@ -128,34 +126,35 @@ export class DeviceList {
 
   #expand(row) {
     const before = row.details;
-    row.expand(row.id === this.#layout.open);
+    row.expand(row.id === this.#open);
     if (row.details !== null && row.details !== before) {
       this.#sizes.disconnect();
       this.#sizes.observe(row.details.element);
     }
   }
 
-  // The style sheet decides how high a row is.
-  #measure() {
-    const [row] = this.#rows.values();
-    if (!this.#isMeasured && row !== undefined) {
-      this.#isMeasured = true;
-      const height = row.head.getBoundingClientRect().height;
-      if (height > 0 && height !== this.#layout.height) {
-        this.#layout.height = height;
-        this.draw();
+  // The style sheet decides how high a row is. A row above the window that proves higher must not move those in sight.
+  #measure(top) {
+    const layout = this.#layout;
+    const first = layout.indexAt(-top);
+    const before = layout.topOf(first);
+    if (layout.measure([...this.#rows].map(([id, row]) => [id, row.element.offsetHeight]))) {
+      this.#position();
+      if (layout.topOf(first) !== before) {
+        scrollBy({ top: layout.topOf(first) - before, behavior: "instant" });
       }
+
+      this.drawSoon();
     }
   }
 
-  #resize() {
-    this.#isMeasured = false;
-    this.#layout.extra = this.#extra ?? this.#layout.extra;
-    this.drawSoon();
-  }
-
-  get #extra() {
-    return this.#rows.get(this.#layout.open)?.details?.element.offsetHeight;
+  #position() {
+    const layout = this.#layout;
+    this.element.style.height = `${layout.total}px`;
+    for (const [id, row] of this.#rows) {
+      const index = layout.indexOf(id);
+      row.place(layout.topOf(index), index, layout.order.length);
+    }
   }
 
   #release() {
@@ -170,7 +169,7 @@ export class DeviceList {
   #click(event) {
     if (event.target.closest(".head")) {
       const id = this.#idOf(event.target);
-      this.#toggle(id, this.#layout.open !== id);
+      this.#toggle(id, this.#open !== id);
     }
   }
 
@@ -178,21 +177,19 @@ export class DeviceList {
   #toggle(id, isOpen) {
     const row = this.#rows.get(id);
     const before = row?.head.getBoundingClientRect().top;
-    this.#layout.open = isOpen ? id : "";
-    this.#layout.extra = 0;
-    this.draw();
-    this.#layout.extra = this.#extra ?? 0;
+    this.#layout.forget(this.#open);
+    this.#open = isOpen ? id : "";
     this.draw();
     if (row !== undefined) {
       scrollBy({ top: row.head.getBoundingClientRect().top - before, behavior: "instant" });
     }
 
-    this.opened(this.#layout.open);
+    this.opened(this.#open);
   }
 
   #press(event) {
     const id = this.#idOf(event.target);
-    if (event.key === "Escape" && this.#layout.open === id) {
+    if (event.key === "Escape" && this.#open === id) {
       this.#toggle(id, false);
       this.#goTo(id);
       event.preventDefault();

@@ -30,6 +30,9 @@ function learningOf(row) {
   return `learns what is usual${left >= 2 * units.min ? `, ${duration(left)} left` : ""}`;
 }
 
+// An older note is about another alarm.
+const noteOf = ({ note, alarm, acknowledged, since }) => note && note.time >= (alarm?.time ?? acknowledged ?? since) ? `“${note.text}”` : "";
+
 const uncheckedOf = row => row.unchecked?.length > 0 ? `not checked: no value of ${row.unchecked.join(", ")}` : "";
 
 /** The reason for the state that a row shows; empty if the state needs none. */
@@ -40,7 +43,7 @@ export function whyOf(row) {
   }
 
   switch (row.condition) {
-    case "alarm": return [alarmOf(row), question].filter(Boolean).join(" · ");
+    case "alarm": return [alarmOf(row), noteOf(row), question].filter(Boolean).join(" · ");
     case "lost": return `${row.agent} is lost`;
     case "paused": return `until ${clock(row.paused)}`;
     case "ok": return question || row.text || (row.learningUntil ? learningOf(row) : uncheckedOf(row));

@@ -6,6 +6,7 @@ import { nameOf } from "../base/words.js";
 export const states = {
   alarm: "Alarm",
   warning: "Warning",
+  seen: "Alarm, seen",
   test: "Test alarm",
   question: "Question",
   silent: "Silent",
@@ -36,6 +37,10 @@ const names = new Intl.Collator("en", { numeric: true });
 
 /** The state that is shown: the most urgent one. */
 export function stateOf(row) {
+  if (row.condition === "alarm" && row.acknowledged) {
+    return "seen";
+  }
+
   if (row.condition === "alarm") {
     return row.alarm?.kind === "test" ? "test" : row.alarm?.severity === "warning" ? "warning" : "alarm";
   }

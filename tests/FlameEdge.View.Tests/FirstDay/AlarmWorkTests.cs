@@ -1,0 +1,90 @@
+using FlameEdge.Agent;
+using FlameEdge.Testing;
+using FlameEdge.Testing.Channels;
+using FlameEdge.View.Tests.Browsing;
+
+namespace FlameEdge.View.Tests.FirstDay;
+
+/// <summary>A person works with an alarm on the page of a real gateway, which is killed in between.</summary>
+[Trait("group", "all")]
+public sealed class AlarmWorkTests(Chromium chromium) : IDisposable
+{
+    private const string Note = "=1+1 <img src=x>";
+    private const string Row = "document.querySelector('.device[data-id$=cnc-1]')";
+    private const string Events = "[...document.querySelectorAll('main:not([hidden]) .event')].map(one => one.textContent).join()";
+
+    private readonly GatewayFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task A_limit_alarms_on_the_first_day_and_the_journal_and_the_key_outlast_a_kill()
+    {
+        await using var mosquitto = await Mosquitto.StartAsync();
+        var broker = $"mqtt://127.0.0.1:{mosquitto.Port}";
+        await using var sensors = new BackgroundLoop(token => new PlantSensors().RunAsync(new(broker), token));
+        await using var first = _folder.Start("watch", "factory/#", "--broker", broker, "--name", "gw", "--port", "0", "--listen", "5s");
+        var address = await AddressAsync(first);
+        await using var tab = await chromium.OpenAsync(address);
+        await WorkAsync(tab);
+
+        await first.KillAsync();
+        await using (var tool = _folder.Start("alarms"))
+        {
+            var (code, _, error) = await tool.EndAsync();
+            Assert.Equal(ExitCode.TimedOut, code);
+            Assert.Contains("the agent 'gw' ", error, StringComparison.Ordinal);
+        }
+
+        await using var second = _folder.Start("watch", "--port", "0");
+        await tab.GoToAsync(new(await AddressAsync(second), $"{address.Query}#device=gw/cnc/cnc-1"));
+        await tab.UntilAsync($"{Events} === 'Note,Acknowledged,Alarm,Limit' && document.querySelectorAll('.pins path').length === 4");
+        await tab.UntilAsync("document.querySelector('#device-view').dataset.state === 'seen'");
+        var rows = (await _folder.RunAsync("alarms", "--csv", "--timeout", "100"))
+            .Split('\n')[1..^1]
+            .Select(static line => line.Split(','));
+
+        Assert.Equal(
+            ["limit vib_rms above 1", "alarm  above the limit of 1\"", "acknowledged I am on it", $"note '{Note}"],
+            rows.Select(static cells => $"{cells[4]} {cells[^1]}")
+        );
+        await PauseAndRemoveAsync(tab);
+    }
+
+    private static async Task<Uri> AddressAsync(RunningProgram gateway) => new((await gateway.SaidAsync("Page: "))["Page: ".Length..]);
+
+    private static async Task WorkAsync(Tab tab)
+    {
+        await tab.UntilAsync($"{Row}?.dataset.state === 'learning'");
+        await tab.GoToPartAsync("open=gw/cnc/cnc-1");
+        await SendAsync(tab, "Set limit", ("Field", "vib_rms"), ("Limit", "1"));
+        await tab.UntilAsync($"{Row}.dataset.state === 'alarm'");
+        await SendAsync(tab, "Acknowledge", ("Note", "I am on it"));
+        await tab.UntilAsync($"{Row}.dataset.state === 'seen'");
+        await SendAsync(tab, "Add note", ("Note", Note));
+        await tab.UntilAsync($"{Row}.querySelector('.why').textContent.includes('{Note}')");
+        await tab.PressAsync("Journal");
+        await tab.UntilTextAsync(".entries .text", Note);
+    }
+
+    private static async Task PauseAndRemoveAsync(Tab tab)
+    {
+        await SendAsync(tab, "Pause", ("Length of the pause", "3"), ("Unit of the pause", "d"));
+        await tab.UntilAsync("document.querySelector('.journal').innerText.includes('for 3 days')");
+        await tab.PressAsync("Remove…");
+        await tab.PressUntilTakenAsync(() => tab.PressAsync("Remove cnc-1"));
+        await tab.PressAsync("Journal");
+        await tab.UntilAsync($"{Events} === 'Removed,Ended,Paused,Note,Acknowledged,Alarm,Limit'");
+    }
+
+    private static async Task SendAsync(Tab tab, string button, params (string Label, string Text)[] fields)
+    {
+        foreach (var (label, text) in fields)
+        {
+            await tab.UntilAsync($"document.querySelector('main:not([hidden]) [aria-label=\"{label}\"]').value = '{text}'");
+        }
+
+        await tab.PressUntilTakenAsync(() => tab.PressAsync(button));
+        await tab.UntilAsync("document.querySelector('main:not([hidden]) .details > .report').innerText.startsWith('Sent')");
+    }
+}
