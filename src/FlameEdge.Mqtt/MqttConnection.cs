@@ -207,7 +207,7 @@ internal sealed class MqttConnection : IAsyncDisposable
                 subscribe.WithTopicFilter(filter, _subscribedQos);
             }
 
-            var answer = await AnswerAsync(_client.SubscribeAsync(subscribe.Build(), cancellationToken));
+            var answer = await AnswerAsync(_client.SubscribeAsync(subscribe.Build(), cancellationToken), cancellationToken);
             refused.AddRange(
                 answer
                     .Items.Where(item => item.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2)
@@ -226,7 +226,8 @@ internal sealed class MqttConnection : IAsyncDisposable
     )
     {
         var answer = await AnswerAsync(
-            _client.SubscribeAsync(new MqttClientSubscribeOptionsBuilder().WithTopicFilter(filter, wanted).Build(), cancellationToken)
+            _client.SubscribeAsync(new MqttClientSubscribeOptionsBuilder().WithTopicFilter(filter, wanted).Build(), cancellationToken),
+            cancellationToken
         );
         return answer.Items.Single().ResultCode;
     }
@@ -241,7 +242,7 @@ internal sealed class MqttConnection : IAsyncDisposable
                 unsubscribe.WithTopicFilter(filter);
             }
 
-            await AnswerAsync(_client.UnsubscribeAsync(unsubscribe.Build(), cancellationToken));
+            await AnswerAsync(_client.UnsubscribeAsync(unsubscribe.Build(), cancellationToken), cancellationToken);
         }
     }
 
@@ -265,7 +266,7 @@ internal sealed class MqttConnection : IAsyncDisposable
             NoteSize(message.Payload.Length);
 
             // The publish cannot be cancelled, because a partly written packet would corrupt the stream.
-            var answer = await AnswerAsync(_client.PublishAsync(message, CancellationToken.None));
+            var answer = await AnswerAsync(_client.PublishAsync(message, CancellationToken.None), CancellationToken.None);
             acknowledged = message.Payload.Length;
             if (answer.ReasonCode is not (MqttClientPublishReasonCode.Success or MqttClientPublishReasonCode.NoMatchingSubscribers))
             {
@@ -426,7 +427,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>
     /// Returns the broker's answer, even if the broker disconnects right after sending it, as mosquitto 2.0.11 does after a refusal.
     /// </summary>
-    private async Task<T> AnswerAsync<T>(Task<T> asked)
+    private async Task<T> AnswerAsync<T>(Task<T> asked, CancellationToken cancellationToken)
     {
         try
         {
@@ -441,6 +442,11 @@ internal sealed class MqttConnection : IAsyncDisposable
             }
 
             throw;
+        }
+        catch (MqttCommunicationException exception) when (cancellationToken.IsCancellationRequested)
+        {
+            // The library reports a cancelled request as a timeout.
+            throw new OperationCanceledException(exception.Message, exception, cancellationToken);
         }
         catch (NullReferenceException exception)
         {

@@ -194,9 +194,10 @@ internal sealed partial class MqttLink : IAsyncDisposable
             {
                 await connection.UnsubscribeAsync(unused, cancellationToken);
             }
-            catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
+            catch (Exception exception) when (ConnectionTrouble.Is(exception))
             {
                 // The connection was lost meanwhile.
+                cancellationToken.ThrowIfCancellationRequested();
             }
         }
     }

@@ -54,7 +54,7 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
 
         await broker.DisposeAsync();
         _gate.Dispose();
-        Assert.Empty(Log.Errors);
+        Assert.All(Log.Errors, static error => Assert.Fail(error));
     }
 
     private async Task<Agent> AgentAsync(AgentId name)
