@@ -45,7 +45,7 @@ internal sealed class DeviceTable(DeviceText text)
         foreach (var (row, device) in devices.Index())
         {
             var style = StyleOf(device, device.Id == selected);
-            table.AddRow(columns.Select((column, index) => new Text(PlainText.Cut(column.Cells[row], widths[index]), style)));
+            table.AddRow(columns.Select((column, index) => new Text(column.Cut(row, widths[index]), style)));
         }
 
         return table;
@@ -91,6 +91,12 @@ internal sealed class DeviceTable(DeviceText text)
     private sealed record Column(string Name, string[] Cells)
     {
         public int Width { get; } = Cells.Append(Name).Max(static cell => cell.Length);
+
+        // The names of like machines differ at their end.
+        public string Cut(int row, int width) =>
+            Name == "device" && Cells[row].Length > width
+                ? PlainText.Of($"…{Cells[row][^(width - 1)..]}")
+                : PlainText.Cut(Cells[row], width);
 
         public static Column Of(string name, IReadOnlyList<DeviceReading> devices, Func<DeviceReading, string> cell) =>
             new(name, [.. devices.Select(cell)]);

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.History;
+using FlameEdge.Live.Journal;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
@@ -47,7 +48,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             ),
             ["resume"] => ForEach(meant, device => Resume(device, now)),
             ["test"] => ForEach(meant, device => device.Test(now)),
-            ["limit", .. var limit] => Limit(meant, limit),
+            ["limit", .. var limit] => Limit(level, meant, limit),
             ["forget"] => Forget(meant),
             _ => Usage,
         };
@@ -76,6 +77,9 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
         device.Resume(now);
     }
 
+    private DeviceJournal JournalOf(string level, List<WatchedDevice> meant) =>
+        level == LiveTopic.All ? posts.Impaired.Journal : meant[0].Journal;
+
     private string? Acknowledge(string level, List<WatchedDevice> meant, LiveNote? note, DateTimeOffset utc)
     {
         var hasAlarm = level == LiveTopic.All && posts.Impaired.Acknowledge(note, utc);
@@ -97,11 +101,11 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private string? Note(string level, List<WatchedDevice> meant, LiveNote note)
     {
-        (level == LiveTopic.All ? posts.Impaired.Journal : meant[0].Journal).Note(note);
+        JournalOf(level, meant).Note(note);
         return null;
     }
 
-    private string? Limit(List<WatchedDevice> meant, string[] words)
+    private string? Limit(string level, List<WatchedDevice> meant, string[] words)
     {
         if (LimitCommand.Do(words, terms.Fields, meant.ConvertAll(static device => device.Limits)) is { } why)
         {
@@ -109,7 +113,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
         }
 
         devices.HasLimits = true;
-        return ForEach(meant, device => device.Journal.Limit(string.Join(' ', words)));
+        JournalOf(level, meant).Limit(string.Join(' ', words));
+        return null;
     }
 
     private string? Forget(List<WatchedDevice> meant)

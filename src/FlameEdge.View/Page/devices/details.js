@@ -33,9 +33,8 @@ export class Details {
     this.#commands = new Commands(this.#actions, hasPage);
     this.needs = element("div", { class: "needs" });
     this.element = element("div", { class: "details", role: "group", tabindex: "-1", "aria-label": nameOf(row) },
-      this.needs,
+      element("div", { class: "work" }, this.needs, this.#commands.element),
       element("div", { class: "facts" }, this.#add("values"), this.#add("numbers"), this.#add("place")),
-      this.#commands.element,
       this.#actions.report);
     this.update(row);
   }
