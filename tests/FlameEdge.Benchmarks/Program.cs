@@ -167,6 +167,9 @@ static async Task<int?> LiveAsync(string[] args)
         case ["live-load", var broker, var process, var rate, var seconds]:
             await LiveLoad.SendAsync(broker, Number([process], 0, 0), Number([rate], 0, 0), Number([seconds], 0, 0), Console.Out);
             return 0;
+        case ["journal", var folder, var count]:
+            await JournalYear.WriteAsync(folder, Number([count], 0, 0));
+            return 0;
         case ["live-spoiled"]:
             SpoiledModels.Run(Console.Out);
             return 0;

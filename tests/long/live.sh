@@ -471,3 +471,55 @@ send_pump() {
     echo "{\"vib\":$((200 + 30 * $1 + 220 * wear + RANDOM % 40)),\"temp\":$((500 + 70 * wear + RANDOM % 17))}" || return
   done
 }
+
+# ./test long journal-figures [--program PATH]
+# PATH is a native agent; without it one is published. The state is under artifacts, on the disk of the checkout. Takes two minutes.
+# Prints the median of five runs of `alarms --since 400d --csv`, the time of mosquitto's own clients for the same bytes, and the
+# agent's private memory after its start and after the runs. Fails if an entry is missing, or if 100 000 take 5 s.
+journal_figures() {
+  local program='' state=artifacts/journal-state count agent idle seconds
+  read_options --program '' "$@"
+  require mosquitto mosquitto_pub mosquitto_sub
+  build tests/FlameEdge.Benchmarks
+  use_native src/FlameEdge.Agent flame-edge-agent
+  start_broker "$(random_port)"
+  mosquitto_pub -p "$port" -r -t flameedge/fleet/line/config \
+    -m "{\"telemetry\":[$(telemetry_dataset first 1)],\"monitors\":[{\"dataset\":\"first\"}]}"
+  echo '| entries | MB on disk | alarms, s | mosquitto alone, s | MB at the start | MB after reading |'
+  for count in 1000 10000 100000 200000; do
+    rm -rf "$state"
+    run_benchmark journal "$state/agent" "$count" || exit 1
+    "$program" serve --name line --state "$state" --broker "$url" >"$work/agent.log" 2>&1 &
+    agent=$!
+    sleep 5
+    mosquitto_pub -p "$port" -t first/a/data -m '{"x":1}'
+    sleep 2
+    idle=$(private_megabytes "$agent")
+    seconds=$(for _ in 1 2 3 4 5; do seconds_of dotnet "$tool_dll" alarms --broker "$url" --since 400d --csv; done | sort -n | sed -n 3p)
+    [ "$(wc -l <"$work/timed")" = $((count + 1)) ] || fail "entries are missing: $(tail -3 "$work/timed")"
+    echo "| $count | $(du -sm "$state" | cut -f1) | $seconds | $(carry_journal "$state") | $idle | $(private_megabytes "$agent") |"
+    kill "$agent"
+    wait "$agent"
+    [ "$count" != 100000 ] || [ "${seconds%.*}" -lt 5 ] || fail "100 000 entries took $seconds s"
+  done
+  rm -rf "$state"
+}
+
+private_megabytes() {
+  awk '/^RssAnon/ { printf "%.1f", $2 / 1024 }' "/proc/$1/status"
+}
+
+# seconds_of COMMAND…: its output goes to $work/timed.
+seconds_of() {
+  local TIMEFORMAT=%2R
+  { time "$@" >"$work/timed" 2>&1; } 2>&1
+}
+
+# carry_journal STATE: prints the seconds in which the journal's bytes go through the broker, in messages of 40 kB.
+carry_journal() {
+  cat "$1"/agent/blobs/live-journal_0/* | tr -d '\n' | fold -w 40960 >"$work/pages"
+  mosquitto_sub -p "$port" -q 1 -t pages -C "$(wc -l <"$work/pages")" -W 20 >/dev/null &
+  sleep 0.5
+  seconds_of mosquitto_pub -p "$port" -q 1 -t pages -l <"$work/pages"
+  wait "$!"
+}

@@ -28,6 +28,7 @@ fleet-kills         kills      Kills the agents, the controller and the broker o
 fleet-month         table      A simulated month of ten devices that are away, replaced, renamed and retired
 fleet-storm         kills      An hour of broker restarts, dropped lines and kills
 fuzz                transport  Gives every parser inputs that AFL++ makes, guided by the branches that they take
+journal-figures     live       Time of flame-edge alarms and memory of the agent, with up to 200 000 entries
 kernel-figures      learning   The parameter kernels, compared with the speed of the memory
 kill-cases          kills      Kills with trainers that stay away, a damaged disk, a lost broker, and at each labelled point
 kill-cycles         kills      Kills trainers, aggregators and the broker, and compares the bits of each round
