@@ -1,4 +1,5 @@
 using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Modes;
 
 namespace FlameEdge.Live.Detecting;
 
@@ -138,7 +139,12 @@ internal sealed class UsualBehaviour
         if (history.Count > 0)
         {
             var kept = Array.FindAll(_modes, mode => mode.IsKept);
-            _modes = [.. kept, .. ModeFinder.Find(history, _valueCount, MaxModes - kept.Length, _settings.UsualPart)];
+            var found = ModeFinder.Find(history, _valueCount, MaxModes - kept.Length);
+            _modes =
+            [
+                .. kept,
+                .. found.Select(mode => OperatingMode.Of(mode.Columns, mode.Rows.Length, _settings.UsualPart, isKept: false)),
+            ];
         }
     }
 

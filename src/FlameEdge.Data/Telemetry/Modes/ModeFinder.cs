@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace FlameEdge.Live.Detecting;
+namespace FlameEdge.Telemetry.Modes;
 
 /// <summary>
 /// Finds a machine's operating modes. It repeatedly splits the windows at one value, and keeps the largest number of groups that are
@@ -25,11 +25,12 @@ internal static class ModeFinder
     /// <summary>Finds one to <paramref name="most"/> modes. It needs at least one window.</summary>
     /// <param name="rows">The windows.</param>
     /// <param name="valueCount">The number of values in each window.</param>
-    /// <param name="usualPart">The part of a mode's windows that lies within each value's range.</param>
-    public static IReadOnlyList<OperatingMode> Find(IReadOnlyList<float[]> rows, int valueCount, int most, double usualPart)
+    /// <param name="fewest">The least number of windows of a mode.</param>
+    /// <returns>For each mode the indices of its windows, in no order, and its <see cref="Columns"/>.</returns>
+    public static IReadOnlyList<(int[] Rows, float[][] Columns)> Find(IReadOnlyList<float[]> rows, int valueCount, int most, int fewest = 2)
     {
-        var least = Math.Max(2, (int)Math.Ceiling(LeastPart * rows.Count));
-        var groups = new List<Group> { new(SortedColumn.Of(rows, valueCount), rows.Count, least) };
+        var least = Math.Max(fewest, (int)Math.Ceiling(LeastPart * rows.Count));
+        var groups = new List<Group> { new(SortedColumn.Of(rows, valueCount), [.. Enumerable.Range(0, rows.Count)], least) };
         Group[] apart = [.. groups];
 
         // With three modes in a row, the first cut leaves two in one wide half. So the cuts continue, and the groups are judged after each
@@ -44,7 +45,7 @@ internal static class ModeFinder
             }
         }
 
-        return [.. apart.Select(group => OperatingMode.Of(group.Numbers, group.Count, usualPart, isKept: false))];
+        return [.. apart.Select(static group => (group.Rows, group.Numbers))];
     }
 
     // True if every two groups differ clearly in some value.
@@ -155,18 +156,18 @@ internal static class ModeFinder
     // A value of the windows, the highest number of the lower half, and how far the halves are apart.
     private readonly record struct Cut(int Value, float At, double Distance);
 
-    private sealed class Group(SortedColumn[] columns, int count, int least)
+    private sealed class Group(SortedColumn[] columns, int[] members, int least)
     {
         private Cut? _cut;
 
-        public int Count => count;
+        public int[] Rows => members;
 
         public float[][] Numbers => Array.ConvertAll(columns, static column => column.Numbers);
 
         public (double Mean, double Deviation)[] Spreads { get; } = Array.ConvertAll(columns, static column => SpreadOf(column.Numbers));
 
         public Cut Cut =>
-            _cut ??= columns.Index().Aggregate(default(Cut), (best, column) => Best(column.Item.Numbers, column.Index, count, least, best));
+            _cut ??= columns.Index().Aggregate(default(Cut), (best, column) => Best(column.Item.Numbers, column.Index, members.Length, least, best));
 
         public Group[] Halves(int rowCount)
         {
@@ -185,7 +186,7 @@ internal static class ModeFinder
                 isKept[row] = 1;
             }
 
-            return new(Array.ConvertAll(columns, column => column.Part(isKept, kept)), kept, least);
+            return new(Array.ConvertAll(columns, column => column.Part(isKept, kept)), rows.ToArray(), least);
         }
     }
 }

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace FlameEdge.Live.Detecting;
+namespace FlameEdge.Telemetry.Modes;
 
 /// <summary>The sorted numbers of one value over several windows, without missing numbers.</summary>
 /// <param name="Numbers">The numbers.</param>
