@@ -201,7 +201,9 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
             }
 
             // Leave out classes whose specialist is not ready. A neighbour that asked for one would get nothing, and then wait a minute.
-            var ready = record.Classes.Where(known => !relative.Waits(Array.IndexOf(setup.LabelIds, known.LabelId)));
+            var ready = record.Classes.Where(known =>
+                !relative.Waits(Array.IndexOf(setup.LabelIds, known.LabelId)) && !LooksUsual(known.LabelId)
+            );
             return record with { HasRelative = true, Classes = [.. ready] };
         });
 
@@ -274,12 +276,14 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
             _inner.Read(reader);
         });
 
+    private bool LooksUsual(ulong labelId) => relative?.LooksUsual(Array.IndexOf(setup.LabelIds, labelId)) == true;
+
     private RelativeNaming? NameRelative(DeviceRow? measured) => measured is null ? null : relative?.Name(measured.Device, measured.Values);
 
     // A packet on the common scale is of use only to a site with local labels.
     private byte[]? HelpRelative(KnowledgeRequest request)
     {
-        ClassDemand[] labelled = [.. request.Classes.Where(static demand => demand.Held == 0)];
+        ClassDemand[] labelled = [.. request.Classes.Where(demand => demand.Held == 0 && !LooksUsual(demand.LabelId))];
         return relative?.Help(request, _inner.Revoked) ?? (labelled.Length == 0 ? null : _inner.Help(request with { Classes = labelled }));
     }
 

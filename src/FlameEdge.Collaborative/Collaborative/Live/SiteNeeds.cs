@@ -26,7 +26,7 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         var needed = Needed(leastCount);
         return Relative is { IsIdle: true }
             ? [.. FewRows(needed), .. Untested(), .. Unborrowed()]
-            : [.. UsualWindows(), .. FewRows(needed), .. Untested(), .. Hints(), .. Unknown(needed)];
+            : [.. UsualWindows(), .. Unproven(), .. FewRows(needed), .. Untested(), .. Hints(), .. Unknown(needed)];
     }
 
     /// <summary>Returns the site's status for each class: its rows, whether it can help, and where borrowed help came from.</summary>
@@ -76,6 +76,11 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         let rows = RowsOf(label)
         where rows > 0 && rows < needed
         select $"has {rows} {(rows == 1 ? "row" : "rows")} of {Classes[label]} and needs {needed} to help others";
+
+    private IEnumerable<string> Unproven() =>
+        from label in Faults
+        where Relative?.LooksUsual(label) == true
+        select $"lends nothing of {Classes[label]}: the time marked as {Classes[label]} looks as usual";
 
     private IEnumerable<string> Untested() =>
         from label in Site.Untested.Distinct()

@@ -44,6 +44,9 @@ public sealed record ClassKnowledge
     /// <summary>The output for the value, if the specialist is for a region of a number; null for a class.</summary>
     public ValueOutput? Value { get; init; }
 
+    /// <summary>For a relative specialist, the lowest and the highest z of each input in turn; null without a range.</summary>
+    internal sbyte[]? Range { get; init; }
+
     /// <summary>The deltas against a common ancestor, if the packet has them.</summary>
     public AlignedDelta? Aligned { get; init; }
 

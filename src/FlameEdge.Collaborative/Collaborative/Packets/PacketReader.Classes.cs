@@ -16,6 +16,7 @@ public ref partial struct PacketReader
                 | PacketWriter.HasChannels
                 | PacketWriter.IsScattered
                 | PacketWriter.HasValue
+                | PacketWriter.HasRange
             )
         )
         {
@@ -40,6 +41,7 @@ public ref partial struct PacketReader
             Channels = channels,
             Value = (flags & PacketWriter.HasValue) != 0 ? Value(knowledge.Layers) : null,
             Aligned = (flags & PacketWriter.HasAligned) != 0 ? Aligned() : null,
+            Range = (flags & PacketWriter.HasRange) != 0 ? Signed(2 * inputs) : null,
         };
     }
 

@@ -15,6 +15,7 @@ public static partial class PacketWriter
                 | (knowledge.Channels.Count > 0 ? HasChannels : 0)
                 | (knowledge.Scattered.Count > 0 ? IsScattered : 0)
                 | (knowledge.Value is not null ? HasValue : 0)
+                | (knowledge.Range is not null ? HasRange : 0)
             )
         );
         Number(writer, knowledge.LabelId);
@@ -49,6 +50,8 @@ public static partial class PacketWriter
         {
             Aligned(writer, aligned);
         }
+
+        Signed(writer, knowledge.Range ?? []);
     }
 
     private static void Structured(ArrayBufferWriter<byte> writer, ClassKnowledge knowledge)

@@ -18,6 +18,7 @@ public static partial class PacketWriter
     internal const byte HasChannels = 4;
     internal const byte IsScattered = 8;
     internal const byte HasValue = 16;
+    internal const byte HasRange = 32;
 
     /// <summary>The bytes of a packet of specialists.</summary>
     public static byte[] Write(KnowledgePacket packet)

@@ -8,32 +8,42 @@ namespace FlameEdge.Collaborative.Relative;
 /// </summary>
 internal sealed class FittedDevice
 {
+    // A mode is taken for a fault if a specialist names this share of its windows.
+    private const double FaultShare = 0.25;
+
     private readonly string _device;
     private readonly IReadOnlyList<RelativeClass> _classes;
-    private readonly float[][] _usual;
     private readonly Dictionary<RelativeSpecialist, float> _limits = [];
     private readonly double[] _namedShares;
 
-    private FittedDevice(string device, IReadOnlyList<float[]> usual, IReadOnlyList<RelativeClass> classes)
+    private FittedDevice(string device, IReadOnlyList<DeviceMode> modes, IReadOnlyList<RelativeClass> classes)
     {
         _device = device;
         _classes = classes;
-        Scale = new(usual);
-        _usual = Scale.Apply(usual);
+        Scale = new(modes);
         _namedShares = new double[classes.Count];
     }
 
     /// <summary>The scale that makes the device's windows relative.</summary>
-    public OwnScale Scale { get; }
+    public ModeScale Scale { get; }
 
-    /// <summary>Fits the current specialists. Doubtful windows on which a specialist fires do not count as usual.</summary>
+    /// <summary>Fits the current specialists. Doubtful modes and windows that a specialist names do not count as usual.</summary>
     public static FittedDevice Of(string device, UsualChoice usual, IReadOnlyList<RelativeClass> classes)
     {
-        var fitted = new FittedDevice(device, usual.Trusted, classes);
-        float[][] cleared = [.. usual.Doubtful.Where(window => !fitted.NamesAny(fitted.Scale.Apply(window.AsSpan())))];
+        var count = usual.Trusted.Sum(static mode => mode.Windows.Count);
+        var isRare = usual.Trusted.ToLookup(mode => UsualChoice.IsRare(mode, count));
+        var fitted = new FittedDevice(device, [.. isRare[false]], classes);
+        foreach (var mode in isRare[true].Concat(usual.Later))
+        {
+            // A mode that gives hints may be the fault, until the device has come back from it.
+            var named = fitted.Scale.Apply(mode.Windows).Count(row => fitted.NamesAny(row, withHints: mode == usual.Present));
+            fitted = named < FaultShare * mode.Windows.Count ? new(device, [.. fitted.Scale.Modes, mode], classes) : fitted;
+        }
+
+        float[][] cleared = [.. usual.Doubtful.Where(window => !fitted.NamesAny(fitted.Scale.Apply(window.AsSpan()), withHints: true))];
         if (cleared.Length > 0)
         {
-            fitted = new(device, [.. usual.Trusted, .. cleared], classes);
+            fitted = new(device, DeviceMode.Split([.. fitted.Scale.Modes.SelectMany(static mode => mode.Windows), .. cleared]), classes);
         }
 
         if (usual.Old.Count >= UsualWindow.Fewest)
@@ -57,13 +67,16 @@ internal sealed class FittedDevice
     /// <summary>Returns the sum of the answers of the site's own and the borrowed specialist.</summary>
     public float Answer(int label, float[] row) => Answer(label, _classes[label].Own, row) + Answer(label, _classes[label].Borrowed, row);
 
-    private bool NamesAny(float[] row) => Enumerable.Range(0, _classes.Count).Any(label => Answer(label, row) > 0);
+    private bool NamesAny(float[] row, bool withHints) =>
+        Enumerable.Range(0, _classes.Count).Any(label => Answer(label, row) > 0 && (withHints || _classes[label].Covers(row)));
 
     private void CountNamed(float[][] old)
     {
         for (var label = 0; label < _classes.Count; label++)
         {
-            _namedShares[label] = (double)old.Count(row => Answer(label, _classes[label].Borrowed, row) > 0) / old.Length;
+            // Among few windows, two or three stray ones would pass for a mode.
+            var named = old.Count(row => Answer(label, _classes[label].Borrowed, row) > 0 && _classes[label].Covers(row));
+            _namedShares[label] = named < DeviceMode.FewestWindows ? 0 : (double)named / old.Length;
         }
     }
 
@@ -72,7 +85,7 @@ internal sealed class FittedDevice
         if (!_limits.TryGetValue(specialist, out var limit))
         {
             var corrected = Scale.Apply(_classes[label].CorrectedAt(_device));
-            limit = Math.Max(specialist.LimitAbove(_usual), specialist.LimitAbove(corrected));
+            limit = Math.Max(specialist.LimitAbove(Scale.Usual), specialist.LimitAbove(corrected));
             _limits[specialist] = limit;
         }
 

@@ -1,3 +1,4 @@
+using FlameEdge.Collaborative.Directory;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;
@@ -29,13 +30,13 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         {
             var basis = new Basis(
                 found.Count,
-                TrustedOf(found).Sum(static device => device.Usual.Count),
+                ScalesOf(found).Sum(static scale => scale.Modes.Sum(static mode => mode.Windows.Count)),
                 knownClasses,
                 time.GetTimestamp()
             );
             if (found.Count == 0 ? classes[label].Own is not null : IsDue(label, basis))
             {
-                classes[label].Own = found.Count == 0 ? null : cut.Cut(setup.LabelIds[label], RowsFor(label, rows), setup.Seed);
+                classes[label].Own = found.Count == 0 ? null : Cut(label, rows);
                 _bases[label] = found.Count == 0 ? null : basis;
                 _newRows[label] = 0;
                 hasChanged = true;
@@ -52,22 +53,27 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         || Math.Abs(now.Usual - before.Usual) >= ChangedPart * before.Usual
         || time.GetElapsedTime(before.At) >= s_lasts;
 
-    private IEnumerable<(string Device, IReadOnlyList<float[]> Usual)> TrustedOf(IEnumerable<(string Device, float[] Values)> rows) =>
-        // The device of a usable row has usual windows, so UsualOf is not null.
-        rows.Select(static row => row.Device)
-            .Distinct(StringComparer.Ordinal)
-            .Select(device => (device, devices.UsualOf(device)!.Trusted));
+    // The device of a usable row has usual windows, so UsualOf is not null.
+    private ModeScale ScaleOf(string device) => devices.UsualOf(device)!.Scale;
+
+    private IEnumerable<ModeScale> ScalesOf(IEnumerable<(string Device, float[] Values)> rows) =>
+        rows.Select(static row => row.Device).Distinct(StringComparer.Ordinal).Select(ScaleOf);
 
     // Each row is measured against its own device.
-    private VariedRows RowsFor(int label, IReadOnlyList<(string Device, float[] Values)>[] rows)
+    private RelativeSpecialist? Cut(int label, IReadOnlyList<(string Device, float[] Values)>[] rows)
     {
-        var scales = TrustedOf(rows.SelectMany(static found => found))
-            .ToDictionary(static device => device.Device, static device => new OwnScale(device.Usual), StringComparer.Ordinal);
-        float[][] usual = [.. TrustedOf(rows[label]).SelectMany(device => scales[device.Device].Apply(device.Usual))];
+        var usual = Quantiles.Thinned([.. ScalesOf(rows[label]).SelectMany(static scale => scale.Usual)], UsualWindow.MaxCount);
         var known = rows.Where((_, other) => other != label).SelectMany(static found => found);
-        return new([.. rows[label].Select(Relative)], Quantiles.Thinned(usual, UsualWindow.MaxCount), [.. known.Select(Relative)]);
+        var varied = new VariedRows([.. rows[label].Select(Relative)], usual, [.. known.Select(Relative)]);
+        var specialist = cut.Cut(setup.LabelIds[label], varied, setup.Seed);
+        if (specialist is { Rows: >= RelativeHelp.FewestRows })
+        {
+            specialist.IsProven = cut.Separates(setup.LabelIds[label], varied with { Known = [] }, setup.Seed);
+        }
 
-        float[] Relative((string Device, float[] Values) row) => scales[row.Device].Apply(row.Values.AsSpan());
+        return specialist;
+
+        float[] Relative((string Device, float[] Values) row) => ScaleOf(row.Device).Apply(row.Values.AsSpan());
     }
 
     // The counts at a specialist's extraction: rows of its class, usual windows, and classes with rows.

@@ -20,6 +20,9 @@ internal sealed class RelativeClass
     /// <summary>True if there is a specialist.</summary>
     public bool HasAny => Own is not null || Borrowed is not null;
 
+    /// <summary>True if a relative row lies within the range of one of the specialists.</summary>
+    public bool Covers(float[] row) => Own?.Covers(row) == true || Borrowed?.Covers(row) == true;
+
     /// <summary>A device's windows on which a specialist fired, and which people have marked as not of this class.</summary>
     public IReadOnlyList<float[]> CorrectedAt(string device) => _corrected.GetValueOrDefault(device) ?? [];
 

@@ -20,8 +20,8 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     private const int MaxLayers = 2;
     private const int MaxUnits = 128;
 
-    // The rest of a packet for one class takes about 100 bytes.
-    private const int MaxWeightBytes = 900;
+    // For the weights and the range. The rest of a packet for one class takes about 100 bytes.
+    private const int MaxBytes = 900;
 
     // Training diverges on rows with many huge values. If a specialist misses its own rows, lower rates are tried.
     private const double LeastGap = 0.5;
@@ -56,9 +56,22 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
         return best;
     }
 
-    // Returns the recall minus the rate of false alarms, on the specialist's training rows.
-    private static double GapOf(RelativeSpecialist specialist, VariedRows rows) =>
-        rows.Fault.Average(row => specialist.Score(row) > 0 ? 1 : 0) - rows.Usual.Average(row => specialist.Score(row) > 0 ? 1 : 0);
+    /// <summary>True if a specialist that has learned from one half of the time tells fault and usual apart in the other half.</summary>
+    /// <remarks>Neighbouring windows are near copies, so they stay together. A mark may begin too early or end too late.</remarks>
+    /// <param name="rows">At least two rows of the class.</param>
+    public bool Separates(ulong labelId, VariedRows rows, ulong seed)
+    {
+        var first = rows with { Fault = [.. rows.Fault.Take(rows.Fault.Count / 2)], Usual = [.. rows.Usual.Take(rows.Usual.Count / 2)] };
+        var second = rows with { Fault = [.. rows.Fault.Skip(first.Fault.Count)], Usual = [.. rows.Usual.Skip(first.Usual.Count)] };
+        return Holds(first, second) || Holds(second, first);
+
+        bool Holds(VariedRows learned, VariedRows unseen) =>
+            Cut(labelId, learned, seed) is { } specialist && GapOf(specialist, unseen, specialist.LimitAbove(unseen.Usual)) > LeastGap;
+    }
+
+    // Returns the recall minus the rate of false alarms.
+    private static double GapOf(RelativeSpecialist specialist, VariedRows rows, float limit = 0) =>
+        rows.Fault.Average(row => specialist.Score(row) > limit ? 1 : 0) - rows.Usual.Average(row => specialist.Score(row) > limit ? 1 : 0);
 
     // Adds the mean activation of the removed units to the biases of the next layer.
     private static void AddLostMeans(DenseNetwork whole, SpecialistCut cut, float[] rows)
@@ -117,7 +130,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
 
         var claims = new KnowledgeClaims(0, 0, rows.Fault.Count, rows.Usual.Count, []);
         var modelHash = PacketWriter.ContentHash(MemoryMarshal.AsBytes(whole.Parameters));
-        var knowledge = ClassKnowledge.Of(labelId, cut.Network, cut.Units) with { Claims = claims };
+        var knowledge = ClassKnowledge.Of(labelId, cut.Network, cut.Units) with { Claims = claims, Range = FaultRange.Of(rows.Fault) };
         return new(knowledge, new(string.Empty, 0, modelHash, DateTimeOffset.MaxValue));
     }
 
@@ -143,7 +156,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
 
     private SpecialistExtractor Extractor(int width)
     {
-        var most = Math.Max(MaxWeightBytes, SpecialistExtractor.SizeBytes(width, s_fewestUnits));
+        var most = Math.Max(MaxBytes - (2 * width), SpecialistExtractor.SizeBytes(width, s_fewestUnits));
         return new(extraction.Significance, extraction with { BudgetBytes = Math.Min(extraction.BudgetBytes, most), ScatteredWeights = 0 });
     }
 }

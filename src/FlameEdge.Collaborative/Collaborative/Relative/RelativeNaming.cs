@@ -17,6 +17,6 @@ internal sealed record RelativeNaming(float[] Row, bool[] Decides)
     /// <summary>The neighbour from which <see cref="Label"/> is known, while no label here has confirmed it; else null.</summary>
     public string? Helper { get; init; }
 
-    /// <summary>A class whose borrowed specialist fires on the window but gives only hints on this device; null for none.</summary>
+    /// <summary>A class whose specialist fires, but outside its range or on a device that often looks so; null for none.</summary>
     public (int Label, float Answer, string Helper)? Hint { get; init; }
 }

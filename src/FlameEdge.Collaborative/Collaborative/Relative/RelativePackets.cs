@@ -15,21 +15,28 @@ internal sealed class RelativePackets(SiteSetup setup)
     public bool IsRelative(ReadOnlySpan<byte> packet) => PacketReader.InputContractOf(packet) == _contract;
 
     /// <summary>Writes a packet with one or more specialists. The packet does not expire.</summary>
-    public byte[] Write(IReadOnlyList<RelativeSpecialist> specialists, DateTimeOffset now)
+    /// <param name="corrections">The helper's count of corrections. It takes the place of the lineage, which has no meaning here.</param>
+    public byte[] Write(IReadOnlyList<RelativeSpecialist> specialists, DateTimeOffset now, uint corrections = 0, bool withRanges = true)
     {
         var first = specialists[0].Origin.ModelHash;
         return PacketWriter.Write(
             new KnowledgePacket
             {
                 ModelHash = first,
-                Lineage = 0,
+                Lineage = corrections,
                 InputContract = _contract,
                 Inputs = setup.RowSize,
                 CreatedMilliseconds = now.ToUnixTimeMilliseconds(),
                 LifetimeSeconds = int.MaxValue,
                 Classes =
                 [
-                    .. specialists.Select(one => one.Knowledge with { Origin = one.Origin.ModelHash == first ? 0 : one.Origin.ModelHash }),
+                    .. specialists.Select(one =>
+                        one.Knowledge with
+                        {
+                            Origin = one.Origin.ModelHash == first ? 0 : one.Origin.ModelHash,
+                            Range = withRanges ? one.Knowledge.Range : null,
+                        }
+                    ),
                 ],
             }
         );
@@ -69,6 +76,6 @@ internal sealed class RelativePackets(SiteSetup setup)
             knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash,
             DateTimeOffset.MaxValue
         );
-        return (knowledge.LabelId, new(knowledge, origin), null);
+        return (knowledge.LabelId, new(knowledge, origin) { Corrections = packet.Lineage }, null);
     }
 }

@@ -23,6 +23,15 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
     /// <summary>The number of labelled rows from which the specialist was made.</summary>
     public int Rows => knowledge.Claims.Positives;
 
+    /// <summary>True for a site's own specialist whose class has passed <see cref="RelativeCut.Separates"/>.</summary>
+    public bool IsProven { get; set; }
+
+    /// <summary>The helper's count of corrections when it sent the specialist.</summary>
+    public uint Corrections { get; init; }
+
+    /// <summary>True if a relative row lies within the <see cref="FaultRange"/>, or the specialist has none.</summary>
+    public bool Covers(float[] row) => knowledge.Range is not { } range || FaultRange.Holds(range, row);
+
     /// <summary>The log-odds of the class for a relative row.</summary>
     public float Score(float[] row)
     {

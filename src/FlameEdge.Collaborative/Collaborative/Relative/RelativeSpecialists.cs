@@ -76,8 +76,12 @@ internal sealed class RelativeSpecialists : IRemembered
     /// <summary>Returns the number of labelled rows of a class.</summary>
     public int RowsOf(int label) => _rows.Count(label);
 
-    /// <summary>True if the site's own specialist for a class is from enough rows to be sent.</summary>
-    public bool CanHelp(int label) => _classes[label].Own?.Rows >= RelativeHelp.FewestRows;
+    /// <summary>True if the site's own specialist for a class can be sent.</summary>
+    public bool CanHelp(int label) => _classes[label].Own is { IsProven: true };
+
+    /// <summary>True if a class has enough rows, but they cannot be told from the usual windows.</summary>
+    public bool LooksUsual(int label) =>
+        !IsIdle && label > 0 && _classes[label].Own is { Rows: >= RelativeHelp.FewestRows, IsProven: false };
 
     /// <summary>True if rows of a fault give no specialist yet, because their device has too few usual windows.</summary>
     public bool Waits(int label) =>
@@ -185,7 +189,7 @@ internal sealed class RelativeSpecialists : IRemembered
             var answer = alone + fitted.Answer(label, one.Borrowed, naming.Row);
             naming.Decides[label] = !Contest.IsNetworkBetter(label);
             naming = With(naming, label, answer, fitted.NamedShare(label));
-            if (alone > bestAlone)
+            if (alone > bestAlone && one.Own?.Covers(naming.Row) == true)
             {
                 bestAlone = alone;
                 naming = naming with { AloneLabel = label };
@@ -254,11 +258,11 @@ internal sealed class RelativeSpecialists : IRemembered
             .. from demand in request.Classes
             let label = Array.IndexOf(_setup.LabelIds, demand.LabelId)
             let own = label > 0 ? _classes[label].Own : null
-            where own is not null && own.Rows >= RelativeHelp.FewestRows && (ulong)own.Rows > demand.Held
+            where own is { IsProven: true } && (ulong)own.Rows > demand.Held
             where !revoked.Contains(own.Origin.ModelHash)
             select own,
         ];
-        return offered.Length == 0 ? null : Packets.Write(offered, _time.GetUtcNow());
+        return offered.Length == 0 ? null : Packets.Write(offered, _time.GetUtcNow(), withRanges: request.TakesRange);
     }
 
     /// <inheritdoc/>
@@ -288,9 +292,9 @@ internal sealed class RelativeSpecialists : IRemembered
     private RelativeNaming With(RelativeNaming naming, int label, float answer, double namedShare)
     {
         var helper = _rows.Count(label) == 0 ? _classes[label].Borrowed?.Origin.Helper : null;
-        if (helper is not null && namedShare > MaxNamedShare)
+        if ((helper is not null && namedShare > MaxNamedShare) || (answer > 0 && !_classes[label].Covers(naming.Row)))
         {
-            return answer > (naming.Hint?.Answer ?? 0) ? naming with { Hint = (label, answer, helper) } : naming;
+            return answer > (naming.Hint?.Answer ?? 0) ? naming with { Hint = (label, answer, helper ?? _setup.Name) } : naming;
         }
 
         if (answer < naming.Answer || (answer <= naming.Answer && helper is not null))

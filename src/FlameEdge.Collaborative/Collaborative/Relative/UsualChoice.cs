@@ -7,14 +7,27 @@ namespace FlameEdge.Collaborative.Relative;
 /// A fault that has just begun has no alarm yet, and on a device's first day there may be no alarms at all. On a new device, such windows
 /// can be the majority. So specialists check the doubtful windows on the scale of the trusted ones.
 /// </remarks>
-/// <param name="Trusted">Windows that show the device healthy, at least <see cref="UsualWindow.Fewest"/>.</param>
-/// <param name="Doubtful">Windows that count as usual unless a specialist fires on them.</param>
+/// <param name="Trusted">The modes that show the device healthy.</param>
+/// <param name="Later">Modes that only doubtful windows show. They count as usual unless a specialist names them.</param>
+/// <param name="Doubtful">Other windows, which count as usual unless a specialist fires on them.</param>
 /// <param name="Old">The windows that are older than an hour.</param>
-internal sealed record UsualChoice(IReadOnlyList<float[]> Trusted, IReadOnlyList<float[]> Doubtful, IReadOnlyList<float[]> Old)
+internal sealed record UsualChoice(
+    IReadOnlyList<DeviceMode> Trusted,
+    IReadOnlyList<DeviceMode> Later,
+    IReadOnlyList<float[]> Doubtful,
+    IReadOnlyList<float[]> Old
+)
 {
     // If a fifth of the windows shows a fault, the spread includes the fault, and its z stays below 2. A z of 4 is a clear fault.
     private const double Hidden = 2;
     private const double Clear = 4;
+    private const double RareShare = 0.2;
+
+    /// <summary>The later mode that the device has not left since it first came; null for none.</summary>
+    public DeviceMode? Present { get; init; }
+
+    /// <summary>The scale for a site's own specialists. The present mode is left out, because it may be the fault as it grows.</summary>
+    public ModeScale Scale => field ??= new([.. Trusted, .. Later.Where(mode => mode != Present)]);
 
     /// <summary>Splits a device's windows. Returns null if it has too few usual windows.</summary>
     /// <param name="windows">The windows that the monitor considers usual, oldest first.</param>
@@ -41,8 +54,24 @@ internal sealed record UsualChoice(IReadOnlyList<float[]> Trusted, IReadOnlyList
 
         var trusted = old.Length >= UsualWindow.Fewest && !Hide(old, first, faults) ? old : first;
         var taken = trusted.Select(RelativeRows.KeyOf).ToHashSet();
-        return new(trusted, [.. all.Where(window => !taken.Contains(RelativeRows.KeyOf(window)))], old);
+        float[][] doubtful = [.. all.Where(window => !taken.Contains(RelativeRows.KeyOf(window)))];
+        var later =
+            doubtful.Length == 0
+                ? []
+                : DeviceMode
+                    .Split([.. trusted, .. doubtful])
+                    .FindAll(mode => mode.Windows.Intersect(trusted).Count() < DeviceMode.FewestWindows);
+        var modes = DeviceMode.Split(trusted).FindAll(mode => !(IsRare(mode, trusted.Count) && HasFault(mode)));
+        return new(modes, later.FindAll(mode => !HasFault(mode)), [.. doubtful.Except(later.SelectMany(static mode => mode.Windows))], old)
+        {
+            Present = later.Find(mode => doubtful.SkipWhile(window => window != mode.Windows[0]).All(mode.Windows.Contains)),
+        };
+
+        bool HasFault(DeviceMode mode) => faults.Any(rows => new ModeScale([mode]).LargestShift(rows) < Hidden);
     }
+
+    /// <summary>True if a mode has so few of the trusted windows that it may be a fault which nobody has marked.</summary>
+    public static bool IsRare(DeviceMode mode, int trusted) => mode.Windows.Count < RareShare * trusted;
 
     // True if a labelled fault is clear against the first windows but not against the old ones. The old windows then contain that fault.
     private static bool Hide(IReadOnlyList<float[]> old, IReadOnlyList<float[]> first, IReadOnlyList<IReadOnlyList<float[]>> faults)
@@ -52,11 +81,8 @@ internal sealed record UsualChoice(IReadOnlyList<float[]> Trusted, IReadOnlyList
             return false;
         }
 
-        var byOld = new OwnScale(old);
-        var byFirst = new OwnScale(first);
-        return faults.Any(rows => LargestShift(byOld.Apply(rows)) < Hidden && LargestShift(byFirst.Apply(rows)) >= Clear);
+        var byOld = new ModeScale(DeviceMode.Split(old));
+        var byFirst = new ModeScale(DeviceMode.Split(first));
+        return faults.Any(rows => byOld.LargestShift(rows) < Hidden && byFirst.LargestShift(rows) >= Clear);
     }
-
-    private static double LargestShift(float[][] rows) =>
-        Enumerable.Range(0, rows[0].Length).Max(value => Math.Abs(Quantiles.Of([.. rows.Select(row => (double)row[value])], 0.5)));
 }

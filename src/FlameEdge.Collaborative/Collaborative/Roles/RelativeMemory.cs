@@ -15,7 +15,9 @@ namespace FlameEdge.Collaborative.Roles;
 internal sealed class RelativeMemory(IStateStore state, WorkerId owner)
 {
     private const string Collection = "relative_sites";
-    private const int Format = 1;
+
+    // In format 2 the packets can have ranges.
+    private const int Format = 2;
     private string? _blob;
     private ulong? _content;
 

@@ -16,7 +16,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
     private IWindowLearner? _learner;
 
     /// <summary>
-    /// Chooses the usual windows of one device again: at first, when their number has doubled, after an answer, and each hour.
+    /// Chooses the usual windows of one device again: at first, when their number has grown, after an answer, and each hour.
     /// </summary>
     public async Task TurnAsync(CancellationToken cancellationToken)
     {
@@ -48,8 +48,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
             );
             var usual = await ChooseAsync(level, most, cancellationToken);
             learner.SetUsual(level, usual);
-            var next = usual.Count < UsualWindow.Fewest ? UsualWindow.Fewest - usual.Count : usual.Count;
-            _fed[level] = new(host.Time.GetTimestamp(), usual.Count < most ? windows + next : long.MaxValue);
+            _fed[level] = new(host.Time.GetTimestamp(), windows + WindowsUntilNext(usual, most, windows) ?? long.MaxValue);
         }
     }
 
@@ -97,6 +96,15 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
             await history.AddAsync([.. TimeSpread.Of([.. others], room).Select(row => (level, row))], cancellationToken);
         }
     }
+
+    // In its first hour a device shows one mode after another. Null if only the next hour matters.
+    private static long? WindowsUntilNext(IReadOnlyList<UsualWindow> usual, int most, long windows) =>
+        usual switch
+        {
+            { Count: < UsualWindow.Fewest } => UsualWindow.Fewest - usual.Count,
+            [{ IsOld: false }, ..] => Math.Max(UsualWindow.Fewest, windows / 8),
+            _ => usual.Count < most ? usual.Count : null,
+        };
 
     private bool IsDue(string level, long windows) =>
         !_fed.TryGetValue(level, out var fed) || windows >= fed.DueWindows || host.Time.GetElapsedTime(fed.At) >= s_hour;

@@ -49,15 +49,38 @@ internal sealed class PlayedCase
         Answer(site, rows, [.. target.Labelled.Take(labels)]);
         var hasHintsOnly = false;
         site.WithRelative(relative => hasHintsOnly = relative.HintsOnly.Any());
-        return new(_case.Set, Share(rows, target.Fault), Share(rows, target.Healthy), Share(rows, target.Other), hasHintsOnly, bytes);
+        return Score(withHints: true) with { Alarms = Score(withHints: false) };
+
+        CaseScore Score(bool withHints) =>
+            new(
+                _case.Set,
+                Share(rows, target.Fault, withHints),
+                Share(rows, target.Healthy, withHints),
+                Share(rows, target.Other, withHints),
+                hasHintsOnly,
+                bytes
+            );
     }
 
-    // A hint counts as named.
-    private static double Share(LiveRows rows, float[][] windows) =>
+    /// <summary>True if the helper offers a specialist after people have marked a time in the middle of its healthy windows.</summary>
+    public bool LendsHealthyTime()
+    {
+        float[][] healthy = [.. _case.Helpers[0].Usual, .. _case.Helpers[0].Healthy];
+        var (site, rows) = Open("site_0", collaborates: true, healthy);
+        Answer(site, rows, [.. healthy.Skip(healthy.Length / 2).Take(healthy.Length / 4)]);
+        return site.Known(0, static name => name)[1].CanHelp == true;
+    }
+
+    private static double Share(LiveRows rows, float[][] windows, bool withHints) =>
         windows.Length == 0
             ? double.NaN
             : windows.Average(window =>
-                rows.Name(Device, window) is { Class: Fault, IsGuess: false, Confidence: > 0.5 } or { Hint.Class: Fault } ? 1 : 0
+                rows.Name(Device, window) switch
+                {
+                    { Class: Fault, IsGuess: false, Confidence: > 0.5 } => 1,
+                    { Hint.Class: Fault } when withHints => 1,
+                    _ => 0,
+                }
             );
 
     private static void Answer(SharedSite site, LiveRows rows, float[][] windows)
@@ -131,4 +154,8 @@ internal sealed class PlayedCase
 /// <param name="Other">The same of other changes.</param>
 /// <param name="HasHintsOnly">True if the borrowed specialist raises no alarm here.</param>
 /// <param name="Bytes">Size of the packet.</param>
-internal sealed record CaseScore(string Set, double Recall, double False, double Other, bool HasHintsOnly, int Bytes);
+internal sealed record CaseScore(string Set, double Recall, double False, double Other, bool HasHintsOnly, int Bytes)
+{
+    /// <summary>The same for windows that raise an alarm, without hints.</summary>
+    public CaseScore? Alarms { get; init; }
+}

@@ -33,7 +33,7 @@ internal static class RealMachines
             return 2;
         }
 
-        CaseScore[][] scores =
+        (CaseScore[] Scores, bool LendsHealthyTime)[] runs =
         [
             .. cases
                 .SelectMany((one, number) => Enumerable.Range(0, Seeds).Select(seed => (one, (number * Seeds) + seed)))
@@ -42,24 +42,37 @@ internal static class RealMachines
                 .Select(static run => Play(run.one, run.Item2)),
         ];
         string[] sets = [.. cases.Select(static one => one.Set).Distinct(StringComparer.Ordinal)];
+        WriteTable(output, sets, index => [.. runs.Select(run => run.Scores[index])]);
+        output.WriteLine(
+            $"{cases.Count} cases, {Seeds} seeds each. The largest packet has {runs.Max(static run => run.Scores[0].Bytes)} bytes."
+        );
+        output.WriteLine(
+            $"Of {runs.Length} helpers, {runs.Count(static run => run.Scores[0].Bytes > 0)} lend the fault. "
+                + $"{runs.Count(static run => run.LendsHealthyTime)} lend a healthy time that was marked as the fault."
+        );
+        output.WriteLine();
+        output.WriteLine("Alarms alone, without hints:");
+        output.WriteLine();
+        WriteTable(output, sets, index => [.. runs.Select(run => run.Scores[index].Alarms).OfType<CaseScore>()]);
+        return 0;
+    }
+
+    private static void WriteTable(TextWriter output, string[] sets, Func<int, CaseScore[]> scoresOfWay)
+    {
         output.WriteLine($"| site | local labels | {string.Join(" | ", sets)} | mean | hints only |");
         output.WriteLine($"|---|---:|{string.Concat(sets.Select(static _ => "---|"))}---|---:|");
         foreach (var (index, way) in s_ways.Index())
         {
-            output.WriteLine($"| {way.Name} | {way.Labels} | {Cells([.. scores.Select(run => run[index])], sets)} |");
+            output.WriteLine($"| {way.Name} | {way.Labels} | {Cells(scoresOfWay(index), sets)} |");
         }
 
         output.WriteLine();
-        output.WriteLine(
-            $"{cases.Count} cases, {Seeds} seeds each. The largest packet has {scores.Max(static run => run[0].Bytes)} bytes."
-        );
-        return 0;
     }
 
-    private static CaseScore[] Play(MachineCase one, int seed)
+    private static (CaseScore[] Scores, bool LendsHealthyTime) Play(MachineCase one, int seed)
     {
         var played = new PlayedCase(one, seed);
-        return [.. s_ways.Select(way => played.Play(way.Labels, way.Collaborates, way.HasFaultInUsual))];
+        return ([.. s_ways.Select(way => played.Play(way.Labels, way.Collaborates, way.HasFaultInUsual))], played.LendsHealthyTime());
     }
 
     private static string Cells(CaseScore[] scores, string[] sets)
