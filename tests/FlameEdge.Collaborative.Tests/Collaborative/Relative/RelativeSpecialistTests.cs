@@ -273,23 +273,25 @@ public sealed class RelativeSpecialistTests
         Assert.InRange(again.ShareOf("leak", Leak), 0.99, 1);
     }
 
-    [Fact]
-    public void Huge_shifts_in_wide_rows_give_a_readable_packet_below_1_kB()
+    [Theory]
+    [InlineData(100, true)]
+    [InlineData(170, true)]
+    [InlineData(250, false)]
+    public void Huge_shifts_in_wide_rows_give_a_readable_packet_below_1_kB(int width, bool withRanges)
     {
-        const int Width = 250;
         var random = new PortableRandom(3);
         float[][] Rows(float shift) =>
-            [.. Enumerable.Range(0, 30).Select(_ => Enumerable.Range(0, Width).Select(_ => shift + (float)random.Normal()).ToArray())];
+            [.. Enumerable.Range(0, 30).Select(_ => Enumerable.Range(0, width).Select(_ => shift + (float)random.Normal()).ToArray())];
         var setup = new SiteSetup
         {
             Name = "site",
             Classes = ["ok", "leak"],
-            SampleShape = [Width],
+            SampleShape = [width],
             Inputs = "wide",
         };
         var cut = new RelativeCut([64, 32], new()).Cut(1, new(Rows(45), Rows(0), []), 1);
 
-        var packet = new RelativePackets(setup).Write([cut!], DateTimeOffset.UnixEpoch);
+        var packet = new RelativePackets(setup).Write([cut!], DateTimeOffset.UnixEpoch, withRanges: withRanges);
 
         Assert.InRange(packet.Length, 1, 1000);
         Assert.NotNull(PacketReader.Read(packet).Knowledge);
