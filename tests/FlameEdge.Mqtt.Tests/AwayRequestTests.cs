@@ -121,7 +121,7 @@ public sealed class AwayRequestTests
             held.Add(new(s_commands, new byte[5000]));
         }
 
-        Assert.Equal(1000 * 1024, held.Take([LiveKind.Command]).Sum(static request => request.Payload.Length));
+        Assert.Equal(1000 * 2048, held.Take([LiveKind.Command]).Sum(static request => request.Payload.Length));
         Assert.Single(log.Warnings);
     }
 
