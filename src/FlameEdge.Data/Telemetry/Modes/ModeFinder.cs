@@ -167,7 +167,9 @@ internal static class ModeFinder
         public (double Mean, double Deviation)[] Spreads { get; } = Array.ConvertAll(columns, static column => SpreadOf(column.Numbers));
 
         public Cut Cut =>
-            _cut ??= columns.Index().Aggregate(default(Cut), (best, column) => Best(column.Item.Numbers, column.Index, members.Length, least, best));
+            _cut ??= columns
+                .Index()
+                .Aggregate(default(Cut), (best, column) => Best(column.Item.Numbers, column.Index, members.Length, least, best));
 
         public Group[] Halves(int rowCount)
         {
