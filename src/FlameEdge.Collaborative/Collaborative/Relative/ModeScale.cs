@@ -29,9 +29,9 @@ internal sealed class ModeScale(IReadOnlyList<DeviceMode> modes)
     public float[][] Apply(IEnumerable<float[]> windows) => [.. windows.Select(window => Apply(window.AsSpan()))];
 
     /// <summary>The size of the median z of the value that these windows have moved most.</summary>
-    public double LargestShift(IReadOnlyList<float[]> windows)
-    {
-        var rows = Apply(windows);
-        return Enumerable.Range(0, rows[0].Length).Max(value => Math.Abs(Quantiles.Of([.. rows.Select(row => (double)row[value])], 0.5)));
-    }
+    public double LargestShift(IReadOnlyList<float[]> windows) => LargestMedian(Apply(windows));
+
+    /// <summary>The same for rows of z values.</summary>
+    public static double LargestMedian(IReadOnlyList<float[]> rows) =>
+        Enumerable.Range(0, rows[0].Length).Max(value => Math.Abs(Quantiles.Of([.. rows.Select(row => (double)row[value])], 0.5)));
 }

@@ -25,6 +25,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
 
     // Training diverges on rows with many huge values. If a specialist misses its own rows, lower rates are tried.
     private const double LeastGap = 0.5;
+    private const double ClearShift = 3;
     private static readonly float[] s_rates = [0.02f, 0.002f, 0.0002f];
     private static readonly int[] s_defaultHidden = [64, 32];
     private static readonly int[] s_fewestUnits = [3, 2];
@@ -63,10 +64,14 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     {
         var first = rows with { Fault = [.. rows.Fault.Take(rows.Fault.Count / 2)], Usual = [.. rows.Usual.Take(rows.Usual.Count / 2)] };
         var second = rows with { Fault = [.. rows.Fault.Skip(first.Fault.Count)], Usual = [.. rows.Usual.Skip(first.Usual.Count)] };
-        return Holds(first, second) || Holds(second, first);
+        double[] gaps = [GapOn(first, second), GapOn(second, first)];
 
-        bool Holds(VariedRows learned, VariedRows unseen) =>
-            Cut(labelId, learned, seed) is { } specialist && GapOf(specialist, unseen, specialist.LimitAbove(unseen.Usual)) > LeastGap;
+        // One half alone can pass by chance. It counts only if a value has clearly moved.
+        var hasMoved = Math.Max(ModeScale.LargestMedian(first.Fault), ModeScale.LargestMedian(second.Fault)) >= ClearShift;
+        return (hasMoved ? gaps.Max() : gaps.Average()) > LeastGap;
+
+        double GapOn(VariedRows learned, VariedRows unseen) =>
+            Cut(labelId, learned, seed) is { } specialist ? GapOf(specialist, unseen, specialist.LimitAbove(unseen.Usual)) : 0;
     }
 
     // Returns the recall minus the rate of false alarms.
