@@ -103,7 +103,7 @@ public sealed partial class FlameEdgeClient
     internal async Task<JobStatus> LearnAsync(string dataset, bool isShared, CancellationToken cancellationToken)
     {
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
-        new LearningFleet(await FleetReading.ReadAsync(session, cancellationToken).ConfigureAwait(false), dataset).Require(isShared);
+        new LearningFleet(await FleetReading.ReadAsync(session, cancellationToken).ConfigureAwait(false), dataset).Require();
         return await SubmitTextAsync(SensorJob.Yaml(dataset, isShared), $"{dataset}.yaml", cancellationToken).ConfigureAwait(false);
     }
 

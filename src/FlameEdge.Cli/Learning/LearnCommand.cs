@@ -53,7 +53,7 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
     {
         var agents = await FleetReading.ReadAsync(session, cancellationToken);
         var fleet = new LearningFleet(agents, dataset);
-        fleet.Require(isShared);
+        fleet.Require();
         await RequireControllerAsync(cancellationToken);
         var file = new LearnFile(Folder, dataset);
         var parcel = file.Prepare(isShared);

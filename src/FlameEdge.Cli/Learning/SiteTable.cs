@@ -35,7 +35,7 @@ internal static class SiteTable
 
         if (classes.Length == 1)
         {
-            output.WriteLine("No fault has a label yet. Label one at any gateway, and the others borrow it.");
+            output.WriteLine("No fault has a label yet. Label one at any machine, and the others recognise it.");
         }
     }
 

@@ -14,6 +14,9 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
     /// <summary>The number of gateways that can join a live job now.</summary>
     public int SiteCount => Gateways.Count(HasClasses);
 
+    /// <summary>All gateways with the dataset, also those that are away.</summary>
+    public IReadOnlyList<AgentReading> All => [.. fleet.Where(agent => DatasetsOf(agent).Contains(dataset))];
+
     /// <summary>A message about the gateways that cannot join a job; null if there are none.</summary>
     public string? LeftOut =>
         Gateways.Where(agent => !HasClasses(agent)).Select(NameOf).ToList() is { Count: > 0 } names
@@ -25,15 +28,16 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
     public bool LacksClasses =>
         Gateways.SelectMany(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Rows.Keys ?? []).Distinct().Count() < 2;
 
-    /// <summary>Checks that the job can work. A shared model needs no second gateway.</summary>
+    /// <summary>Checks that the job can work. One gateway is enough.</summary>
     /// <exception cref="TopologyException">The job cannot work on this fleet.</exception>
-    public void Require(bool isShared)
+    public void Require()
     {
         string[] away = [.. fleet.Where(agent => !agent.IsUp && DatasetsOf(agent).Contains(dataset)).Select(NameOf)];
-        var start = away.Length > 0 ? $"Start {List(away)} again" : "Run 'flame-edge watch' on another gateway with such devices";
         if (Gateways.Count == 0)
         {
-            throw new TopologyException(away.Length > 0 ? $"no gateway with the dataset '{dataset}' is connected. {start}" : Unknown());
+            throw new TopologyException(
+                away.Length > 0 ? $"no gateway with the dataset '{dataset}' is connected. Start {List(away)} again" : Unknown()
+            );
         }
 
         if (SiteCount == 0)
@@ -47,14 +51,6 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
             throw new TopologyException(
                 $"no monitor has the model '{dataset}', so the job would raise no alarm. "
                     + $"Give each gateway the monitor {{ \"dataset\": \"{dataset}\", \"model\": \"{dataset}\" }}"
-            );
-        }
-
-        if (!isShared && Gateways.Where(HasClasses).ToList() is [var only])
-        {
-            throw new TopologyException(
-                $"only {NameOf(only)} can learn '{dataset}', so it has no neighbour to borrow from. "
-                    + $"{LeftOut ?? start}. It can also learn alone: flame-edge learn {dataset} --shared"
             );
         }
     }
@@ -72,7 +68,8 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
 
     private bool HasClasses(AgentReading agent) => agent.Birth.DatasetsFor(isLive: true).Any(one => one.Name == dataset);
 
-    private string Unknown()
+    /// <summary>The message for a dataset that no gateway has.</summary>
+    public string Unknown()
     {
         string[] known = [.. fleet.SelectMany(DatasetsOf).Distinct().Order(StringComparer.Ordinal)];
         var hint = NearestName.Of(dataset, known) is { } near ? $" (did you mean '{near}'?)" : string.Empty;

@@ -15,7 +15,7 @@ public sealed class LearnVerbTests
 
     [Fact]
     [Trait("group", "broker")]
-    public async Task An_unknown_dataset_and_a_single_gateway_are_refused_before_a_file_is_written()
+    public async Task An_unknown_dataset_and_a_missing_controller_are_refused_before_a_file_is_written()
     {
         await using var plant = new Plant();
         await plant.StartAsync();
@@ -24,7 +24,6 @@ public sealed class LearnVerbTests
         await plant.JoinAsync("gw-1");
         (await plant.LearnAsync("cnd")).IsRefusal(ExitCode.BadJob, "no gateway has the dataset 'cnd'", "They have: cnc");
         (await plant.LearnAsync("../Cnc #")).IsRefusal(ExitCode.BadJob, "They have: cnc");
-        (await plant.LearnAsync("cnc")).IsRefusal(ExitCode.BadJob, "only gw-1 can learn 'cnc'", "flame-edge learn cnc --shared");
         (await plant.LearnAsync("cnc", "--shared", "--controller", "other")).IsRefusal(
             ExitCode.TimedOut,
             "controller 'other' did not answer",

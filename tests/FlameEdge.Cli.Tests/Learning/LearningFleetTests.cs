@@ -13,7 +13,7 @@ public sealed class LearningFleetTests
     {
         var fleet = new LearningFleet([Gateway("gw-1"), Gateway("gw-2"), Gateway("gw-3", hasClasses: false)], "cnc");
 
-        fleet.Require(isShared: false);
+        fleet.Require();
 
         Assert.Equal(2, fleet.SiteCount);
         Assert.StartsWith("gw-3 cannot learn 'cnc' yet.", fleet.LeftOut, StringComparison.Ordinal);
@@ -26,7 +26,7 @@ public sealed class LearningFleetTests
     {
         var fleet = new LearningFleet([Gateway("gw-1", hasClasses, model), Gateway("gw-2", hasClasses, model)], "cnc");
 
-        Assert.StartsWith(why, Assert.Throws<TopologyException>(() => fleet.Require(isShared: true)).Message, StringComparison.Ordinal);
+        Assert.StartsWith(why, Assert.Throws<TopologyException>(() => fleet.Require()).Message, StringComparison.Ordinal);
     }
 
     private static AgentReading Gateway(string name, bool hasClasses = true, string model = "cnc")

@@ -20,7 +20,7 @@ export class Together {
   constructor(devices) {
     this.#devices = devices;
     this.element = element("section", { class: "together", "aria-label": "Datasets without a job", hidden: "" },
-      element("p", {}, "Gateways that learn together recognise the faults that people have labelled at any of them."),
+      element("p", {}, "Machines that learn together recognise the faults that people have labelled at any of them."),
       this.#list, this.#report);
   }
 
@@ -75,12 +75,8 @@ export class Together {
     return {
       element: element("li", { class: "buttons" },
         element("p", {}, element("strong", {}, name), " ", where), element("label", {}, shared, " One shared model"), button),
-
-      // One gateway has no neighbour to borrow from.
       show(gateways) {
         write(where, gateways === 1 ? "on one gateway" : `on ${count(gateways)} gateways`);
-        shared.checked = gateways === 1 || (shared.checked && !shared.disabled);
-        shared.disabled = gateways === 1;
       },
     };
   }
