@@ -109,6 +109,7 @@ internal static class StateLoss
             "live_history" or "live_states" => "the history of devices",
             Live.Journal.AgentJournal.Collection => "the last day of the journal",
             MonitorStore.Datasets => "notes and acknowledgements under 'all'",
+            LastAnswers.Collection => "the way to undo the last answers",
             "live_questions" => "the record of questions",
             "live_models" => "the models of jobs, which the controller sends again",
             "budget" => "the count of today's bytes",

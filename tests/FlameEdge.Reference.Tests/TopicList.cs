@@ -130,7 +130,7 @@ internal static class TopicList
         {
             Text = "a word such as `usual`, or JSON",
         },
-        OfLive(LiveKind.Command, "people, dashboards", "the agent") with
+        OfLive(LiveKind.Command, "people, dashboards", "the agent", ("Change of a class", typeof(ClassCommand))) with
         {
             Text = "a text: [commands](../live.md#commands)",
         },

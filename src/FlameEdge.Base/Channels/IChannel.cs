@@ -214,6 +214,9 @@ public enum MessageKind : byte
     /// <summary>The names of the classes that a live site added after its job began.</summary>
     Classes = 28,
 
+    /// <summary>The classes that people have renamed or removed, and the labels that they have taken back at a live site.</summary>
+    Corrections = 29,
+
     /// <summary>First value free for users' own roles.</summary>
     User = 64,
 }

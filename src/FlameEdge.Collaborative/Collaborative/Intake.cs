@@ -46,6 +46,14 @@ public sealed class Intake(
         }
     }
 
+    /// <summary>Removes all specialists of a class.</summary>
+    public void Forget(int label)
+    {
+        _cold.Remove(label);
+        _waiting.RemoveAll(arrival => arrival.Knowledge.LabelId == _labelIds[label]);
+        ensemble.Of(label).ToList().ForEach(ensemble.Remove);
+    }
+
     /// <summary>The classes whose packets wait, unused, for rows that can test them.</summary>
     public IEnumerable<int> Waiting => _waiting.Select(arrival => Array.IndexOf(_labelIds, arrival.Knowledge.LabelId));
 

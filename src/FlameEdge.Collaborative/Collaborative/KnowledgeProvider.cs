@@ -53,6 +53,16 @@ internal sealed class KnowledgeProvider : IRemembered
         _rows++;
     }
 
+    /// <summary>Drops what was extracted so far, and the rows of a class unless it only gets another name.</summary>
+    public void Forget(int label, bool keepsRows)
+    {
+        _cache.Clear();
+        if (!keepsRows)
+        {
+            _examples.Clear(label);
+        }
+    }
+
     /// <summary>Stops passing on knowledge that was extracted from a model.</summary>
     public void Revoke(ulong modelHash)
     {

@@ -146,6 +146,27 @@ public sealed class Site : ISite
     /// <summary>Allows a rejected helper to be asked again.</summary>
     internal void Forget(string helper) => _demand.Forget(helper);
 
+    /// <summary>Removes the packets of a class, which hold its name. Call it before the class is renamed.</summary>
+    internal void ForgetPackets(int label)
+    {
+        _intake.Forget(label);
+        _provider.Forget(label, keepsRows: true);
+    }
+
+    /// <summary>Removes the rows and packets of a class, and clears its output.</summary>
+    internal void ForgetClass(int label)
+    {
+        _intake.Forget(label);
+        _provider.Forget(label, keepsRows: false);
+        _replay.Clear(label);
+        var last = _model.Layers[^1];
+        var parameters = _model.Parameters.ToArray();
+        parameters.AsSpan(last.Offset + (label * last.Inputs), last.Inputs).Clear();
+        parameters[last.BiasOffset + label] = 0;
+        _model.Load(parameters);
+        _twin?.Begin(parameters);
+    }
+
     /// <summary>Creates this site's request for the given classes.</summary>
     internal KnowledgeRequest Request(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) =>
         _requests.For(classes, excluded);

@@ -11,4 +11,7 @@ internal enum ClassJudgement
 
     /// <summary>The alarm named the wrong fault.</summary>
     OtherFault,
+
+    /// <summary>People have taken back their answer that the alarm was false.</summary>
+    TakenBack,
 }

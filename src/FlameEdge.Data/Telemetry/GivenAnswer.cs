@@ -6,7 +6,11 @@ namespace FlameEdge.Telemetry;
 /// <param name="To">The end of the period.</param>
 /// <param name="Windows">Windows of that time that the history may lack.</param>
 internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOffset To, IReadOnlyList<HistoryRow> Windows)
+    : LabelOrder(Level)
 {
+    /// <summary>When the agent received the answer. It is equal for all devices of one answer.</summary>
+    public DateTimeOffset ReceivedAt { get; init; }
+
     /// <summary>The class that the device showed; null for none.</summary>
     public string? Class { get; init; }
 

@@ -19,4 +19,8 @@ internal interface IFollowedDatasets
     /// <summary>Adds a neighbour's class to the dataset, unless the dataset has it. Returns why it is refused, or null.</summary>
     /// <exception cref="StateException">The state cannot be written.</exception>
     Task<string?> AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken);
+
+    /// <summary>Applies a neighbour's changes of classes, apart from those that the dataset has.</summary>
+    /// <exception cref="StateException">The state cannot be written.</exception>
+    Task ChangeClassesAsync(DatasetSpec dataset, ClassChanges changes, CancellationToken cancellationToken) => Task.CompletedTask;
 }

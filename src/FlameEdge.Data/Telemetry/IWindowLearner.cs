@@ -37,6 +37,15 @@ internal interface IWindowLearner
         // By default, a learner adds a class when its first row arrives.
     }
 
+    /// <summary>Takes what people have corrected. The call comes before that with the answers.</summary>
+    void Correct(LabelCorrections corrections)
+    {
+        // Only a live site can forget a class.
+    }
+
+    /// <summary>False if the learner has lost all that it knew of a class, so that no window will show it.</summary>
+    bool MayName(string name) => true;
+
     /// <summary>Replaces a device's usual windows, which come oldest first. Null removes the device.</summary>
     void SetUsual(string device, IReadOnlyList<UsualWindow>? windows)
     {

@@ -103,6 +103,12 @@ public sealed record LiveAnswer(string Class, int Rows, DateTimeOffset Time)
 
     /// <summary>Number of rows that were stored for the class in <c>before</c>.</summary>
     public int? BeforeRows { get; init; }
+
+    /// <summary>A warning, such as <c>did you mean 'bearing'?</c>, if the answer has added a class that resembles another one.</summary>
+    public string? Hint { get; init; }
+
+    /// <summary><c>true</c> if <c>undo</c> has taken the answer back. Missing otherwise.</summary>
+    public bool? Undone { get; init; }
 }
 
 /// <summary>A measured value beside what a model predicts.</summary>

@@ -74,6 +74,12 @@ internal static class CanoeParsers
                 WishMessage.Read(input, 2)
             ),
             Of("list of classes", "Classes", ClassesMessage.Write(["bearing", "Öl"]), input => ClassesMessage.Read(input)),
+            Of(
+                "list of corrections",
+                "Corrections",
+                CorrectionsMessage.Write(new(new([new("a1", 7, "baering", "bearing")]), new Dictionary<string, uint> { ["leak"] = 2 })),
+                input => CorrectionsMessage.Read(new(input))
+            ),
         ];
     }
 

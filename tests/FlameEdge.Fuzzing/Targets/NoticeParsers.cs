@@ -113,7 +113,8 @@ internal static class NoticeParsers
         );
         yield return new(
             "answer or command of a person",
-            "Live.Answers.AnswerText Live.Devices.AnswerReader Live.Devices.DeviceCommands Live.Journal.JournalRequest",
+            "Live.Answers.AnswerText Live.Answers.ClassCommand Live.Devices.AnswerReader "
+                + "Live.Devices.DeviceCommands Live.Journal.JournalRequest",
             () =>
                 new[]
                 {
@@ -122,6 +123,8 @@ internal static class NoticeParsers
                     "pause 8h",
                     "history 8h a",
                     "acknowledge on it",
+                    "undo",
+                    "{'rename':'a','to':'b','new':true,'id':'1'}",
                     "journal 7d before 9 most 2 a",
                 }.Select(static text => Parts.Of(text)),
             input => Ask(Encoding.UTF8.GetString(input))

@@ -127,7 +127,7 @@ public sealed class FiveWeeksTests
     private static void AcceptNewSensor(PlayedMonitor played, string name, double usualLevel, Random random)
     {
         Assert.Null(played.Monitor.Requests.Answer(name, "usual"));
-        Assert.True(played.Monitor.Requests.Answers.TryTake(out var answer));
+        var answer = played.TakeAnswer();
         var windows = Enumerable
             .Range(0, 30)
             .Select(_ => new[] { (float)((usualLevel * 3) + 0.8 + Noise(random, 0.05)), (float)(0.3 + Noise(random, 0.01)) });

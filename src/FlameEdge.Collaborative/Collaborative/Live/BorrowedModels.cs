@@ -35,6 +35,9 @@ internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
     /// <summary>Clears a neighbour's rating and ban, but keeps its models.</summary>
     public void Forget(string helper) => _lenders.Remove(helper);
 
+    /// <summary>Removes all models.</summary>
+    public void Clear() => _models.Clear();
+
     /// <summary>Rates a lender when the label arrives for a row that its model classified.</summary>
     public void Judge(string helper, bool wasRight, double trivial, long namedAt, long now)
     {

@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Snapshots;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Collaborative.Live;
@@ -20,11 +21,7 @@ internal sealed class LiveClasses : IRemembered
     public LiveClasses(IReadOnlyList<string> first, bool hasSpare = true)
     {
         Common = _known = first.Count;
-        _names =
-        [
-            .. first,
-            .. Enumerable.Range(first.Count, hasSpare ? Step - (first.Count % Step) : 0).Select(static index => $"spare {index}"),
-        ];
+        _names = [.. first, .. Enumerable.Range(first.Count, hasSpare ? Step - (first.Count % Step) : 0).Select(SpareName)];
         LabelIds = [.. _names.Select(SiteSetup.LabelId)];
     }
 
@@ -37,7 +34,10 @@ internal sealed class LiveClasses : IRemembered
     /// <summary>The ids of the classes in packets. The id of a spare output changes when it gets a name.</summary>
     public ulong[] LabelIds { get; }
 
-    /// <summary>The classes that have a name.</summary>
+    /// <summary>What people have corrected. A name that they have given up gets no output.</summary>
+    public LabelCorrections Corrections { get; set; } = LabelCorrections.None;
+
+    /// <summary>The names of the outputs that are or were in use. That of a removed class is empty.</summary>
     public IReadOnlyList<string> Known
     {
         get
@@ -50,7 +50,7 @@ internal sealed class LiveClasses : IRemembered
     }
 
     /// <summary>The classes that were named after the job began.</summary>
-    public IReadOnlyList<string> Added => [.. Known.Skip(Common)];
+    public IReadOnlyList<string> Added => [.. Known.Skip(Common).Where(static name => name.Length > 0)];
 
     /// <summary>The last class for which no output was left; null for none.</summary>
     public string? Unplaced => Volatile.Read(ref _unplaced);
@@ -60,13 +60,13 @@ internal sealed class LiveClasses : IRemembered
     {
         lock (_gate)
         {
-            var before = _known;
+            var before = Known;
             foreach (var name in others)
             {
                 Find(name);
             }
 
-            return _names[before.._known];
+            return [.. Known.Except(before, StringComparer.Ordinal)];
         }
     }
 
@@ -75,7 +75,7 @@ internal sealed class LiveClasses : IRemembered
     {
         lock (_gate)
         {
-            return label < _known ? _names[label] : null;
+            return label < _known && _names[label].Length > 0 ? _names[label] : null;
         }
     }
 
@@ -84,7 +84,30 @@ internal sealed class LiveClasses : IRemembered
     {
         lock (_gate)
         {
-            return IndexOf(name) is >= 0 and var found ? found : Place(ComposedText.Of(name));
+            return IndexOf(name) is >= 0 and var found ? found
+                : Corrections.NameOf(name) == name ? Place(ComposedText.Of(name))
+                : null;
+        }
+    }
+
+    /// <summary>The output of a class; null if it has none.</summary>
+    public int? LabelOf(string name)
+    {
+        lock (_gate)
+        {
+            return IndexOf(name) is >= 0 and var found ? found : null;
+        }
+    }
+
+    /// <summary>Gives an output another name. An empty one frees it.</summary>
+    public void Rename(int label, string name)
+    {
+        lock (_gate)
+        {
+            _names[label] = name;
+            LabelIds[label] = SiteSetup.LabelId(name.Length == 0 ? SpareName(label) : name);
+            _known = Math.Max(_known, label + 1);
+            _unplaced = name.Length == 0 ? null : _unplaced;
         }
     }
 
@@ -95,24 +118,29 @@ internal sealed class LiveClasses : IRemembered
     public void Read(SnapshotReader reader)
     {
         // The stored order is that of the network's outputs, so two spellings of one name stay two classes.
-        foreach (var name in reader.Items(reader.Text).Where(name => !Known.Contains(name)))
+        foreach (var (label, name) in reader.Items(reader.Text).Index())
         {
-            SnapshotReader.Require(Place(name) is not null, "it has more classes");
+            SnapshotReader.Require(label < _names.Length, "it has more classes");
+            Rename(label, name);
         }
     }
 
+    private static string SpareName(int label) => $"spare {label}";
+
+    // The freed output of a common class stays unused, because lent models need the same common outputs at all sites.
     private int? Place(string name)
     {
         lock (_gate)
         {
-            if (_known == _names.Length)
+            var label = Array.IndexOf(_names, string.Empty, Common) is >= 0 and var freed ? freed : _known;
+            if (label == _names.Length)
             {
                 _unplaced = name;
                 return null;
             }
 
-            (_names[_known], LabelIds[_known]) = (name, SiteSetup.LabelId(name));
-            return _known++;
+            Rename(label, name);
+            return label;
         }
     }
 

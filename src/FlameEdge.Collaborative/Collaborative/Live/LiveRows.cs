@@ -33,6 +33,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     private readonly Queue<(string Class, int Number, long Rows)> _unlearned = [];
     private long _enqueued;
     private int _hurried;
+    private volatile bool _hasAnswers;
     private long? _unwatchedSince;
     private (string Device, float[] Window, Naming Naming)? _last;
 
@@ -40,7 +41,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     public string Job => job;
 
     /// <inheritdoc/>
-    public IReadOnlyList<string> Classes => site.Classes.Known;
+    public IReadOnlyList<string> Classes => [.. site.Classes.Known.Where(static name => name.Length > 0)];
 
     /// <summary>The reason why windows cannot be used, or null if they can.</summary>
     public string? Fault =>
@@ -236,7 +237,20 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             select (Label: label, Row: row);
         var byClass = all.ToLookup(static one => one.Label, static one => one.Row);
         site.WithRelative(relative => relative.SetAnswers(byClass));
+        DropWaiting(site.WithCorrections(corrections => corrections.ForgetTakenBack(byClass.Contains)));
+        _hasAnswers = true;
     }
+
+    /// <inheritdoc/>
+    public void Correct(LabelCorrections corrections)
+    {
+        _hasAnswers = false;
+        DropWaiting(site.WithCorrections(own => own.Follow(corrections)));
+    }
+
+    /// <inheritdoc/>
+    public bool MayName(string name) =>
+        site.WithCorrections(corrections => !_hasAnswers || site.Classes.LabelOf(name) is not { } label || corrections.MayName(label));
 
     /// <inheritdoc/>
     public void SetUsual(string device, IReadOnlyList<UsualWindow>? windows)
@@ -263,6 +277,17 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         {
             float[][] values = [.. Measured(device, windows).Select(static row => row.Values)];
             site.WithRelative(relative => relative.Judge(device, label, judgement, values));
+        }
+    }
+
+    private void DropWaiting(List<int> labels)
+    {
+        lock (_gate)
+        {
+            var kept = _waiting.Where(one => !labels.Contains(one.Label)).ToList();
+            _waiting.Clear();
+            kept.ForEach(_waiting.Enqueue);
+            _hurried = Math.Min(_hurried, _waiting.Count);
         }
     }
 

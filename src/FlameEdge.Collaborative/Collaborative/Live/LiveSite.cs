@@ -131,7 +131,12 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
 
     /// <summary>Returns the model to lend for a request, or null if this site has none that is clearly closer.</summary>
     public PastModel? Lend(ModelWish wish) =>
-        _past.Closest(wish.Conditions) is { } model && model.Conditions.DistanceTo(wish.Conditions) < wish.Distance * Closer ? model : null;
+        _past.Closest(wish.Conditions) is { } model && model.Conditions.DistanceTo(wish.Conditions) < wish.Distance * Closer
+            ? model with
+            {
+                Model = model.Model with { LabelIds = [.. setup.LabelIds] },
+            }
+            : null;
 
     /// <summary>Handles a neighbour's answer.</summary>
     /// <param name="helper">The neighbour.</param>
@@ -158,6 +163,14 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
             site.Forget(helper);
             _borrowed.Forget(helper);
         }
+    }
+
+    /// <summary>Forgets a class, and the past and borrowed models, which may have learned it.</summary>
+    public void ForgetClass(int label)
+    {
+        site.ForgetClass(label);
+        _past.Clear();
+        _borrowed.Clear();
     }
 
     /// <summary>Writes the live state, without that of the inner site.</summary>

@@ -21,6 +21,9 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
     /// <summary>The number of stored copies.</summary>
     public int Count => _models.Count;
 
+    /// <summary>Removes all models.</summary>
+    public void Clear() => _models.Clear();
+
     /// <summary>Counts learned rows [rows, features], and keeps a copy of the network if one is due.</summary>
     /// <param name="newest">The number of the newest row; 0 if the site saw none of them arrive.</param>
     /// <param name="conditions">The conditions at the times when the rows arrived.</param>

@@ -128,6 +128,13 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
         }
     }
 
+    /// <summary>Runs a correction, or a question about one, under the lock.</summary>
+    public T WithCorrections<T>(Func<SiteCorrections, T> work) => Locked(() => work(new(Classes, site, _live, relative)));
+
+    /// <inheritdoc cref="RelativeSpecialists.Withdraw"/>
+    public void Withdraw(string helper, IReadOnlyDictionary<string, uint> takenBack) =>
+        WithRelative(one => one.Withdraw(helper, takenBack));
+
     /// <summary>Updates the relative specialists, and returns the verdicts on borrowed ones.</summary>
     public IReadOnlyList<Verdict> Review() => Locked(() => relative?.Review() ?? []);
 

@@ -39,6 +39,7 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         return
         [
             .. from one in Classes.Take(MaxKnown).Index()
+            where one.Item.Length > 0
             let rows = (int)Math.Min(int.MaxValue, RowsOf(one.Index))
             let isFault = one.Index > 0
             select new SiteClass(one.Item, rows)
@@ -53,7 +54,7 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
 
     private int Needed(double leastCount) => Relative is null ? (int)Math.Ceiling(leastCount) : RelativeHelp.FewestRows;
 
-    private IEnumerable<int> Faults => Enumerable.Range(1, Math.Max(0, Classes.Count - 1));
+    private IEnumerable<int> Faults => Enumerable.Range(1, Math.Max(0, Classes.Count - 1)).Where(label => Classes[label].Length > 0);
 
     private static string List(IReadOnlyList<string> names) =>
         names.Count switch

@@ -11,11 +11,15 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
     : IRemembered
 {
     private const int MaxFalseAlarms = 2;
+    private const int MaxHelpers = 1024;
     private readonly RelativePackets _packets = new(setup);
     private readonly List<Verdict> _verdicts = [];
 
     // Classes whose specialist waits for a device with usual windows.
     private readonly HashSet<int> _untested = [];
+
+    // What each helper has last reported. A packet can arrive after the news that its rows were taken back.
+    private readonly Dictionary<string, IReadOnlyDictionary<string, uint>> _takenBack = new(StringComparer.Ordinal);
 
     /// <summary>Decides which helpers the site asks, and when.</summary>
     public RelativeDemand Demand { get; } = new(classes.Count, time);
@@ -50,7 +54,12 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
     {
         foreach (var (label, specialist) in All.ToList())
         {
-            if (!Separates(label, specialist))
+            if (specialist.Corrections < _takenBack.GetValueOrDefault(specialist.Origin.Helper)?.GetValueOrDefault(setup.Classes[label]))
+            {
+                Remove(label, specialist, Refusal.Revoked);
+                Demand.Take(label, specialist.Origin.Helper);
+            }
+            else if (!Separates(label, specialist))
             {
                 Remove(label, specialist, Refusal.DoesNotSeparate);
             }
@@ -68,6 +77,26 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
         if (classes[label].Borrowed is { } specialist && ++classes[label].FalseAlarms >= MaxFalseAlarms)
         {
             Remove(label, specialist, Refusal.Harmful);
+        }
+    }
+
+    /// <summary>Takes back the count of a false alarm, and asks again for a specialist that it has removed.</summary>
+    public void UncountFalseAlarm(int label)
+    {
+        classes[label].FalseAlarms = Math.Max(0, classes[label].FalseAlarms - 1);
+        if (classes[label].Borrowed is null)
+        {
+            Demand.Restart(label);
+        }
+    }
+
+    /// <inheritdoc cref="RelativeSpecialists.Withdraw"/>
+    public void Withdraw(string helper, IReadOnlyDictionary<string, uint> takenBack)
+    {
+        _takenBack[helper] = takenBack;
+        if (_takenBack.Count > MaxHelpers)
+        {
+            _takenBack.Remove(_takenBack.Keys.First(other => other != helper));
         }
     }
 
@@ -101,7 +130,7 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
         {
             writer.Text(held.Specialist.Origin.Helper);
             writer.Hash(held.Specialist.Origin.Content);
-            writer.Blob(_packets.Write([held.Specialist], DateTimeOffset.UnixEpoch));
+            writer.Blob(_packets.Write([held.Specialist], DateTimeOffset.UnixEpoch, held.Specialist.Corrections));
         });
         Demand.Write(writer);
     }
@@ -113,9 +142,12 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
         {
             foreach (var (labelId, specialist, _) in _packets.Read(packet, helper, content))
             {
-                var label = Array.IndexOf(setup.LabelIds, labelId);
-                SnapshotReader.Require(label > 0 && specialist is not null, "a relative specialist is for other values or classes");
-                classes[label].Borrowed = specialist;
+                // A kill during a rename can leave a specialist under the old name. The site then asks for it again.
+                SnapshotReader.Require(specialist is not null, "a relative specialist is for other values");
+                if (Array.IndexOf(setup.LabelIds, labelId) is > 0 and var label)
+                {
+                    classes[label].Borrowed = specialist;
+                }
             }
         }
 

@@ -37,6 +37,9 @@ internal sealed class NetworkContest(int classCount) : IRemembered
         }
     }
 
+    /// <summary>Starts the contest for a class anew.</summary>
+    public void Clear(int label) => _counts.AsSpan(2 * label * Side, 2 * Side).Clear();
+
     /// <summary>True if the network has been the better one for a class, on enough rows.</summary>
     public bool IsNetworkBetter(int label)
     {

@@ -46,6 +46,16 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
         }
     }
 
+    /// <summary>Asks for a class again, and all helpers.</summary>
+    public void Restart(int label)
+    {
+        _asked[label] = null;
+        foreach (var key in _pauses.Keys.Where(key => key.Label == label).ToList())
+        {
+            _pauses.Remove(key);
+        }
+    }
+
     /// <summary>Ends a helper's pause, because the site uses its answer.</summary>
     public void Take(int label, string helper) => _pauses.Remove((label, helper));
 

@@ -42,6 +42,13 @@ internal sealed class RelativeRows(int classCount, int width) : IRemembered
         }
     }
 
+    /// <summary>Removes all rows of a class.</summary>
+    public void Clear(int label)
+    {
+        _labelled[label].Clear();
+        SetAnswers(label, []);
+    }
+
     /// <summary>Replaces the rows of all answers for a class. Returns true if they changed.</summary>
     public bool SetAnswers(int label, IReadOnlyList<DeviceRow> rows)
     {

@@ -29,6 +29,9 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
     /// <summary>The helper's count of corrections when it sent the specialist.</summary>
     public uint Corrections { get; init; }
 
+    /// <summary>The same specialist for a class of another name.</summary>
+    public RelativeSpecialist For(ulong labelId) => new(knowledge with { LabelId = labelId }, origin) { Corrections = Corrections };
+
     /// <summary>True if a relative row lies within the <see cref="FaultRange"/>, or the specialist has none.</summary>
     public bool Covers(float[] row) => knowledge.Range is not { } range || FaultRange.Holds(range, row);
 

@@ -23,6 +23,9 @@ internal sealed class RelativeSpecialists : IRemembered
     private readonly BorrowedSpecialists _borrowed;
     private int _newHealthyRows;
 
+    // The dataset's count of corrections, and the count at which the site's own specialists were last renewed.
+    private (uint Present, uint Applied) _corrections;
+
     public RelativeSpecialists(SiteSetup setup, RelativeCut cut, TimeProvider time)
     {
         _setup = setup;
@@ -153,6 +156,14 @@ internal sealed class RelativeSpecialists : IRemembered
         {
             _classes[label].Correct(device, []);
         }
+        else if (judgement == ClassJudgement.TakenBack)
+        {
+            if (_classes[label].CorrectedAt(device).IntersectBy(windows.Select(RelativeRows.KeyOf), RelativeRows.KeyOf).Any())
+            {
+                _classes[label].Correct(device, []);
+                _borrowed.UncountFalseAlarm(label);
+            }
+        }
         else if (_devices.Fitted(device) is { } fitted)
         {
             float[][] named = [.. windows.Where(window => fitted.Answer(label, fitted.Scale.Apply(window.AsSpan())) > 0)];
@@ -169,6 +180,48 @@ internal sealed class RelativeSpecialists : IRemembered
         }
 
         _devices.FitAgain();
+        IsDue = true;
+        IsUnsaved = true;
+    }
+
+    /// <summary>True if the site has rows or a specialist of a class.</summary>
+    public bool MayName(int label) => _rows.Count(label) > 0 || _classes[label].HasAny;
+
+    /// <summary>Takes the dataset's count of corrections. Packets carry it after the next review.</summary>
+    public void NoteCorrections(uint count)
+    {
+        IsDue |= count != _corrections.Present;
+        _corrections.Present = count;
+    }
+
+    /// <summary>Takes a helper's corrections. The next review drops what it has lent from rows that were taken back since.</summary>
+    public void Withdraw(string helper, IReadOnlyDictionary<string, uint> takenBack)
+    {
+        _borrowed.Withdraw(helper, takenBack);
+        IsDue = true;
+    }
+
+    /// <summary>Moves the specialists of a class to its new name. The answers follow by themselves.</summary>
+    /// <param name="to">The same output after a rename, another one after a merge, and 0 after a removal.</param>
+    public void Move(int from, int to)
+    {
+        var moved = _classes[from];
+        if (to != from)
+        {
+            _classes[from] = new();
+            _rows.Clear(from);
+            Contest.Clear(from);
+        }
+
+        if (to > 0)
+        {
+            _classes[to].Own = (_classes[to].Own ?? moved.Own)?.For(_setup.LabelIds[to]);
+            _classes[to].Borrowed = (_classes[to].Borrowed ?? moved.Borrowed)?.For(_setup.LabelIds[to]);
+            _own.Outdate(to);
+        }
+
+        _borrowed.Demand.Restart(from);
+        _devices.ChooseAgain();
         IsDue = true;
         IsUnsaved = true;
     }
@@ -203,6 +256,7 @@ internal sealed class RelativeSpecialists : IRemembered
     public IReadOnlyList<Verdict> Review()
     {
         IsDue = false;
+        _corrections.Applied = _corrections.Present;
         if (_own.Renew(_classes))
         {
             _devices.FitAgain();
@@ -220,7 +274,12 @@ internal sealed class RelativeSpecialists : IRemembered
         for (var label = 1; label < classCount; label++)
         {
             var held = _classes[label].Borrowed?.Rows ?? 0;
-            if (!RelativeHelp.IsEnough(held) && !IsOfNetwork(label) && _borrowed.Demand.TakeDue(label, held) is { } excluded)
+            if (
+                _setup.Classes[label].Length > 0
+                && !RelativeHelp.IsEnough(held)
+                && !IsOfNetwork(label)
+                && _borrowed.Demand.TakeDue(label, held) is { } excluded
+            )
             {
                 demands.Add((new(_setup.LabelIds[label], 1) { Held = RelativeHelp.HeldOf(held) }, excluded));
             }
@@ -262,7 +321,7 @@ internal sealed class RelativeSpecialists : IRemembered
             where !revoked.Contains(own.Origin.ModelHash)
             select own,
         ];
-        return offered.Length == 0 ? null : Packets.Write(offered, _time.GetUtcNow(), withRanges: request.TakesRange);
+        return offered.Length == 0 ? null : Packets.Write(offered, _time.GetUtcNow(), _corrections.Applied, request.TakesRange);
     }
 
     /// <inheritdoc/>

@@ -2,38 +2,47 @@ using FlameEdge.Channels;
 using FlameEdge.Collaborative.Live;
 using FlameEdge.Collaborative.Messages;
 using FlameEdge.Diagnostics;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>Exchanges the names of classes that people add while a live job runs. Records and packets have only their hashes.</summary>
+/// <summary>Exchanges the names of classes that people add or correct in a live job. Records and packets have only hashes.</summary>
 /// <param name="classes">The site's classes.</param>
 /// <param name="events">Reports each class that comes from a neighbour.</param>
 /// <param name="outbox">Sends the messages.</param>
 /// <param name="packets">The channel to all other sites.</param>
 internal sealed class ClassNews(LiveClasses classes, SiteEvents events, SiteSender outbox, IChannel packets)
 {
-    private int _sentCount;
+    private IReadOnlyList<string> _sent = [];
+    private (ClassChanges Changes, uint Count) _corrected;
 
-    /// <summary>Sends the added classes to all sites, if there is a new one.</summary>
+    /// <summary>Sends the corrections and the added classes to all sites, if any is new.</summary>
     public void Spread()
     {
-        var count = classes.Added.Count;
-        if (count == _sentCount)
+        var added = classes.Added;
+        var corrected = (classes.Corrections.Changes, classes.Corrections.Count);
+        if (added.SequenceEqual(_sent) && corrected == _corrected)
         {
             return;
         }
 
-        _sentCount = count;
+        _sent = added;
+        _corrected = corrected;
         foreach (var peer in packets.Peers)
         {
             Greet(peer.Worker);
         }
     }
 
-    /// <summary>Sends the added classes to one site.</summary>
+    /// <summary>Sends them to one site.</summary>
     public void Greet(WorkerId worker)
     {
+        if (classes.Corrections is { Count: > 0 } or { Changes.All.Count: > 0 })
+        {
+            outbox.Send(packets, worker, MessageKind.Corrections, default, body: CorrectionsMessage.Write(classes.Corrections));
+        }
+
         if (classes.Added is { Count: > 0 } names)
         {
             outbox.Send(packets, worker, MessageKind.Classes, ClassesMessage.Write(names));

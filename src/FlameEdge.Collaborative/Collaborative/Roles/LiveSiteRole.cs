@@ -31,7 +31,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private SiteReports? _reports;
     private long? _reportedAt;
     private int _past;
-    private int _offeredClasses = 1;
+    private IReadOnlyList<string> _offered = [];
     private long _saved;
     private long _savedAt;
     private long? _askedAt;
@@ -84,6 +84,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         _messages = new SiteMessages(context, _site, _site.Setup, _events, null, static (_, _) => Task.CompletedTask, KeepAsync)
         {
             WarmUp = 0,
+            CorrectAsync = CorrectAsync,
         };
         var learner = new LiveRows(job.Name.Value, maker, _site, context.Time)
         {
@@ -185,15 +186,24 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     // The monitor raises alarms only for the dataset's classes, and people can answer only with them.
     private async Task AddClassesAsync(CancellationToken cancellationToken)
     {
-        foreach (var name in _rows!.SharesFirstClass ? _rows.Classes.Skip(_offeredClasses) : [])
+        var classes = _rows!.SharesFirstClass ? _rows.Classes : [];
+        foreach (var name in classes.Skip(1).Except(_offered, StringComparer.Ordinal))
         {
             if (await _followed!.AddClassAsync(_dataset!, name, cancellationToken) is { } why)
             {
                 context.Observer.Say(context.Worker.Id, $"raises no alarm for {name}: {why}");
             }
-
-            _offeredClasses++;
         }
+
+        _offered = classes;
+    }
+
+    // A rename comes first, so that a borrowed specialist has its new name before the old one counts as taken back.
+    private async Task CorrectAsync(WorkerId neighbour, LabelCorrections corrections, CancellationToken cancellationToken)
+    {
+        await _followed!.ChangeClassesAsync(_dataset!, corrections.Changes, cancellationToken); // Messages come after the first step.
+        await _followed.PassAnswersAsync(_dataset!, cancellationToken);
+        _site!.Withdraw(neighbour.Value, corrections.TakenBack);
     }
 
     // A decision is saved before it is reported to any other worker.

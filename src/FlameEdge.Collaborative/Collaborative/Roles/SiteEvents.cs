@@ -38,7 +38,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     /// <summary>Registers the names of classes that were added after the job began.</summary>
     public void Know(IReadOnlyList<string> later)
     {
-        foreach (var name in later.Count > _names.Count ? later : [])
+        foreach (var name in later)
         {
             _names.TryAdd(SiteSetup.LabelId(name), name);
         }

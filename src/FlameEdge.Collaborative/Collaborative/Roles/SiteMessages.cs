@@ -5,6 +5,7 @@ using FlameEdge.Collaborative.Messages;
 using FlameEdge.Collaborative.Stored;
 using FlameEdge.Diagnostics;
 using FlameEdge.Tasklets;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
@@ -81,6 +82,9 @@ internal sealed class SiteMessages : IAsyncDisposable
 
     /// <summary>The number of warm-up batches. Batch numbers start after them.</summary>
     public required int WarmUp { get; init; }
+
+    /// <summary>Applies a neighbour's corrections; null for a site that is not live.</summary>
+    public Func<WorkerId, LabelCorrections, CancellationToken, Task>? CorrectAsync { get; init; }
 
     /// <summary>True if the job is over: the directory has ended it or is gone for good, or all sites are done.</summary>
     public bool IsOver => _isEnded || (_announcements.IsDone && _expectedWorkers.IsOver);
@@ -328,6 +332,10 @@ internal sealed class SiteMessages : IAsyncDisposable
                     break;
                 case MessageKind.Classes when from == _packets && !_context.Job.Canoe.Denied.Contains(sender.Value):
                     _classNews?.Receive(sender, message.Head.Span, Batch);
+                    break;
+                case MessageKind.Corrections
+                    when from == _packets && CorrectAsync is { } correct && !_context.Job.Canoe.Denied.Contains(sender.Value):
+                    await correct(sender, CorrectionsMessage.Read(message.Body), cancellationToken);
                     break;
                 case MessageKind.Turn when from == _packets:
                     _turns?.Take(message);

@@ -46,6 +46,14 @@ public sealed class ExampleStore : IRemembered
     /// <summary>How many rows of a class have been offered.</summary>
     public long Seen(int label) => _seen[label];
 
+    /// <summary>Removes the rows of a class, and their count.</summary>
+    internal void Clear(int label)
+    {
+        _rows[label].Clear();
+        _known?[label].Clear();
+        _seen[label] = 0;
+    }
+
     /// <summary>Offers a row.</summary>
     public void Add(ReadOnlySpan<float> row, int label)
     {

@@ -67,11 +67,7 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
         }
 
         var answers = stored
-            .Answers.Select(earlier =>
-                replaced.Contains(earlier)
-                    ? earlier.Only([.. earlier.Times.Index().Where(row => !IsMeant(row.Item)).Select(static row => row.Index)])
-                    : earlier
-            )
+            .Answers.Select(earlier => replaced.Contains(earlier) ? earlier.Only(time => !IsMeant(time)) : earlier)
             .Where(static earlier => earlier.Times.Length > 0)
             .ToList();
         if (answer.Class is { } name)
@@ -93,7 +89,8 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
             );
         }
 
-        var saved = await SaveAsync(stored, answers, cancellationToken);
+        var corrected = replaced.Select(static earlier => earlier.Class).Where(earlier => earlier != answer.Class);
+        var saved = await SaveAsync(stored.TakingBack(corrected, answer.ReceivedAt), answers, cancellationToken);
         return saved.FindLast(kept => kept.Class == answer.Class)?.Times.Length ?? 0;
 
         bool IsMeant(long time) => time >= from && time <= to;
@@ -116,7 +113,8 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
         return [.. rows.Where(row => row.Time.ToUnixTimeMilliseconds() is var at && !taken.Exists(one => at >= one.From && at <= one.To))];
     }
 
-    private async Task<List<StoredAnswer>> SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)
+    /// <summary>Replaces all answers durably, and returns what is kept of them.</summary>
+    public async Task<List<StoredAnswer>> SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)
     {
         var classes = answers.Select(static answer => answer.Class).Distinct().Count();
         var most = Math.Clamp(MaxBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MaxPerClass);
@@ -168,8 +166,8 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
                 .OfType<float[]>(),
         ];
 
-    // Damaged answers are left out, because they must not stop a monitor.
-    private async Task<StoredAnswers> LoadAsync(CancellationToken cancellationToken)
+    /// <summary>Reads all answers. Damaged ones are left out, because they must not stop a monitor.</summary>
+    public async Task<StoredAnswers> LoadAsync(CancellationToken cancellationToken)
     {
         try
         {

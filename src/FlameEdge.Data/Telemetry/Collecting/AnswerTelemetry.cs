@@ -12,7 +12,7 @@ internal sealed class AnswerTelemetry(IStateStore state, TelemetrySettings setti
     private readonly AnswerRows _people = new(state, settings.Name, RowForm.Of(settings));
     private IReadOnlyList<int> _counts = [];
     private long? _countedAt;
-    private (IWindowLearner Learner, long At)? _passed;
+    private (IWindowLearner Learner, long At, int Version)? _passed;
 
     /// <summary>
     /// The rows that people have labelled, followed by the reservoir's. The reservoir's copies of labelled rows are left out, so that the
@@ -58,24 +58,29 @@ internal sealed class AnswerTelemetry(IStateStore state, TelemetrySettings setti
         return _counts;
     }
 
-    /// <summary>Hands a learner all answers. The disk is read after new answers only.</summary>
+    /// <summary>Hands a learner all answers. The disk is read after new answers and corrections only.</summary>
     public async Task PassAnswersAsync(
         IWindowLearner learner,
-        IReadOnlyList<string> classes,
+        AddedClasses added,
         IWindowObserver? observer,
         CancellationToken cancellationToken
     )
     {
         var answeredAt = observer?.AnsweredAt ?? 0;
-        if (_passed == (learner, answeredAt))
+        var version = added.Version;
+        if (_passed == (learner, answeredAt, version))
         {
             return;
         }
 
+        using var held = await added.Answers.EnterAsync(cancellationToken);
+        var classes = added.After(settings.Classes);
+        var takenBack = (await _people.LoadAsync(cancellationToken)).TakenBack ?? [];
         var answers = await _people.AllAsync(cancellationToken);
+        learner.Correct(new(added.Changes, takenBack) { Named = settings.Classes, HasLabel = settings.Label.IsGiven });
         var labelOf = LabelsOf(classes);
         learner.Learn([.. answers.Select(answer => labelOf(answer.Class) is { } label ? answer with { Class = classes[label] } : answer)]);
-        _passed = (learner, answeredAt);
+        _passed = (learner, answeredAt, version);
     }
 
     private static string KeyOf(float[] values) => Convert.ToBase64String(MemoryMarshal.AsBytes(values.AsSpan()));

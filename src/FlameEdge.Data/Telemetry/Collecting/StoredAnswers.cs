@@ -12,6 +12,21 @@ internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnl
     /// <summary>The highest number given to an answer of each class, also if that answer was replaced. Null in older states.</summary>
     public Dictionary<string, int>? Numbers { get; init; }
 
+    /// <summary>See <see cref="LabelCorrections.TakenBack"/>. Null in older states.</summary>
+    public Dictionary<string, uint>? TakenBack { get; init; }
+
+    /// <summary>A copy in which rows of these classes count as taken back.</summary>
+    /// <remarks>The count follows the clock's seconds, so that it also grows after the state was lost.</remarks>
+    public StoredAnswers TakingBack(IEnumerable<string> classes, DateTimeOffset now)
+    {
+        var count = uint.CreateSaturating(Math.Max(now.ToUnixTimeSeconds(), (TakenBack?.Values.DefaultIfEmpty().Max() ?? 0) + 1L));
+        var all = classes.Select(name => KeyValuePair.Create(ComposedText.Of(name), count)).Concat(TakenBack ?? []);
+        return this with
+        {
+            TakenBack = all.DistinctBy(static one => one.Key).Take(LabelCorrections.MaxClasses).ToDictionary(StringComparer.Ordinal),
+        };
+    }
+
     /// <summary>The highest number of a class so far. A live site would skip an answer whose number it has learned before.</summary>
     public int LastNumber(string name) =>
         Answers
@@ -27,7 +42,11 @@ internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnl
     {
         var all = this with { Answers = [.. Answers, .. answers] };
         var names = all.Answers.Select(static answer => answer.Class).Union(Numbers?.Keys.AsEnumerable() ?? [], StringComparer.Ordinal);
-        return new(forms, answers) { Numbers = names.ToDictionary(static name => name, all.LastNumber, StringComparer.Ordinal) };
+        return new(forms, answers)
+        {
+            TakenBack = TakenBack,
+            Numbers = names.ToDictionary(static name => name, all.LastNumber, StringComparer.Ordinal),
+        };
     }
 }
 
@@ -56,6 +75,9 @@ internal sealed record StoredAnswer(string Device, string Class, int Number, boo
                 Rows = [.. rows.SelectMany(row => Rows.AsSpan(row * RowBytes, RowBytes).ToArray())],
             };
 
+    /// <summary>The answer with the rows whose time fits.</summary>
+    public StoredAnswer Only(Func<long, bool> fits) => Only([.. Enumerable.Range(0, Times.Length).Where(row => fits(Times[row]))]);
+
     /// <summary>A copy with at most this many rows, spread evenly over the answer's period.</summary>
     public StoredAnswer Thinned(int most) =>
         Times.Length <= most ? this : Only([.. Enumerable.Range(0, most).Select(index => (int)((long)index * Times.Length / most))]);
@@ -67,5 +89,6 @@ internal sealed record StoredAnswer(string Device, string Class, int Number, boo
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     RespectNullableAnnotations = true
 )]
+[JsonSerializable(typeof(LastAnswer))]
 [JsonSerializable(typeof(StoredAnswers))]
 internal sealed partial class StoredAnswerJson : JsonSerializerContext;

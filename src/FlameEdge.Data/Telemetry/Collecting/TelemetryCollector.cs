@@ -171,6 +171,22 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             ? await added.AddAsync(name, source.Settings.Classes, cancellationToken)
             : $"dataset '{dataset}' is not collected here";
 
+    /// <inheritdoc cref="IFollowedDatasets.ChangeClassesAsync"/>
+    internal async Task ChangeClassesAsync(DatasetId dataset, ClassChanges changes, CancellationToken cancellationToken)
+    {
+        if (Find(dataset)?.Settings is not { } settings || AddedTo(dataset.Value) is not { } added)
+        {
+            return;
+        }
+
+        using var held = await added.Answers.EnterAsync(cancellationToken);
+        var editor = new LabelEditor(new(state, settings.Name, RowForm.Of(settings)), added, settings.Classes, time);
+        foreach (var change in changes.All)
+        {
+            await editor.ChangeAsync(change, cancellationToken);
+        }
+    }
+
     /// <summary>The learner of a dataset; null for none.</summary>
     internal IWindowLearner? LearnerOf(string dataset)
     {

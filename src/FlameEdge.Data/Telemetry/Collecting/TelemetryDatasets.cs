@@ -75,6 +75,10 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
     Task<string?> IFollowedDatasets.AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>
         collector?.AddClassAsync(dataset.Id, name, cancellationToken) ?? Task.FromResult<string?>("this agent collects no telemetry");
 
+    /// <inheritdoc/>
+    Task IFollowedDatasets.ChangeClassesAsync(DatasetSpec dataset, ClassChanges changes, CancellationToken cancellationToken) =>
+        collector?.ChangeClassesAsync(dataset.Id, changes, cancellationToken) ?? Task.CompletedTask;
+
     private bool IsCollected(DatasetSpec dataset) => dataset.Source is null && collector?.Has(dataset.Id) == true;
 
     // The rows in the common order of features and classes; a feature that is not measured here is missing.

@@ -109,7 +109,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         using var held = await _gate.EnterAsync(cancellationToken);
         if (_intake.Learner is { } learner)
         {
-            await _people.PassAnswersAsync(learner, _added.After(_settings.Classes), _intake.Observer, cancellationToken);
+            await _people.PassAnswersAsync(learner, _added, _intake.Observer, cancellationToken);
         }
     }
 

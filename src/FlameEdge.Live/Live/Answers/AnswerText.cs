@@ -88,4 +88,5 @@ internal sealed record AnswerText
     UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow
 )]
 [JsonSerializable(typeof(AnswerText))]
+[JsonSerializable(typeof(ClassCommand))]
 internal sealed partial class AnswerJson : JsonSerializerContext;

@@ -10,19 +10,19 @@ internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IM
 {
     private static readonly TimeSpan s_figuresInterval = TimeSpan.FromMinutes(1);
     private IWindowLearner? _current;
-    private int _classes;
+    private IReadOnlyList<string> _classes = [];
     private (LiveLearning? Figures, long At) _published;
 
     /// <inheritdoc/>
     public async Task<IWindowClassifier?> PollAsync(CancellationToken cancellationToken)
     {
         var present = learner() is { } found && found.Job == job ? found : null;
-        if (present == _current && (present?.Classes.Count ?? 0) == _classes)
+        if (present == _current && _classes.SequenceEqual(present?.Classes ?? []))
         {
             return _current is null ? await stored.PollAsync(cancellationToken) : null;
         }
 
-        _classes = present?.Classes.Count ?? 0;
+        _classes = [.. present?.Classes ?? []];
         if (present is null)
         {
             stored.Again();

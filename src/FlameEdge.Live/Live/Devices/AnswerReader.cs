@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Devices;
 internal sealed class AnswerReader(WatchedDevices devices, MonitorRules terms)
 {
     /// <summary>Answers that wait to be stored. The queue has room for two answers per device.</summary>
-    public RequestQueue<GivenAnswer> Given { get; } = new(2 * Math.Max(DeviceLimit.Few, terms.MaxDevices));
+    public RequestQueue<LabelOrder> Given { get; } = new(2 * Math.Max(DeviceLimit.Few, terms.MaxDevices));
 
     /// <summary>Accepts an answer. Returns null, or the reason why it is rejected.</summary>
     /// <param name="level">The device's topic level, or <c>all</c>.</param>
@@ -40,8 +40,23 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorRules terms)
 
         var (answers, why) = About(meant, level, written, meaning.IsUsual == true, given);
         return answers.Count == 0 ? why
-            : Given.TryAdd([.. answers.Select(meaning.AddTo)]) ? null
+            : Given.TryAdd([.. answers.Select(answer => meaning.AddTo(answer) with { ReceivedAt = utc })]) ? null
             : "too many answers came at once; answer again in a moment";
+    }
+
+    /// <summary>True for <c>undo</c>, and for a command in JSON.</summary>
+    public static bool IsCorrection(string command) => CommandText.WordsOf(command) is ["undo"] or [['{', ..], ..];
+
+    /// <summary>Accepts a correction. Returns null, or the reason why it is rejected.</summary>
+    public string? Correct(string level, string command)
+    {
+        var ofClass = ClassCommand.Read(command);
+        return (ofClass, CommandText.WordsOf(command)) switch
+        {
+            (null, not ["undo"]) => ClassCommand.Form,
+            (null, _) when devices.MeantBy(level).Count == 0 => devices.Unknown(level),
+            _ => Given.TryAdd(new Correction(level, command, ofClass)) ? null : "too many answers came at once; send it again in a moment",
+        };
     }
 
     private static (IReadOnlyList<GivenAnswer> Answers, string Why) About(

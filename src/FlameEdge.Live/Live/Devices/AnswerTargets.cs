@@ -108,7 +108,8 @@ internal sealed class AnswerTargets(string level, AlarmPeriods periods, ChangeWa
         return new(level, change.From, to, [.. rows.Where(row => row.Time >= change.From && row.Time <= to)]);
     }
 
-    private GivenAnswer About(OpenQuestion open) => new(level, open.Text.Time, open.Text.Time, [new(open.Text.Time, open.Window, false)]);
+    private GivenAnswer About(OpenQuestion open) =>
+        new(level, open.Text.Time, open.Until ?? open.Text.Time, [new(open.Until ?? open.Text.Time, open.Window, false)]);
 
     // An alarm outlasts its cause. Those healthy windows must not get a fault's label, but they are usual.
     private GivenAnswer About(AlarmPeriod period, bool isUsual, DateTimeOffset utc)

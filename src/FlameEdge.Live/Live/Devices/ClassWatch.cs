@@ -12,8 +12,12 @@ internal sealed class ClassWatch
     // Of faults that take turns, an alarm names those with at least this share of the windows of the commonest one.
     private const double NamedShare = 1.0 / 3;
 
+    // After a partial correction, a neighbour's next specialist comes within this time. It is below the default of clearAfter.
+    private static readonly TimeSpan s_replacedWithin = TimeSpan.FromSeconds(20);
+
     private readonly MonitorRules _terms;
     private readonly List<ShownClass> _faults = [];
+    private ModelInUse? _model;
     private int _faultsInRow;
     private TimeSpan? _faultsSince;
 
@@ -24,8 +28,9 @@ internal sealed class ClassWatch
     public ClassWatch(MonitorRules terms, DeviceMemory? memory, TimeSpan now)
     {
         _terms = terms;
+        Hints = new(terms);
         var last = memory is null ? new() : memory.Classes ?? OfReleased(memory);
-        foreach (var held in (last.Held ?? []).Where(held => terms.AlarmClasses.Contains(held.Name)))
+        foreach (var held in (last.Held ?? []).Where(held => terms.AlarmClasses.Contains(terms.NameOf(held.Name))))
         {
             var state = HeldState.Of(terms.RaiseAfter, terms.ClearAfter, held.State, now);
             _faults.Add(
@@ -46,6 +51,9 @@ internal sealed class ClassWatch
         From = last.From;
         _faultsInRow = last.InRow;
     }
+
+    /// <summary>Faults that specialists see, but that raise no alarm.</summary>
+    public HintWatch Hints { get; }
 
     /// <summary>A class that people have corrected: it raises no alarm before the device has shown another one. Null for none.</summary>
     public string? Corrected => _faults.Find(static fault => fault.IsCorrected)?.Name;
@@ -94,6 +102,10 @@ internal sealed class ClassWatch
     /// <param name="missing">The number of values that the window lacks.</param>
     public void Take(NamedClass? named, ModelInUse model, int missing)
     {
+        _model = model;
+        FollowNames();
+        named = named is { } given ? Renamed(given) : null;
+
         // A guess of a neighbour's model raises no alarm until that model has been right at this site.
         Show(named, named is { IsGuess: false } known && known.Confidence > model.SureAbove ? known.Class : null);
         if (Class is { } name && Find(name) is null && _terms.AlarmClasses.Contains(name))
@@ -114,6 +126,12 @@ internal sealed class ClassWatch
     /// <summary>Records that people have rejected the classes of the alarm.</summary>
     public void Correct() => _faults.ForEach(static fault => fault.IsCorrected = fault.State.IsOn);
 
+    /// <summary>Takes back <see cref="Correct"/>.</summary>
+    public void Uncorrect() => _faults.ForEach(static fault => fault.IsCorrected = false);
+
+    /// <summary>The present name of a class; null if it was removed.</summary>
+    public string? NameOf(string name) => _terms.NameOf(name);
+
     /// <summary>Discards the prediction, because the last window is out of date. Only a pause also ends the faults.</summary>
     public void Drop(bool isPause)
     {
@@ -128,6 +146,8 @@ internal sealed class ClassWatch
     /// <summary>Advances the timers that raise and clear alarms for classes.</summary>
     public void Tick(TimeSpan at)
     {
+        FollowNames();
+        DropLost(at);
         var isLasting = false;
         foreach (var fault in _faults)
         {
@@ -164,6 +184,48 @@ internal sealed class ClassWatch
             Class = lasting[0] ?? lasting[1],
             Held = [.. lasting.OfType<string>().Distinct().Select(static name => new HeldClass(name, HeldMemory.On))],
         };
+    }
+
+    // A live site follows a rename up to a second later.
+    private NamedClass? Renamed(NamedClass named) => NameOf(named.Class) is { } name ? named with { Class = name } : null;
+
+    // A renamed class keeps its timers. Of two merged classes, the one with an alarm goes on.
+    private void FollowNames()
+    {
+        Class = Class is null ? null : NameOf(Class);
+        for (var at = _faults.Count - 1; at >= 0; at--)
+        {
+            var fault = _faults[at];
+            if (NameOf(fault.Name) is var name && name == fault.Name)
+            {
+                continue;
+            }
+
+            _faults.RemoveAt(at);
+            if (name is not null && Find(name)?.IsAlarm != true && !(_terms.Classes is [var healthy, ..] && healthy == name))
+            {
+                _faults.RemoveAll(other => other.Name == name);
+                fault.Name = name;
+                _faults.Add(fault);
+            }
+        }
+    }
+
+    private void DropLost(TimeSpan now)
+    {
+        for (var at = _faults.Count - 1; at >= 0; at--)
+        {
+            var fault = _faults[at];
+            fault.LostSince =
+                fault.State is { IsOn: true } or { IsConditionMet: true } && _model?.HasLost(fault.Name) == true
+                    ? fault.LostSince ?? now
+                    : null;
+            if (now - fault.LostSince >= s_replacedWithin)
+            {
+                Class = Class == fault.Name ? null : Class;
+                _faults.RemoveAt(at);
+            }
+        }
     }
 
     private ShownClass? Find(string name) => _faults.Count == 0 ? null : _faults.Find(fault => fault.Name == name);

@@ -14,7 +14,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     private readonly PostedStates _posted = new(terms.IsMetered);
     private readonly SharedAlarm _shared = new(terms.Dataset);
     private ModelOutputs _outputs = new(terms.AllClasses) { IsAssumed = true };
-    private int _addedClasses = terms.Added?.Count ?? 0;
+    private int _classVersion = terms.Added?.Version ?? 0;
     private DateTimeOffset _sharedSince = begun;
     private bool _hasNewClasses;
     private bool _isSharedAnnounced;
@@ -156,16 +156,15 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     // Announcements, alarms and questions list the dataset's classes.
     private void NoteClasses(IReadOnlyCollection<WatchedDevice> devices)
     {
-        var count = terms.Added?.Count ?? 0;
-        _hasNewClasses = count != _addedClasses;
-        _addedClasses = count;
+        var version = terms.Added?.Version ?? 0;
+        _hasNewClasses = version != _classVersion;
+        _classVersion = version;
         if (_hasNewClasses)
         {
-            if (_outputs.IsAssumed)
+            _outputs = _outputs with
             {
-                _outputs = _outputs with { Classes = terms.AllClasses };
-            }
-
+                Classes = _outputs.IsAssumed ? terms.AllClasses : [.. _outputs.Classes.Select(terms.NameOf).OfType<string>().Distinct()],
+            };
             AnnounceAgain(devices);
         }
     }

@@ -7,7 +7,7 @@ internal sealed class DeviceTurns(
     WatchedDevices devices,
     DevicePosts posts,
     Questioner questions,
-    RequestQueue<GivenAnswer> answers,
+    RequestQueue<LabelOrder> answers,
     BlindSpots blind
 )
 {

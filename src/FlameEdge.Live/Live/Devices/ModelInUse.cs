@@ -31,6 +31,9 @@ internal sealed class ModelInUse
     public bool MayName(string name, MonitorRules terms) =>
         _classifier is null ? terms.Model is not null : _classifier is LearnerClassifier || Classes.Contains(name);
 
+    /// <summary>True if a live site has lost all that it knew of a class.</summary>
+    public bool HasLost(string name) => _classifier is LearnerClassifier learner && !learner.MayName(name);
+
     /// <summary>Switches to this model, or to none for null, and disposes of the previous one.</summary>
     public void Use(IWindowClassifier? model)
     {

@@ -80,7 +80,10 @@ internal sealed record MonitorRules
     public IReadOnlyList<string>? ChosenClasses { get; init; }
 
     /// <summary>Classes that raise an alarm at present.</summary>
-    public IEnumerable<string> AlarmClasses => ChosenClasses ?? AllClasses.Skip(1);
+    public IEnumerable<string> AlarmClasses => ChosenClasses?.Select(NameOf).OfType<string>() ?? AllClasses.Skip(1);
+
+    /// <summary>The present name of a class; null if people have removed it.</summary>
+    public string? NameOf(string name) => Added is { } added ? added.Changes.NameOf(name, Classes) : name;
 
     /// <summary>Samples and rate of the dataset's windows; null for windows by time.</summary>
     public DescribedWindow? Sampling { get; init; }

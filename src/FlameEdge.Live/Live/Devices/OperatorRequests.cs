@@ -30,7 +30,7 @@ internal sealed class OperatorRequests(
     public RequestQueue<HistoryRequest> HistoryRequests => _commands.HistoryRequests;
 
     /// <summary>Answers that wait to be stored.</summary>
-    public RequestQueue<GivenAnswer> Answers => _answers.Given;
+    public RequestQueue<LabelOrder> Answers => _answers.Given;
 
     /// <summary>The classes that answers can name.</summary>
     public IReadOnlyList<string> AnswerClasses
@@ -63,12 +63,12 @@ internal sealed class OperatorRequests(
         lock (gate)
         {
             var utc = clock().Utc;
-            AnsweredAt = utc.Ticks;
+            AnsweredAt = Math.Max(utc.Ticks, AnsweredAt + 1);
             model.IsUnjudged = true;
             if (devices.At(answer.Level) is { } device)
             {
                 devices.Mark(device, answer.From, answer.To, isUnusual: answer.IsUsual == false);
-                var name = answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual");
+                var name = WordOf(answer);
                 if (!answer.IsByTime)
                 {
                     device.Journal.Answer(name, answer.From, answer.To);
@@ -81,9 +81,52 @@ internal sealed class OperatorRequests(
                     To = answer.To,
                     Before = answer.Before,
                     BeforeRows = beforeRows,
+                    Hint = answer.AddsClass && AddedClasses.Alike(name, terms.AllClasses) is { } alike ? $"did you mean '{alike}'?" : null,
                 };
                 devices.Note(device);
             }
+        }
+    }
+
+    /// <summary>Takes back an answer at its device.</summary>
+    /// <param name="unusual">The periods that were unusual before the answer.</param>
+    /// <param name="windows">Their windows.</param>
+    public void Undo(GivenAnswer answer, IReadOnlyList<(DateTimeOffset From, DateTimeOffset To)> unusual, IReadOnlyList<float[]> windows)
+    {
+        lock (gate)
+        {
+            var utc = clock().Utc;
+            AnsweredAt = Math.Max(utc.Ticks, AnsweredAt + 1);
+            model.IsUnjudged = true;
+            if (devices.At(answer.Level) is not { } device)
+            {
+                return;
+            }
+
+            devices.Mark(device, answer.From, answer.To, isUnusual: false);
+            foreach (var (from, to) in unusual)
+            {
+                devices.Mark(device, from, to, isUnusual: true);
+            }
+
+            device.Undo(answer, windows);
+            device.Journal.Undo(WordOf(answer), answer.From, answer.To);
+            device.Answer = new(WordOf(answer), 0, utc)
+            {
+                From = answer.From,
+                To = answer.To,
+                Undone = true,
+            };
+            devices.Note(device);
+        }
+    }
+
+    /// <summary>Writes a renamed or removed class to the journal.</summary>
+    public void NoteChange(string from, string? to)
+    {
+        lock (gate)
+        {
+            posts.Impaired.Journal.ChangeClass(from, to);
         }
     }
 
@@ -119,7 +162,7 @@ internal sealed class OperatorRequests(
         lock (gate)
         {
             var (now, utc) = clock();
-            if (_commands.Do(level, text, now, utc) is { } why)
+            if ((AnswerReader.IsCorrection(text) ? _answers.Correct(level, text) : _commands.Do(level, text, now, utc)) is { } why)
             {
                 return why;
             }
@@ -128,4 +171,6 @@ internal sealed class OperatorRequests(
         hurry();
         return null;
     }
+
+    private static string WordOf(GivenAnswer answer) => answer.Class ?? (answer.IsUsual == true ? "usual" : "unusual");
 }

@@ -6,7 +6,10 @@ namespace FlameEdge.Live.Devices;
 /// <summary>A class that raises an alarm, and that one device has shown.</summary>
 internal sealed class ShownClass(string name)
 {
-    public string Name => name;
+    public string Name { get; set; } = name;
+
+    /// <summary>Since when the model has known nothing of the class; null while it does.</summary>
+    public TimeSpan? LostSince { get; set; }
 
     /// <inheritdoc cref="HeldClass.Missing"/>
     public int? Missing { get; set; }
@@ -37,7 +40,7 @@ internal sealed class ShownClass(string name)
     /// <param name="missing">The number of values that the window lacks.</param>
     public void Take(NamedClass? named, string? sure, int missing)
     {
-        if (sure == name && named is { } found)
+        if (sure == Name && named is { } found)
         {
             IsShown = true;
             Windows++;
@@ -49,8 +52,8 @@ internal sealed class ShownClass(string name)
 
         var isRuledOut =
             named is { } other
-            && other.Class != name
-            && other.Hint?.Class != name
+            && other.Class != Name
+            && other.Hint?.Class != Name
             && (other.IsRelative || !IsRelative)
             && !(missing > Missing);
         IsShown = isRuledOut ? false : null;
@@ -59,7 +62,7 @@ internal sealed class ShownClass(string name)
     /// <summary>The state to restore after a restart; null if the class is off and not about to go on.</summary>
     public HeldClass? Save(TimeSpan at) =>
         State.Save(at) is { } held
-            ? new(name, held, Resemblance)
+            ? new(Name, held, Resemblance)
             {
                 IsCorrected = IsCorrected,
                 IsRelative = IsRelative,

@@ -179,8 +179,8 @@ internal sealed class UsualWatch
         && !_alarms.IsInDoubt
         && (reason is null || !Watches(reason) || (ValueOf(reason.Value) is not null && _detector.HasJudged(CheckOf(reason))));
 
-    /// <summary>Keeps all checks from learning until the alarm ends.</summary>
-    public void Confirm() => _isConfirmed = true;
+    /// <summary>Keeps all checks from learning until the alarm ends, or lets them learn again.</summary>
+    public void Confirm(bool isFault = true) => _isConfirmed = isFault;
 
     /// <summary>Returns to the modes from before an acceptance.</summary>
     public void TakeBack(ModeMemory[] modes)

@@ -264,6 +264,8 @@ internal sealed class WatchedDevice
         var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _usual.Step);
         _usual.Take(compared, peers, _clock.Age(now), utc, isKnownFault: hasClass || _classes.ShowsFault || _changes.ShowsFault);
         _minute.Offer(last);
+        _classes.Hints.Take(named, now, utc);
+        _targets.Question = _classes.Hints.Ask(Question, _changes.Changed is null ? null : _changes.Last?.Id, HasBehaviourAlarm, last, now);
         if (!last.IsUnusual)
         {
             QuietWindows++;
@@ -364,6 +366,23 @@ internal sealed class WatchedDevice
         }
     }
 
+    /// <summary>Takes back what an answer has done.</summary>
+    /// <param name="windows">The windows of its period that were unusual before it.</param>
+    public void Undo(GivenAnswer answer, IReadOnlyList<float[]> windows)
+    {
+        _classes.Uncorrect();
+        _changes.Judge(answer with { IsUsual = null });
+        _sources.Acceptance.Undo(answer);
+        if (answer.IsUsual == true && windows.Count > 0)
+        {
+            _usual.Reject(answer, windows, isPresent: false);
+        }
+
+        _lessons++;
+        _isFitForAnswer = true;
+        _fits.Hurry();
+    }
+
     /// <summary>
     /// Records a period in which the agent could not listen. That period does not count as silence, but the time before it does.
     /// </summary>
@@ -429,6 +448,7 @@ internal sealed class WatchedDevice
             _targets.Question = null;
         }
 
+        _targets.Question = _classes.Hints.Renamed(Question);
         _first.Tick(now);
         var isOther = _ticked != Essence;
         if (isOther || _shownClass != _classes.Class)
@@ -462,7 +482,7 @@ internal sealed class WatchedDevice
             Acknowledged = Alarm?.Acknowledged,
             Note = Journal.LastNote,
             Text = Causes.Text,
-            Answer = Answer,
+            Answer = Answer is { } kept && _terms.NameOf(kept.Class) is { } name ? kept with { Class = name } : null,
             Since = _since,
             Paused = _pausedUntil is { } until ? utc + (until - now) : null,
         };

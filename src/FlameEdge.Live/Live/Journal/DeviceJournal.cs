@@ -53,6 +53,10 @@ internal sealed class DeviceJournal(string name, Action<JournalEntry> add)
 
     public void Answer(string answer, DateTimeOffset from, DateTimeOffset to) => add(new("answered", answer) { Since = from, Until = to });
 
+    public void Undo(string answer, DateTimeOffset from, DateTimeOffset to) => add(new("undone", answer) { Since = from, Until = to });
+
+    public void ChangeClass(string from, string? to) => add(new("class", to is null ? $"{from} is removed" : $"{from} is now {to}"));
+
     public void Pause(string length, DateTimeOffset until) => add(new("paused", $"for {length}") { Until = until });
 
     public void Resume() => add(new("resumed", "a person has ended the pause"));

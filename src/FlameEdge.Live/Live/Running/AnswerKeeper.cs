@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Answers;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.History;
@@ -20,17 +21,19 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
     // Windows that are older than this no longer count as "before" an answered period.
     private static readonly TimeSpan s_longestBreak = TimeSpan.FromHours(6);
 
+    private readonly Editors? _editors = Editors.Of(monitor, history, rows, usual, host);
+
     /// <summary>Stores the answers that arrived since the last turn. If that takes too long, the rest waits for the next turn.</summary>
     public async Task KeepAsync(CancellationToken cancellationToken)
     {
         var began = host.Time.GetTimestamp();
-        while (host.Time.GetElapsedTime(began) < s_longestTurn && monitor.Requests.Answers.TryTake(out var answer))
+        while (host.Time.GetElapsedTime(began) < s_longestTurn && monitor.Requests.Answers.TryTake(out var order))
         {
             string? why;
             try
             {
                 // The answer has left the queue, so a stop of the agent must not interrupt storing it.
-                why = await KeepAsync(answer, CancellationToken.None);
+                why = await DoAsync(order, CancellationToken.None);
             }
             catch (StateException exception)
             {
@@ -39,10 +42,31 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
 
             if (why is not null)
             {
-                var topic = new LiveTopic(host.Agent, monitor.Terms.Dataset, answer.Level, LiveKind.Answer);
-                await host.RefuseAsync(topic, why, command: null, cancellationToken);
+                var topic = new LiveTopic(
+                    host.Agent,
+                    monitor.Terms.Dataset,
+                    order.Level,
+                    order is Correction ? LiveKind.Command : LiveKind.Answer
+                );
+                await host.RefuseAsync(topic, why, (order as Correction)?.Text, cancellationToken);
             }
         }
+
+        _editors?.Classes.Record();
+    }
+
+    private async Task<string?> DoAsync(LabelOrder order, CancellationToken cancellationToken)
+    {
+        using IDisposable? held = monitor.Terms.Added is { } added ? await added.Answers.EnterAsync(cancellationToken) : null;
+        return (order, _editors) switch
+        {
+            (GivenAnswer { Class: { } name, AddsClass: false } answer, _) when monitor.Terms.NameOf(name) != name =>
+                $"the class {ReceivedText.Quote(answer.Class)} was just renamed or removed; answer again",
+            (GivenAnswer answer, _) => await KeepAsync(answer, cancellationToken),
+            (_, null) => "this monitor stores no labels",
+            (Correction { OfClass: { } command }, { } editors) => await editors.Classes.DoAsync(command, cancellationToken),
+            (_, { } editors) => await editors.Undo.UndoAsync(order.Level, cancellationToken),
+        };
     }
 
     private async Task<string?> KeepAsync(GivenAnswer answer, CancellationToken cancellationToken)
@@ -66,7 +90,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             answer = answer with { From = shown[0].Time, Windows = shown };
         }
 
-        if (answer is { AddsClass: true, Class: { } name } && monitor.Terms.Added is { } added)
+        if (answer is { AddsClass: true, Class: { } name } && _editors is not null)
         {
             // An earlier answer in the queue may have added the class with another letter case.
             var classes = monitor.Terms.AllClasses;
@@ -76,10 +100,16 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             }
 
             answer = answer with { Class = name };
-            if (await added.AddAsync(name, monitor.Terms.Classes, cancellationToken) is { } why)
+            if (await _editors.Labels.AddAsync(name, cancellationToken) is { } why)
             {
                 return why;
             }
+        }
+
+        if (!answer.IsByTime && _editors is not null)
+        {
+            var labelledFrom = answer.Before is null ? answer.From : PeriodBefore(answer, shown[^1].Time - shown[0].Time).From;
+            await _editors.Undo.RememberAsync(answer, labelledFrom, shown, cancellationToken);
         }
 
         var kept = answer.IsByTime ? 0 : await rows.PutAsync(answer, TimeSpread.Of(shown, AnswerRows.MaxPerClass), cancellationToken);
@@ -101,6 +131,12 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             await history.ReadAsync(answer.Level, answer.From - MovingValues.Reach, answer.To, cancellationToken)
         );
 
+    private static (DateTimeOffset From, DateTimeOffset To) PeriodBefore(GivenAnswer answer, TimeSpan length)
+    {
+        var to = (answer.CauseFrom ?? answer.From) - TimeSpan.FromMilliseconds(1);
+        return (to - length - s_longestBreak, to);
+    }
+
     // The person has not checked each of these windows, so alarms and other answers take precedence.
     private async Task<int?> KeepBeforeAsync(GivenAnswer answer, TimeSpan length, CancellationToken cancellationToken)
     {
@@ -109,8 +145,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             return null;
         }
 
-        var to = (answer.CauseFrom ?? answer.From) - TimeSpan.FromMilliseconds(1);
-        var from = to - length - s_longestBreak;
+        var (from, to) = PeriodBefore(answer, length);
         var known = monitor.Recent.With(await history.ReadAsync(answer.Level, from, to, cancellationToken), answer.Level, from, to);
         var free = await rows.FreeForAsync(name, answer.Level, known.Where(static row => !row.IsUnusual), cancellationToken);
         if (free.Count == 0)
@@ -141,5 +176,24 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
                     ),
                 ];
         return [.. monitor.Compared.Of([.. before, .. judged]).Skip(before.Length).Select(static row => row.Values)];
+    }
+
+    private sealed record Editors(LabelEditor Labels, ClassCorrections Classes, AnswerUndo Undo)
+    {
+        // A replay has none.
+        public static Editors? Of(DatasetMonitor monitor, IWindowHistory history, AnswerRows rows, UsualFeed usual, MonitorHost host)
+        {
+            if (monitor.Terms is not { Added: { } added } terms)
+            {
+                return null;
+            }
+
+            var labels = new LabelEditor(rows, added, terms.Classes, host.Time);
+            return new(
+                labels,
+                new(monitor, added, labels, host.Time),
+                new(monitor, history, labels, new(host.State, terms.Dataset), usual)
+            );
+        }
     }
 }

@@ -24,7 +24,7 @@ internal sealed class MonitorModel
     private readonly MonitorHost _host;
     private readonly IModelWatch? _watch;
     private long? _checkedAt;
-    private int _addedClasses;
+    private int _classVersion;
     private LiveModel _described;
     private byte[] _posted = [];
 
@@ -59,7 +59,7 @@ internal sealed class MonitorModel
         };
 
         IWindowClassifier Open(byte[] content, string name) =>
-            WindowFit.Checked(host.Open(content, name, terms.Values, terms.Classes), name, terms.Sampling);
+            RenamingClassifier.Of(WindowFit.Checked(host.Open(content, name, terms.Values, terms.Classes), name, terms.Sampling), terms);
     }
 
     /// <summary>The topic that describes the model in use.</summary>
@@ -71,14 +71,14 @@ internal sealed class MonitorModel
     public async Task LookAsync(CancellationToken cancellationToken)
     {
         var terms = _monitor.Terms;
-        var addedCount = terms.Added?.Count ?? 0;
-        if (_checkedAt is { } last && (_watch is null || (_host.Time.GetElapsedTime(last) < s_pollInterval && addedCount == _addedClasses)))
+        var version = terms.Added?.Version ?? 0;
+        if (_checkedAt is { } last && (_watch is null || (_host.Time.GetElapsedTime(last) < s_pollInterval && version == _classVersion)))
         {
             return;
         }
 
         _checkedAt = _host.Time.GetTimestamp();
-        _addedClasses = addedCount;
+        _classVersion = version;
         if (_watch is null)
         {
             // The broker may still retain a model message from earlier settings.
@@ -100,6 +100,7 @@ internal sealed class MonitorModel
             _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot store its model: {exception.Message}");
         }
 
+        _described = _described with { Classes = _described.Classes?.Select(terms.NameOf).OfType<string>().Distinct().ToList() };
         var alarms = _described.Classes?.Intersect(terms.AlarmClasses).ToList();
         var now = _watch.Describe(_described with { Alarms = alarms, DatasetClasses = terms.AllClasses }).Shortened();
         var text = JsonSerializer.SerializeToUtf8Bytes(now, LiveJson.Default.LiveModel);

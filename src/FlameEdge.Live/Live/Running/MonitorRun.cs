@@ -249,6 +249,7 @@ internal sealed class MonitorRun
             _known.Remove(level);
             await _history.DropAsync(level, cancellationToken);
             await _shown.DropAsync(level, cancellationToken);
+            await new LastAnswers(_host.State, _monitor.Terms.Dataset).DropAsync(level, cancellationToken);
         }
     }
 }

@@ -61,7 +61,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         }
 
         float[][] windows = [.. rows.Select(static row => row.Values)];
-        if (monitor.Lessons.Contradict(answer) is { } wrong)
+        if (monitor.Lessons.Contradict(answer) is { } named && monitor.Terms.NameOf(named) is { } wrong && wrong != answer.Class)
         {
             learner.Judge(answer.Level, wrong, answer.IsUsual == false ? ClassJudgement.OtherFault : ClassJudgement.Usual, windows);
         }
@@ -72,6 +72,18 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         }
 
         _fed.Remove(answer.Level);
+    }
+
+    /// <summary>Takes back what an answer has corrected at the live site.</summary>
+    public void Undo(string level, IReadOnlyList<HistoryRow> rows)
+    {
+        float[][] windows = [.. rows.Select(static row => row.Values)];
+        foreach (var name in _learner?.Classes ?? [])
+        {
+            _learner?.Judge(level, name, ClassJudgement.TakenBack, windows);
+        }
+
+        _fed.Remove(level);
     }
 
     /// <summary>

@@ -29,6 +29,10 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
         Followed(dataset).AddClassAsync(access.Resolve(dataset), name, cancellationToken);
 
     /// <inheritdoc/>
+    public Task ChangeClassesAsync(DatasetSpec dataset, ClassChanges changes, CancellationToken cancellationToken) =>
+        Followed(dataset).ChangeClassesAsync(access.Resolve(dataset), changes, cancellationToken);
+
+    /// <inheritdoc/>
     public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         faults.GuardAsync(async () =>
         {

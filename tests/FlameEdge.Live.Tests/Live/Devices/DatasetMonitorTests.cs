@@ -245,7 +245,7 @@ public sealed class DatasetMonitorTests
         Assert.True(played.State("press-1")!.Unusual > 1);
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", "usual"));
-        Assert.True(played.Monitor.Requests.Answers.TryTake(out var answer));
+        var answer = played.TakeAnswer();
         Assert.Equal(("press-1", alarm.Time - TimeSpan.FromSeconds(30)), (answer.Level, answer.From));
         played.Monitor.Requests.Judge(answer, [.. Enumerable.Repeat<float[]>([1, 0.5f], 30)], isFitDue: false);
         played.Play(Seconds(65), ("press-1", [1, 0.5f]));
@@ -316,7 +316,7 @@ public sealed class DatasetMonitorTests
         Assert.NotNull(played.Alarm("press-1"));
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", answer));
-        Assert.True(played.Monitor.Requests.Answers.TryTake(out var given));
+        var given = played.TakeAnswer();
         played.Monitor.Requests.Judge(given, given.Windows.Select(static row => row.Values).ToList(), isFitDue: false);
         played.Play(Seconds(120), ("press-1", [0.9f, 0]));
         Assert.Null(played.Alarm("press-1"));

@@ -12,6 +12,9 @@ namespace FlameEdge.Tests.Live.Devices;
 /// <summary>A monitor on a clock of the test's own, with what stands at its broker.</summary>
 internal sealed class PlayedMonitor
 {
+    /// <summary>The oldest answer that waits to be stored.</summary>
+    public GivenAnswer TakeAnswer() => Assert.IsType<GivenAnswer>(Monitor.Requests.Answers.TryTake(out var order) ? order : null);
+
     private readonly Dictionary<(string Level, LiveKind Kind), byte[]> _standing = [];
 
     public PlayedMonitor(

@@ -66,7 +66,7 @@ public sealed class QuestionsOfWeeksTests
                 if (isAnswered)
                 {
                     Assert.Null(played.Monitor.Requests.Answer(device, $$"""{"id":"{{text.Id}}","class":"healthy"}"""));
-                    Assert.True(played.Monitor.Requests.Answers.TryTake(out var answer));
+                    var answer = played.TakeAnswer();
                     played.Monitor.Requests.Judge(answer, [], isFitDue: false);
                 }
             }

@@ -7,6 +7,8 @@ internal sealed class BehaviourCause(string shown, UsualWatch usual, ClassWatch 
     // A further check publishes the alarm again only if the last message is at least this old.
     private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);
 
+    private string? _hinted;
+
     /// <inheritdoc/>
     public Verdict Look(LiveAlarm? cause, AlarmTime time)
     {
@@ -22,13 +24,20 @@ internal sealed class BehaviourCause(string shown, UsualWatch usual, ClassWatch 
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
     {
+        var hint = classes.Hints.Hint;
+        var hasOtherHint = _hinted is null ? hint is not null : classes.NameOf(_hinted) != _hinted;
         if (cause is not null && !HasNews(cause, time))
         {
-            return acceptance.WithNotice(cause);
+            _hinted = hasOtherHint ? hint?.Class : _hinted;
+            var lasted = usual.Lasted(time.Seen);
+            return acceptance.WithNotice(
+                hasOtherHint ? cause with { Text = $"{shown}: {AlarmWords.Unusual(lasted, cause.Because, hint).Text}" } : cause
+            );
         }
 
+        _hinted = hint?.Class;
         var because = usual.Reasons();
-        var (text, severity) = AlarmWords.Unusual(usual.Lasted(time.Seen), because, classes.Named?.Hint);
+        var (text, severity) = AlarmWords.Unusual(usual.Lasted(time.Seen), because, hint);
         var next = LiveAlarm.Of(CauseKind.Behaviour, $"{shown}: {text}", severity, cause?.Time ?? time.Utc) with
         {
             Because = because,

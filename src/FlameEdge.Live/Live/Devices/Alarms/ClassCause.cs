@@ -26,7 +26,7 @@ internal sealed class ClassCause(string shown, ClassWatch classes, UsualWatch us
         }
 
         // A further class is a new alarm, because an answer to it must not label the windows of the earlier class.
-        var isNew = names.Except(_named).Any();
+        var isNew = names.Except(_named.Select(classes.NameOf)).Any();
         var (text, severity) = AlarmWords.Class(AlarmWords.Either(names), classes.Lasted(time.Seen), classes.Resemblance);
         _named = names;
         return cause is null || isNew

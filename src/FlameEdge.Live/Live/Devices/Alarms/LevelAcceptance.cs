@@ -150,6 +150,16 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
         }
     }
 
+    /// <summary>Takes back that an answer has called the series a fault.</summary>
+    public void Undo(GivenAnswer answer)
+    {
+        if (answer.IsUsual == false && Series is { } series && Overlaps(series, answer))
+        {
+            Series = series with { IsFault = false };
+            usual.Confirm(isFault: false);
+        }
+    }
+
     /// <summary>Adds the words that announce the acceptance to an alarm, or removes them.</summary>
     public LiveAlarm WithNotice(LiveAlarm cause) =>
         (IsPossible, cause.Text.LastIndexOf(Notice, StringComparison.Ordinal)) switch
