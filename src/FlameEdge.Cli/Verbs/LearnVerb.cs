@@ -21,11 +21,29 @@ internal static class LearnVerb
         verb.Add(dataset);
         verb.Add(shared);
         verb.Add(folder);
+        var corrections = new CorrectionArguments(verb);
         var asking = new OperatorArguments(verb, hasFormat: false);
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
+                var (ofClass, undo) = corrections.Read(parsed, parsed.GetValue(shared));
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var correct = new CorrectCommand(
+                    session,
+                    parsed.GetRequiredValue(dataset),
+                    parsed.InvocationConfiguration.Output,
+                    asking.Timeout(parsed)
+                );
+                if (ofClass is not null)
+                {
+                    return await correct.ChangeAsync(ofClass, cancellationToken);
+                }
+
+                if (undo is not null)
+                {
+                    return await correct.UndoAsync(undo, cancellationToken);
+                }
+
                 var command = new LearnCommand(session, parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error)
                 {
                     Folder = parsed.GetValue(folder) ?? WatchFolder.Here.Root,

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Answers;
 using FlameEdge.View.Serving;
 using Microsoft.AspNetCore.Http;
 
@@ -33,7 +34,7 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
     {
         if (await PageRequests.ReadAsync(context, DeviceJson.Default.DeviceRequest) is { } request)
         {
-            await PostAsync(context, request.Id, request.Command, client.CommandAsync);
+            await PostAsync(context, request.Id, request.Command, CommandAsync);
         }
     }
 
@@ -57,6 +58,19 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
         {
             await PageRequests.RefuseAsync(context);
         }
+    }
+
+    // A class belongs to the dataset on all gateways. Only a live job would pass the change on.
+    private Task CommandAsync(LiveDevice device, string command, CancellationToken cancellationToken)
+    {
+        var others = ClassCommand.Read(command) is { Id: not null }
+            ? board
+                .Devices.Select(static one => one.Value)
+                .Where(one => one.Dataset == device.Dataset && !(one.IsLost && one.State.Cluster == true))
+            : [];
+        return Task.WhenAll(
+            others.Prepend(device).DistinctBy(static one => one.Agent).Select(one => client.CommandAsync(one, command, cancellationToken))
+        );
     }
 
     private Task SendAsync(LiveDevice device, string answer, CancellationToken cancellationToken) =>

@@ -35,6 +35,11 @@ export class Actions {
       return;
     }
 
+    if (awaited.text === "undo" && kept?.undone && JSON.stringify(kept) !== awaited.before) {
+      this.tell(`Taken back: ${kept.class}.`, false);
+      return;
+    }
+
     if (awaited.kind !== "answer" || !kept || !isSameClass(kept.class, awaited.text) || JSON.stringify(kept) === awaited.before) {
       return;
     }

@@ -32,3 +32,6 @@ function filled(target, attributes, children) {
   target.append(...children.filter(child => child !== null));
   return target;
 }
+
+/** Up to 16 hexadecimal digits. Browsers have randomUUID only for localhost and HTTPS. */
+export const randomId = () => crypto.getRandomValues(new BigUint64Array(1))[0].toString(16);

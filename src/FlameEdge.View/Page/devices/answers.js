@@ -1,5 +1,6 @@
 import { element, write } from "../base/dom.js";
 import { isSameClass } from "../base/words.js";
+import { alike } from "./spelling.js";
 
 // Agents refuse longer names.
 const longestClass = 40;
@@ -12,6 +13,8 @@ const healthy = /^(ok|healthy|normal|good|fine)$/i;
 export class Answers {
   #key = "";
   #first = null;
+  #known = [];
+  #doubted = null;
   #buttons = element("div", { class: "buttons" });
   #box = element("input", { type: "checkbox" });
   #boxText = element("span");
@@ -52,6 +55,7 @@ export class Answers {
     }
 
     this.#key = key;
+    this.#known = [...own, ...others.map(([name]) => name)];
     this.#offer(canAdd ? own[0] : null);
     this.#buttons.replaceChildren(
       ...own.map(name => this.#button(name, name, name === shown ? "The alarm is right." : null, false)),
@@ -78,8 +82,12 @@ export class Answers {
   }
 
   async #add(name) {
+    const meant = alike(name, this.#known);
     if (name === "") {
       this.actions.tell("Type the name of the fault first, such as bearing.", true);
+    } else if (meant !== undefined && name !== this.#doubted) {
+      this.#doubted = name;
+      this.actions.tell(`Did you mean ${meant}? Then press that. Press Add again to keep ${name}.`, true);
     } else if (await this.actions.press(() => this.#send(name, true), () => this.done(name), { kind: "answer", text: name })) {
       this.#field.value = "";
     }

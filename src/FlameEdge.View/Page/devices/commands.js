@@ -1,5 +1,5 @@
 import { linkTo } from "../base/address.js";
-import { element, write } from "../base/dom.js";
+import { element, randomId, write } from "../base/dom.js";
 import { command } from "../base/requests.js";
 import { nameOf } from "../base/words.js";
 
@@ -18,7 +18,7 @@ export class Commands {
   #acknowledge = submit("Acknowledge");
   #length = element("input", { type: "number", min: 1, step: 1, value: 8, required: "", "aria-label": "Length of the pause" });
   #unit = choice("Unit of the pause", { m: "minutes", h: "hours", d: "days" });
-  #fields = element("datalist", { id: `fields-${crypto.randomUUID()}` });
+  #fields = element("datalist", { id: `fields-${randomId()}` });
   #field = element("input", { type: "text", list: this.#fields.id, required: "", "aria-label": "Field", placeholder: "field" });
   #side = choice("Side of the limit", { above: "above", below: "below", off: "no limit" });
   #bound = element("input", { type: "number", step: "any", required: "", "aria-label": "Limit" });

@@ -5,6 +5,7 @@ import { answer } from "../base/requests.js";
 import { nameOf, statesOf } from "../base/words.js";
 import { Answers } from "./answers.js";
 import { Commands } from "./commands.js";
+import { Corrections } from "./corrections.js";
 import { factList, factsOf, numberTable, reasonTable, valueList } from "./facts.js";
 import { alarmOf, questionOf } from "./reasons.js";
 
@@ -20,6 +21,7 @@ export class Details {
   #actions = new Actions();
   #row;
   #commands;
+  #corrections = new Corrections(this.#actions);
   #title = element("h3");
   #alarm = new Answers(this.#actions, (text, more) => this.#answer(text, "alarm", more), text => `Sent: this is ${text}.`);
   #question = new Answers(this.#actions, (text, more) => this.#answer(text, "question", more), text => `Sent: it was ${text}.`);
@@ -33,7 +35,7 @@ export class Details {
     this.#commands = new Commands(this.#actions, hasPage);
     this.needs = element("div", { class: "needs" });
     this.element = element("div", { class: "details", role: "group", tabindex: "-1", "aria-label": nameOf(row) },
-      element("div", { class: "work" }, this.needs, this.#commands.element),
+      element("div", { class: "work" }, this.needs, this.#commands.element, this.#corrections.element),
       element("div", { class: "facts" }, this.#add("values"), this.#add("numbers"), this.#add("place")),
       this.#actions.report);
     this.update(row);
@@ -55,6 +57,7 @@ export class Details {
     this.#show("numbers", row.numbers, numbers => [numberTable(numbers)]);
     this.#show("place", factsOf(row), pairs => [factList(pairs)]);
     this.#commands.update(row);
+    this.#corrections.update(row);
     this.#actions.confirm(row.answer, row.refusal);
     if (hadFocus && !this.element.contains(document.activeElement)) {
       this.element.focus({ preventScroll: true });

@@ -12,6 +12,8 @@ const events = new Map(Object.entries({
   acknowledged: ["Acknowledged", "seen"],
   note: ["Note", "note"],
   answered: ["Answered", "question"],
+  undone: ["Taken back", "question"],
+  class: ["Class", "group"],
   paused: ["Paused", "paused"],
   resumed: ["Resumed", "running"],
   limit: ["Limit", "group"],
@@ -36,7 +38,7 @@ export function textOf({ event, text, at, since, until }) {
   switch (event) {
     case "ended": return since ? `after ${duration(Math.max(0, at - Date.parse(since)))}: ${text}` : text;
     case "paused": return `${text}, until ${clock(until)}`;
-    case "answered": return `${text}, for ${clock(since)} to ${clock(until)}`;
+    case "answered": case "undone": return `${text}, for ${clock(since)} to ${clock(until)}`;
     default: return text;
   }
 }
