@@ -5,6 +5,7 @@ using FlameEdge.Channels;
 namespace FlameEdge.Live.HomeAssistant;
 
 /// <summary>The entities of a device that show and control its alarms.</summary>
+/// <remarks>Each entity that sends has its own <c>qos</c>: older versions of Home Assistant ignore that of the device.</remarks>
 /// <param name="id">The device's id in Home Assistant.</param>
 /// <param name="topicOf">Names the device's topics.</param>
 internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
@@ -54,6 +55,7 @@ internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
             ["uniq_id"] = $"{id}_test",
             ["name"] = "Test alarm",
             ["cmd_t"] = topicOf(LiveKind.Command),
+            ["qos"] = 1,
             ["pl_prs"] = "test",
         };
 
@@ -78,6 +80,7 @@ internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
             ["uniq_id"] = $"{id}_pause",
             ["name"] = "Pause",
             ["cmd_t"] = topicOf(LiveKind.Command),
+            ["qos"] = 1,
             ["pl_on"] = "pause 8h",
             ["pl_off"] = "resume",
             ["stat_on"] = "ON",

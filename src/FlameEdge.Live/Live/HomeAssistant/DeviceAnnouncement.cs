@@ -154,6 +154,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
                 ["uniq_id"] = $"{id}_answer",
                 ["name"] = "What was it?",
                 ["cmd_t"] = TextOf(level, LiveKind.Answer),
+                ["qos"] = 1,
                 ["ops"] = ArrayOf(["usual", .. terms.Classes.Count > 0 ? terms.AllClasses : classes, "unusual"]),
                 ["val_tpl"] = Unknown,
             };

@@ -32,10 +32,10 @@ public sealed class DeviceAnnouncementTests
     private static readonly Dictionary<string, (string[] May, string[] Must)> s_platforms = new()
     {
         ["binary_sensor"] = (["val_tpl", "stat_t", "avty_tpl"], ["uniq_id"]),
-        ["switch"] = (["val_tpl", "cmd_t", "pl_on", "pl_off", "stat_on", "stat_off"], ["uniq_id", "cmd_t"]),
+        ["switch"] = (["val_tpl", "cmd_t", "qos", "pl_on", "pl_off", "stat_on", "stat_off"], ["uniq_id", "cmd_t", "qos"]),
         ["sensor"] = (["val_tpl", "stat_cla", "ops"], ["uniq_id"]),
-        ["select"] = (["val_tpl", "cmd_t", "ops"], ["uniq_id", "cmd_t", "ops"]),
-        ["button"] = (["cmd_t", "pl_prs"], ["uniq_id", "cmd_t"]),
+        ["select"] = (["val_tpl", "cmd_t", "qos", "ops"], ["uniq_id", "cmd_t", "qos", "ops"]),
+        ["button"] = (["cmd_t", "qos", "pl_prs"], ["uniq_id", "cmd_t", "qos"]),
     };
 
     [Theory]
