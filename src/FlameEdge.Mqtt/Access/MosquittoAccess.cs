@@ -15,6 +15,13 @@ internal sealed class MosquittoAccess : IAccessWriter
         var text = new StringBuilder(
             "# FlameEdge: what is not listed is forbidden. With use_identity_as_username a user is its certificate's common name.\n"
         );
+
+        // After a reload, mosquitto 2.0 applies only patterns to an absent client with a certificate. It would drop an agent's requests.
+        foreach (var prefix in list.Users.SelectMany(LivePrefixesOf).Distinct(StringComparer.Ordinal))
+        {
+            text.Append($"pattern read {prefix}/live/%u/+/+/answer\npattern read {prefix}/live/%u/+/+/command\n");
+        }
+
         foreach (var user in list.Users)
         {
             text.Append($"\n{PartOf(user)}");
@@ -30,4 +37,10 @@ internal sealed class MosquittoAccess : IAccessWriter
             .. user.Write.Select(filter => $"topic write {filter}\n"),
             .. user.Read.Select(filter => $"topic read {filter}\n"),
         ]);
+
+    private static IEnumerable<string> LivePrefixesOf(UserAccess user)
+    {
+        var own = $"/live/{user.User}/#";
+        return user.Read.Where(filter => filter.EndsWith(own, StringComparison.Ordinal)).Select(filter => filter[..^own.Length]);
+    }
 }

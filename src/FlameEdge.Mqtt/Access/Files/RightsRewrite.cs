@@ -49,8 +49,9 @@ internal sealed record RightsRewrite(string Text, IReadOnlyList<string> Notes, I
         var kept = unlisted.Except(removed, StringComparer.Ordinal).ToList();
         var text = format.Merge(fresh, parts, [.. parts.Where(part => part.User is { } user && kept.Contains(user))]);
         var before = WithPassword(parts);
-        var after = WithPassword(format.Read(text));
-        var rules = parts.Count(static part => part.User is null);
+        var written = format.Read(text);
+        var after = WithPassword(written);
+        var rules = parts.Count(part => part.User is null && !written.Contains(part));
         return new(
             text,
             [
