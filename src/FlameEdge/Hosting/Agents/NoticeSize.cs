@@ -28,9 +28,10 @@ internal static class NoticeSize
             return json.Length <= s_limit ? json : Fit(birth with { Telemetry = null });
         }
 
-        if (whole.Notify is not null && Write(whole).Length > s_limit)
+        if (whole.Notify is { } reports and not [{ IsWell: false }] && Write(whole).Length > s_limit)
         {
-            return Fit(birth with { Notify = null });
+            // One fault stays, so that doctor is not ok while messages do not arrive.
+            return Fit(birth with { Notify = reports.FirstOrDefault(static report => !report.IsWell) is { } fault ? [fault] : null });
         }
 
         if (

@@ -54,6 +54,17 @@ public class NoticeSizeTests
     }
 
     [Fact]
+    public void The_fault_of_a_webhook_stays_in_a_full_birth()
+    {
+        WebhookReport[] reports = [new() { IsWell = true, Text = "accepted" }, new() { IsWell = false, Text = new('€', 250) }];
+
+        var json = NoticeSize.Fit(AgentBench.FactsOf(datasets: 1000).Birth with { Notify = reports });
+
+        Assert.InRange(json.Length, 1, BulletinTopic.MaximumRetainedBytes);
+        Assert.Equal(reports[1..], FleetJson.Read(json, FleetJson.Default.AgentBirth)?.Notify);
+    }
+
+    [Fact]
     public void The_log_gets_only_the_room_that_is_left_and_keeps_its_newest_lines()
     {
         AgentLogLine[] log = [.. "abcdefghij".Select(static letter => new AgentLogLine(DateTimeOffset.UnixEpoch, new(letter, 400)))];
