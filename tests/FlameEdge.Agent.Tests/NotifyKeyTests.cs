@@ -16,6 +16,7 @@ public sealed class NotifyKeyTests : IDisposable
 
     [Theory]
     [InlineData("""{ "notify": [{ "urlFile": "other" }] }""", "notify")]
+    [InlineData("""{ "heartbeat": { "urlFile": "other" } }""", "heartbeat")]
     [InlineData("""{ "notify": [] }""", "notify")]
     [InlineData("""{ "notify.0.urlFile": "other" }""", "notify.0.urlFile")]
     public void The_broker_can_neither_set_nor_remove_a_webhook(string posted, string key)
@@ -38,6 +39,11 @@ public sealed class NotifyKeyTests : IDisposable
     [InlineData("""[{ "urlFile": "a", "url": """ + Address + "}]", "has an unknown key")]
     [InlineData("""[{ "urlFile": "a", "format": "mail" }]""", "one of json, text, slack, teams")]
     [InlineData("""[{ "urlFile": "a" }, { "urlFile": "./a" }]""", "webhook 2 has the same file")]
+    [InlineData("""[{ "urlFile": "a", "questions": """ + Address + "}]", "true or false")]
+    [InlineData("""[{ "urlFile": "a", "repeatAfter": "5s" }]""", "from 1m to 7d")]
+    [InlineData("""[], "heartbeat": """ + Address, "belongs in that file")]
+    [InlineData("""[], "heartbeat": { "urlFile": "a", "url": """ + Address + "}", "has an unknown key")]
+    [InlineData("""[], "heartbeat": { "urlFile": "a", "every": "1s" }""", "from 10s to 24h")]
     [InlineData("[1, 2, 3, 4, 5]", "at most 4 webhooks")]
     public async Task A_fault_is_explained_without_the_address(string value, string expected)
     {

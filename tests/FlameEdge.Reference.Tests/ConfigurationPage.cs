@@ -61,6 +61,7 @@ internal static partial class ConfigurationPage
         "datasets" => " [Its keys](job-file.md#datasets).",
         "telemetry" or "monitors" => $" [Its keys](#{key.Path}).",
         "notify" => " [Its keys](../notify.md#set-it-up).",
+        "heartbeat" => " [Its keys](../notify.md#heartbeat).",
         "policy" => " [Its keys](#policy-file).",
         "profile" => " [Its keys](#firmware-profile).",
         "broker.profile" => " [Its keys](#broker-profile).",

@@ -80,7 +80,7 @@ public sealed class WebhookServer : IAsyncDisposable
         }
 
         var body = new char[int.Parse(headers.GetValueOrDefault("Content-Length", "0"), CultureInfo.InvariantCulture)];
-        if (await reader.ReadBlockAsync(body, _stopping.Token) < body.Length)
+        if (body.Length > 0 && await reader.ReadBlockAsync(body, _stopping.Token) < body.Length)
         {
             return;
         }

@@ -66,9 +66,9 @@ internal static class ConfigExplainVerb
             ),
         ];
 
-    // A faulty list of webhooks may contain an address instead of a file name, so it is hidden.
+    // A faulty list of webhooks or a faulty heartbeat may contain an address instead of a file name, so it is hidden.
     private static string TextOf(AgentConfiguration configuration, string key) =>
-        key == NotifyKey.Name && configuration.Problems.Any(static problem => problem.Key == NotifyKey.Name)
+        key is NotifyKey.Name or HeartbeatKey.Name && configuration.Problems.Any(problem => problem.Key == key)
             ? "***"
             : Passwords.Hide(ConfigText.Plain(configuration.Values[key].Node));
 

@@ -68,6 +68,7 @@ internal static class ControllerVerb
         verb.Add(policy);
         verb.Add(authority);
         verb.Add(notify);
+        var format = NotifyFormatOption.AddTo(verb);
         var metrics = new MetricsArguments(verb);
         verb.SetAction(
             (parsed, cancellationToken) =>
@@ -80,6 +81,7 @@ internal static class ControllerVerb
                         State = parsed.GetRequiredValue(folder),
                         Policy = parsed.GetValue(policy),
                         NotifyFile = parsed.GetValue(notify),
+                        NotifyFormat = parsed.GetValue(format),
                         Version = $"flame-edge {typeof(ControllerVerb).Assembly.GetName().Version?.ToString(3)}",
                     },
                     parsed.GetValue(authority) is { } path ? new RenewalAuthority(path, time) : null,

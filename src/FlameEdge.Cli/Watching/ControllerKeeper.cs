@@ -5,6 +5,7 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.LiteDb;
+using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -19,6 +20,9 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
 {
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromMinutes(1);
     private string? _reported;
+
+    /// <summary>The webhook that is told of lost agents; null for none.</summary>
+    public WebhookSettings? Webhook { get; init; }
 
     /// <summary>Checks once a minute whether this gateway should run the controller, until cancelled.</summary>
     public async Task RunAsync(OperatorSession session, CancellationToken cancellationToken)
@@ -53,10 +57,12 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
         var options = new ControllerOptions
         {
             State = folder.Controller,
-            NotifyFile = File.Exists(folder.NotifyFile) ? folder.NotifyFile : null,
+            NotifyFile = Webhook?.UrlFile,
+            NotifyFormat = Webhook?.Format,
             Version = $"flame-edge {typeof(ControllerKeeper).Assembly.GetName().Version?.ToString(3)}",
         };
-        await new ControllerService(mqtt.Copy(), options, loggers, time).RunAsync(StartedAsync, WaitAsync, cancellationToken);
+        var service = new ControllerService(mqtt.Copy(), options, loggers, time) { IsBesideAgent = true };
+        await service.RunAsync(StartedAsync, WaitAsync, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
 
         Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)

@@ -1,5 +1,6 @@
 using FlameEdge.Cli.Verbs;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
@@ -13,7 +14,8 @@ namespace FlameEdge.Cli.Watching;
 /// </summary>
 /// <param name="folder">The folder with the controller's state.</param>
 /// <param name="mqtt">The broker and the login.</param>
-internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WatchScreen screen, TimeProvider time)
+/// <param name="webhook">The controller's webhook; null for none.</param>
+internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WebhookSettings? webhook, WatchScreen screen, TimeProvider time)
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
@@ -42,7 +44,7 @@ internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WatchScreen 
         await using var session = await connecting.ExecuteAsync(async token => await VisitAsync(mqtt, time, token), cancellationToken);
         await TaskGroup.RunAsync(
             cancellationToken,
-            token => new ControllerKeeper(folder, mqtt, screen, time).RunAsync(session, token),
+            token => new ControllerKeeper(folder, mqtt, screen, time) { Webhook = webhook }.RunAsync(session, token),
             token => ReportAsync(session, agent, token)
         );
     }

@@ -11,7 +11,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>The <c>agent.json</c> of <c>watch</c>. People may edit it, so each change starts from the file and only adds.</summary>
+/// <summary>The <c>agent.json</c> of <c>watch</c>. People may edit it, so each change starts from the file.</summary>
 /// <param name="folder">The folder of the file.</param>
 /// <param name="mqtt">The broker and the login. They are not in the file, because all commands share them.</param>
 /// <param name="kinds">The kinds that the program has registered.</param>
@@ -70,23 +70,35 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
     }
 
     /// <summary>Adds items to the ends of lists, such as <c>telemetry</c>.</summary>
-    public void Add(IEnumerable<(string List, JsonObject Item)> items)
+    public void Add(IEnumerable<(string List, JsonObject Item)> items) =>
+        Change(settings =>
+        {
+            foreach (var (name, item) in items)
+            {
+                if (settings[name] is not JsonArray)
+                {
+                    settings[name] = settings[name] is { } lone ? new JsonArray(lone.DeepClone()) : [];
+                }
+
+                settings[name]!.AsArray().Add(item.DeepClone()); // The list exists or was just created, so it is not null.
+            }
+        });
+
+    /// <summary>Changes the settings. The file stays as it is if they are the same afterwards.</summary>
+    public void Change(Action<JsonObject> change)
     {
         var settings = ReadJson();
-        if (File.ReadAllText(Path) != TextOf(settings))
+        var before = TextOf(settings);
+        change(settings);
+        if (TextOf(settings) == before)
+        {
+            return;
+        }
+
+        if (File.ReadAllText(Path) != before)
         {
             // Keep a copy, because rewriting loses the file's comments and layout.
             File.Copy(Path, $"{Path}.before", overwrite: true);
-        }
-
-        foreach (var (name, item) in items)
-        {
-            if (settings[name] is not JsonArray)
-            {
-                settings[name] = settings[name] is { } lone ? new JsonArray(lone.DeepClone()) : [];
-            }
-
-            settings[name]!.AsArray().Add(item.DeepClone()); // The list exists or was just created, so it is not null.
         }
 
         Write(settings);

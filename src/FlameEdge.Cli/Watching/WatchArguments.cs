@@ -14,17 +14,13 @@ internal sealed class WatchArguments
         Description = "the agent's name at the first start; by default the machine's",
         HelpName = "NAME",
     };
-    private readonly Option<string?> _notify = new("--notify")
-    {
-        Description = "send alarms to this webhook, such as a topic of ntfy",
-        HelpName = "URL",
-    };
     private readonly Option<bool> _again = new("--again") { Description = "listen again, and add new devices to the settings" };
     private readonly Option<bool> _demo = new("--demo")
     {
         Description = "show three simulated machines, one of which borrows a fault; needs no broker",
     };
     private readonly Option<bool> _stay = new("--stay") { Description = "keep the demo running, with its page" };
+    private readonly NotifyArguments _notify;
     private readonly PageArguments _page;
 
     /// <summary>Adds the options to a verb.</summary>
@@ -37,7 +33,9 @@ internal sealed class WatchArguments
                 result.AddError($"--name '{token.Value}' cannot be a topic level: write 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
             }
         });
-        Option[] all = [_name, _notify, _again, _demo, _stay];
+        verb.Add(_name);
+        _notify = new(verb);
+        Option[] all = [_again, _demo, _stay];
         Array.ForEach(all, verb.Add);
         _page = new(verb, defaultPort: $"{WatchPage.UsualPort}, or a free one if that is taken");
     }
@@ -51,12 +49,12 @@ internal sealed class WatchArguments
     public PageSettings? DemoPage(ParseResult parsed) => parsed.GetValue(_stay) ? _page.Read(parsed) : null;
 
     /// <summary>Reads the options for running an agent.</summary>
-    /// <exception cref="TopologyException">The webhook's address is wrong.</exception>
+    /// <exception cref="TopologyException">An option about notifications is wrong.</exception>
     public WatchRequest Read(ParseResult parsed, MqttOptions mqtt, IReadOnlyList<string> filters, TimeSpan listen) =>
         new(mqtt, filters, listen, _page.Read(parsed))
         {
             Name = Name(parsed),
-            Notify = parsed.GetValue(_notify) is { } address ? WatchNotify.AddressOf(address) : null,
+            Notify = _notify.Read(parsed),
             SearchesAgain = parsed.GetValue(_again),
         };
 }

@@ -19,6 +19,11 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
     {
         var file = new GatewayFile(request.Folder, request.Mqtt, parts.Roles.Kinds);
         var known = file.Exists ? file.Read().Settings : null;
+        if (request.Notify is { ChangesWebhook: true, Address: null } && known is not { Notify.Count: > 0 })
+        {
+            throw new TopologyException("there is no webhook for these options yet; add --notify or --notify-file");
+        }
+
         var name = known is null ? await NewNameAsync(cancellationToken) : SameName(known, file);
         var mqtt = WithUser(name);
         var isSearching = request.SearchesAgain || known is not { Telemetry.Sources.Count: > 0 };
@@ -38,16 +43,14 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         screen.Line(
             isSearching ? $"Settings: {file.Path}. The agent's name is {name}." : GoesOn(configuration.Settings, file, finds is not null)
         );
-        if (request.Notify is { } address)
-        {
-            await new WatchNotify(request.Folder, file, screen, time).KeepAsync(address, cancellationToken);
-        }
-
+        var notify = new WatchNotify(request.Folder, file, screen, time);
+        await notify.KeepAsync(request.Notify, cancellationToken);
+        var webhook = notify.SharedWebhook();
         using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time, finds);
         await TaskGroup.RunAsync(
             cancellationToken,
             agent.RunAsync,
-            token => new Gateway(request.Folder, mqtt, screen, time).RunAsync(new(name), request.Page, token),
+            token => new Gateway(request.Folder, mqtt, webhook, screen, time).RunAsync(new(name), request.Page, token),
             token => finds?.AddNewSendersAsync(agent.Change, token) ?? Task.Delay(Timeout.InfiniteTimeSpan, time, token)
         );
     }

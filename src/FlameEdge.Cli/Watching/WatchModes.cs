@@ -13,7 +13,7 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
 
     private static readonly string[] s_search = [Filter, "--listen", "--name"];
     private static readonly string[] s_page = ["--port", "--address", "--page-password-file", "--page-cert-file", "--page-key-file"];
-    private static readonly string[] s_running = [.. s_search, .. s_page, "--notify", "--again"];
+    private static readonly string[] s_running = [.. s_search, .. s_page, .. NotifyArguments.Names, "--again"];
 
     /// <exception cref="TopologyException">The options cannot be combined.</exception>
     public void Check(ParseResult parsed, IReadOnlyList<string> filters)

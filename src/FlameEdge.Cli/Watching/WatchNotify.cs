@@ -1,4 +1,6 @@
 using System.Text;
+using System.Text.Json.Nodes;
+using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Files;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Notifying;
@@ -6,45 +8,127 @@ using FlameEdge.State;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary><c>watch --notify</c>: stores the address of a webhook, and sends a test message.</summary>
+/// <summary>Writes the options of <c>watch</c> about notifications into the settings, and sends a test message.</summary>
 /// <param name="folder">The folder for the file with the address.</param>
 /// <param name="file">The agent's settings, which name that file.</param>
 internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScreen screen, TimeProvider time)
 {
-    /// <summary>Parses the webhook's address. The error message does not quote the address, which is a secret.</summary>
-    /// <exception cref="TopologyException">The text is not a valid address.</exception>
-    public static Uri AddressOf(string text) =>
-        WebhookAddress.TryParse(text, out var address)
-            ? address
-            : throw new TopologyException(
-                "--notify needs an address that begins with https:// or http://, such as https://ntfy.sh/my-plant"
-            );
+    private string OwnFile => Path.GetFullPath(folder.NotifyFile);
 
-    /// <summary>Stores the address. Only a new one gets a test message, so that a service can start with the same command.</summary>
-    public async Task KeepAsync(Uri address, CancellationToken cancellationToken)
+    /// <summary>The webhook that the controller uses too; null for none.</summary>
+    public WebhookSettings? SharedWebhook() => Find(new()) ?? (File.Exists(OwnFile) ? new(OwnFile) : null);
+
+    /// <summary>Stores the options.</summary>
+    /// <exception cref="TopologyException">The settings have no place for the webhook.</exception>
+    public async Task KeepAsync(NotifyRequest request, CancellationToken cancellationToken)
+    {
+        if (request.HeartbeatFile is { } heartbeat)
+        {
+            file.Change(settings => (settings[HeartbeatKey.Name] ??= new JsonObject())[AddressEntry.UrlFile] = heartbeat);
+            screen.Line($"The heartbeat goes to {AddressIn(heartbeat)?.Host}.");
+        }
+
+        if (request.ChangesWebhook)
+        {
+            await KeepWebhookAsync(request, cancellationToken);
+        }
+    }
+
+    private static Uri? AddressIn(string? path) =>
+        path is not null && WebhookAddress.TryRead(path, out var address, out _) ? address : null;
+
+    private static void Set(JsonObject entry, string key, JsonNode? value)
+    {
+        entry[key] = value;
+        if (value is null)
+        {
+            entry.Remove(key);
+        }
+    }
+
+    // The webhook that the options change. A new address replaces only one that --notify has stored.
+    private WebhookSettings? Find(NotifyRequest request)
+    {
+        var webhooks = file.Read().Settings.Notify;
+        return webhooks.FirstOrDefault(hook => hook.UrlFile == request.File)
+            ?? webhooks.FirstOrDefault(hook => hook.UrlFile == OwnFile)
+            ?? webhooks.FirstOrDefault(hook => request.Address is null || AddressIn(hook.UrlFile) == request.Address);
+    }
+
+    // Only a new address or format gets a test message, so that a service can start with the same command.
+    private async Task KeepWebhookAsync(NotifyRequest request, CancellationToken cancellationToken)
     {
         var settings = file.Read().Settings;
-        var isKnown = WebhookAddress.TryRead(folder.NotifyFile, out var known, out _) && known.AbsoluteUri == address.AbsoluteUri;
-        if (!isKnown)
+        var before = Find(request);
+        var known = AddressIn(before?.UrlFile);
+        var address = request.Address ?? known;
+        var format = request.Format?.ToLowerInvariant() ?? FormatFor(address, known, before);
+        file.Change(json => Write(EntryOf(json, before), request, format));
+        if (request is { Address: { } given, File: null } && AddressIn(OwnFile)?.AbsoluteUri != given.AbsoluteUri)
         {
             // From here on, this process creates files that only their owner can read.
             PrivateFiles.Keep(settings.State, settings.DataFolder);
-            DurableFile.Write(folder.NotifyFile, new(Encoding.UTF8.GetBytes($"{address.OriginalString}\n")));
+            DurableFile.Write(OwnFile, new(Encoding.UTF8.GetBytes($"{given.OriginalString}\n")));
         }
 
-        if (!settings.Notify.Any(hook => Path.GetFullPath(hook.UrlFile) == Path.GetFullPath(folder.NotifyFile)))
+        var webhook = Find(request) ?? new(request.File ?? OwnFile, format);
+        if (known is not null && known.AbsoluteUri == address?.AbsoluteUri && format == before?.Format)
         {
-            file.Add([("notify", new() { ["urlFile"] = Path.GetFileName(folder.NotifyFile) })]);
+            screen.Line($"Alarms go to {known.Host}.");
         }
-
-        var outcome = isKnown ? null : await new Webhook(new(folder.NotifyFile), time).TestAsync(settings.Name, cancellationToken);
-        if (outcome is { IsDelivered: false })
+        else if (await new Webhook(webhook, time).TestAsync(settings.Name, cancellationToken) is { IsDelivered: false } outcome)
         {
             screen.Warn($"the test message has not arrived: {outcome.Text}");
         }
         else
         {
-            screen.Line(isKnown ? $"Alarms go to {address.Host}." : $"A test message has gone to {address.Host}.");
+            screen.Line($"A test message has gone to {address?.Host}.");
+        }
+    }
+
+    // A server keeps its format. So does a new one whose name does not show what it takes.
+    private static string? FormatFor(Uri? address, Uri? known, WebhookSettings? before) =>
+        address is null || address.Host == known?.Host
+            ? before?.Format
+            : Webhook.BetterFormatFor(address) ?? (Webhook.FormatFor(address) == WebhookBody.Json ? before?.Format : null);
+
+    private JsonObject EntryOf(JsonObject settings, WebhookSettings? known)
+    {
+        var list = (settings[NotifyKey.Name] ??= new JsonArray()).AsArray();
+        if (
+            list.OfType<JsonObject>().FirstOrDefault(entry => known is not null && entry[AddressEntry.UrlFile]?.ToString() == known.Name) is
+            { } found
+        )
+        {
+            return found;
+        }
+
+        if (list.Count >= NotifyKey.MaxWebhooks)
+        {
+            throw new TopologyException($"{file.Path} has {list.Count} webhooks, which is the limit; remove one");
+        }
+
+        var added = new JsonObject { [AddressEntry.UrlFile] = known?.Name };
+        list.Add((JsonNode)added);
+        return added;
+    }
+
+    private void Write(JsonObject entry, NotifyRequest request, string? format)
+    {
+        if (request.Address is not null)
+        {
+            entry[AddressEntry.UrlFile] = request.File is { } path && path != OwnFile ? path : Path.GetFileName(OwnFile);
+        }
+
+        Set(entry, NotifyKey.Format, format);
+        if (request.SendsQuestions is { } isOn)
+        {
+            entry[NotifyKey.Questions] = isOn;
+        }
+
+        if (request.RepeatAfter is { } repeat)
+        {
+            entry[NotifyKey.RepeatAfter] = repeat;
         }
     }
 }

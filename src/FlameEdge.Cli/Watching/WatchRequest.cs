@@ -15,8 +15,8 @@ internal sealed record WatchRequest(MqttOptions Mqtt, IReadOnlyList<string> Filt
     /// <summary>The agent's name, if the user has chosen one.</summary>
     public string? Name { get; init; }
 
-    /// <summary>The address of a webhook for alarms, if the user has given one.</summary>
-    public Uri? Notify { get; init; }
+    /// <summary>The options about the webhook and the heartbeat.</summary>
+    public NotifyRequest Notify { get; init; } = new();
 
     /// <summary>True to search although the settings have datasets.</summary>
     public bool SearchesAgain { get; init; }

@@ -27,6 +27,11 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     /// <summary>Answers requests for certificates; null if the operator does that.</summary>
     public RenewalAuthority? Authority { get; init; }
 
+    /// <summary>True if an agent with the same login and webhook reports a lost broker and the end of the certificate.</summary>
+    public bool IsBesideAgent { get; init; }
+
+    private string? Format => string.IsNullOrEmpty(options.NotifyFormat) ? null : options.NotifyFormat.ToLowerInvariant();
+
     /// <summary>Runs the controller until cancelled. Jobs continue after it stops.</summary>
     /// <param name="started">Called once the controller is connected. Its result is disposed with the connection.</param>
     /// <param name="wait">Receives a message whenever the broker is unreachable, before the next attempt.</param>
@@ -71,10 +76,18 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         policy.RequireAuthority(mqtt.CaFile);
         var rules = new PolicyWatch(options.Policy, policy, time, loggers.CreateLogger<PolicyWatch>());
         await using var state = LiteDbStateStore.Open(folder, loggers.CreateLogger<LiteDbStateStore>());
-        await using var notifier = await Notifier.StartAsync(webhooks, state, loggers.CreateLogger<Notifier>(), time, cancellationToken);
+        var log = loggers.CreateLogger<Notifier>();
+        await using var notifier = await Notifier.StartAsync(options.Name, webhooks, state, log, time, cancellationToken);
         using var broker = new BrokerMetrics();
         mqtt.RenewalFolder = Path.Combine(folder, RenewedFiles.FolderName);
+        await using var self = new SelfWatch(notifier, log, time);
+        if (!IsBesideAgent)
+        {
+            self.Start(options.Name, mqtt);
+        }
+
         await using var session = await ConnectAsync(wait, cancellationToken);
+        self.Session = session;
         broker.IsConnected = () => session.IsConnected;
         await using var channels = new MqttChannelBackend(session);
         options.Session = session.SessionId;
@@ -93,7 +106,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             tasks.StartAndRestart(s_renewalsAgain, time, new FleetRenewals(session, Authority, controller.IsRetiredAsync).RunAsync);
         }
 
-        await using var losses = new TaskGroup(FailureLog.Of(loggers.CreateLogger<Notifier>(), "The watch for lost agents"));
+        await using var losses = new TaskGroup(FailureLog.Of(log, "The watch for lost agents"));
         if (webhooks.Length > 0)
         {
             var watch = new LostAgentWatch(controller, notifier, () => session.IsConnected, time);
@@ -113,11 +126,17 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     private WebhookSettings[] Webhooks() =>
         options.NotifyFile switch
         {
+            null or "" when Format is not null => throw new TopologyException(
+                "the controller has a notify format but no notify file; name the file with the webhook's address"
+            ),
             null or "" => [],
+            _ when Format is not null && !WebhookBody.Formats.Contains(Format) => throw new TopologyException(
+                $"the controller's notify format is unknown; write one of {string.Join(", ", WebhookBody.Formats)}"
+            ),
             var path when WebhookSettings.IsAddress(path) => throw new TopologyException(
                 "the controller's notify file is an address; write the address into a file, because it is a secret, and name that file"
             ),
-            var path => [new(Path.GetFullPath(HomeFolder.Resolve(path))) { Name = path }],
+            var path => [new(Path.GetFullPath(HomeFolder.Resolve(path)), Format) { Name = path }],
         };
 
     // Waits for an unreachable broker without a time limit.

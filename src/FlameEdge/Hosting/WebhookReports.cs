@@ -9,9 +9,9 @@ internal static class WebhookReports
 {
     private const int LongestText = 250;
 
-    /// <summary>A report for each webhook; null without any.</summary>
-    public static IReadOnlyList<WebhookReport>? Of(Notifier notifier) =>
-        notifier.Statuses() is { Count: > 0 } statuses ? [.. statuses.Select(Of)] : null;
+    /// <summary>A report for each webhook and for the heartbeat; null without any.</summary>
+    public static IReadOnlyList<WebhookReport>? Of(Notifier notifier, WebhookStatus? heartbeat = null) =>
+        notifier.Statuses().Append(heartbeat).OfType<WebhookStatus>().ToList() is { Count: > 0 } statuses ? [.. statuses.Select(Of)] : null;
 
     /// <summary>True if both have the same reports.</summary>
     public static bool AreSame(IReadOnlyList<WebhookReport>? one, IReadOnlyList<WebhookReport>? other) =>

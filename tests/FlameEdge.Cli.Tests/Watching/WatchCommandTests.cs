@@ -57,6 +57,10 @@ public sealed class WatchCommandTests : IDisposable
     [InlineData("--demo --file a.csv", "--demo")]
     [InlineData("--list --notify http://127.0.0.1:1/a", "--notify")]
     [InlineData("--notify ntfy.example/secret", "--notify")]
+    [InlineData("--notify-file http://127.0.0.1:1/secret", "--notify-file")]
+    [InlineData("--heartbeat-file missing", "--heartbeat-file")]
+    [InlineData("--notify-format mail", "--notify-format")]
+    [InlineData("--notify-repeat 30", "--notify-repeat")]
     [InlineData("--label state", "--label needs --file")]
     [InlineData("--name Line_1", "--name")]
     public async Task Options_that_would_have_no_effect_are_refused(string options, string named)

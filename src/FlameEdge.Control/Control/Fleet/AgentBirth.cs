@@ -85,7 +85,7 @@ public sealed record AgentBirth
     /// <summary>Why the agent cannot write its state, such as a full disk. Missing while it can.</summary>
     public string? StateFault { get; init; }
 
-    /// <summary>The status of each of its webhooks. Missing without the key <c>notify</c>.</summary>
+    /// <summary>The status of each of its webhooks, and of its heartbeat. Missing without any.</summary>
     public IReadOnlyList<WebhookReport>? Notify { get; init; }
 
     /// <summary>

@@ -3,7 +3,7 @@ namespace FlameEdge.Control.Fleet;
 /// <summary>The status of a webhook for notifications.</summary>
 public sealed record WebhookReport
 {
-    /// <summary><c>false</c> if the address cannot be read or the last attempt has failed.</summary>
+    /// <summary><c>false</c> if the address cannot be read, the last attempt has failed, or a message is refused or lost.</summary>
     public required bool IsWell { get; init; }
 
     /// <summary>The status as text. It shows only the host of the address.</summary>

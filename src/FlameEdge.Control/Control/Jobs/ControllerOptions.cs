@@ -28,6 +28,12 @@ public sealed class ControllerOptions
     public string? NotifyFile { get; set; }
 
     /// <summary>
+    /// The webhook's format: <c>json</c>, <c>text</c>, <c>slack</c>, <c>teams</c>, <c>ntfy</c>, <c>discord</c> or <c>gotify</c>. By default
+    /// the host of the address decides.
+    /// </summary>
+    public string? NotifyFormat { get; set; }
+
+    /// <summary>
     /// Identifies this run of the controller. If two runs claim the same epoch, the one whose name sorts last stays in charge.
     /// </summary>
     public string Session { get; set; } = Guid.NewGuid().ToString("N")[..12];

@@ -17,6 +17,8 @@ internal sealed class AlarmBook(NotifyLog log)
     /// <summary>The sources that have a record.</summary>
     public IEnumerable<AlarmSource> Sources => _records.Values.Select(static record => record.Source);
 
+    public IEnumerable<AlarmRecord> Records => _records.Values;
+
     public AlarmRecord? Find(string key) => _records.GetValueOrDefault(key);
 
     /// <summary>Restores a record of an earlier run.</summary>
@@ -32,7 +34,32 @@ internal sealed class AlarmBook(NotifyLog log)
         var isUncovering = changes.Any(change =>
             change.Source.IsShared && Find(change.Source.Key) is { Present: { } before } && before.Kind != change.Alarm?.Kind
         );
-        return [.. changes.SelectMany(change => WithAcceptance(change, Take(change, isUncovering && !change.Source.IsShared, now), now))];
+        List<Notification> messages = [];
+        foreach (var change in changes)
+        {
+            messages.AddRange(WithAcceptance(change, Take(change, isUncovering && !change.Source.IsShared, now), now));
+            if (change.IsGone && _records.Remove(change.Source.Key, out var gone) && gone.TakeMissed(now) is { } missed)
+            {
+                messages.Add(missed);
+            }
+        }
+
+        return messages;
+    }
+
+    /// <summary>Notes a question. False if it was noted before: a monitor publishes it again after a pause or a restart.</summary>
+    public bool TryAsk(AlarmSource source, string? id)
+    {
+        var record = Find(source.Key) ?? new() { Source = source };
+        if (record.QuestionId == id)
+        {
+            return false;
+        }
+
+        record.QuestionId = id;
+        _records[source.Key] = record;
+        Unsaved.Add(source.Key);
+        return true;
     }
 
     /// <summary>The messages whose wait is over.</summary>
@@ -67,9 +94,9 @@ internal sealed class AlarmBook(NotifyLog log)
         var isOther = !record.IsSame(record.Present, change.Alarm);
         var mayReturn =
             isFirstOfRun && change is { Alarm: null, IsGone: false, Source.Level: LiveTopic.All } && record.Present?.Kind == "silent";
+        Leave(record, change, now);
         if (isOther)
         {
-            Leave(record, change);
             record.SettlesAt = mayReturn || (isUncovered && change.Alarm is not null) ? now + s_settling : null;
         }
 
@@ -87,19 +114,14 @@ internal sealed class AlarmBook(NotifyLog log)
             log.LogHeld(NotificationText.Plain(waiting.Text), Math.Ceiling(record.DueIn(now).GetValueOrDefault().TotalSeconds));
         }
 
-        if (change.IsGone)
-        {
-            _records.Remove(key);
-        }
-
         return message;
     }
 
     private static bool IsRepetition(AlarmRecord record, AlarmChange change) =>
         !change.IsGone && record.IsSame(record.Present, change.Alarm) && MarksOf(record.Present).SequenceEqual(MarksOf(change.Alarm));
 
-    private static IEnumerable<(string, DateTimeOffset?)> MarksOf(LiveAlarm? alarm) =>
-        alarm?.Causes.Select(static cause => (cause.Text, cause.Renewed)) ?? [];
+    private static IEnumerable<(string, DateTimeOffset?, DateTimeOffset?)> MarksOf(LiveAlarm? alarm) =>
+        alarm?.Causes.Select(static cause => (cause.Text, cause.Renewed, cause.Acknowledged)) ?? [];
 
     // Each acceptance gets a message, also if its alarm had none of its own.
     private static IEnumerable<Notification> WithAcceptance(AlarmChange change, Notification? message, DateTimeOffset now)
@@ -120,19 +142,21 @@ internal sealed class AlarmBook(NotifyLog log)
         }
     }
 
-    // Called when the present alarm ends, or another alarm replaces it.
-    private void Leave(AlarmRecord record, AlarmChange change)
+    // Counts the causes that end before they were reported.
+    private void Leave(AlarmRecord record, AlarmChange change, DateTimeOffset now)
     {
-        var isCovered = change.IsCovered;
-        if (record is { HasNews: true, Present: { } unreported } && change.Alarm?.Causes.Any(one => record.IsSame(one, unreported)) != true)
+        foreach (var cause in record.News.Where(cause => change.Alarm?.Causes.Any(one => record.IsSame(one, cause)) != true))
         {
-            var isPartOfAll = isCovered || record.SettlesAt is not null;
-            record.Skipped += isPartOfAll ? 0 : 1;
-            var why = isPartOfAll ? "the alarm of all devices includes it" : "it ended before it was sent; the next message counts it";
-            log.LogSkipped(NotificationText.Plain(unreported.Text), why);
+            var isPartOfAll = change.IsCovered || (record.SettlesAt is not null && record.IsSame(record.Present, cause));
+            var why = isPartOfAll ? "the alarm of all devices includes it" : "it ended before it was sent; a later message counts it";
+            log.LogSkipped(NotificationText.Plain(cause.Text), why);
+            if (!isPartOfAll)
+            {
+                record.Skip(cause, now);
+            }
         }
 
-        if (isCovered)
+        if (change.IsCovered)
         {
             record.Reported = null;
             record.InterruptedId = null;

@@ -34,6 +34,15 @@ internal sealed class AlarmRecord
     /// <inheritdoc cref="Notification.Skipped"/>
     public int Skipped { get; set; }
 
+    /// <inheritdoc cref="Notification.LongestMissed"/>
+    public MissedAlarm? LongestMissed { get; set; }
+
+    /// <summary>When a webhook was last reminded of the reported alarm.</summary>
+    public DateTimeOffset? RemindedAt { get; set; }
+
+    /// <summary>The id of the last question that was sent.</summary>
+    public string? QuestionId { get; set; }
+
     /// <inheritdoc cref="Notification.Ending"/>
     public string? Ending { get; set; }
 
@@ -44,7 +53,9 @@ internal sealed class AlarmRecord
     [JsonIgnore]
     public bool HasNews => News.Any();
 
-    private IEnumerable<LiveAlarm> News => WorthAMessage(Present).Where(cause => !IsReported(cause));
+    /// <summary>The causes that have not been reported.</summary>
+    [JsonIgnore]
+    public IEnumerable<LiveAlarm> News => WorthAMessage(Present).Where(cause => !IsReported(cause));
 
     private LiveAlarm? Gone => WorthAMessage(Reported).FirstOrDefault(cause => Present?.Causes.Any(one => IsSame(one, cause)) != true);
 
@@ -58,12 +69,14 @@ internal sealed class AlarmRecord
     {
         if (!HasNews)
         {
-            return Gone is null ? null : Until(SettlesAt, now);
+            return Gone is not null ? Until(SettlesAt, now)
+                : LongestMissed is not null ? Until(ReportedAt + Apart, now)
+                : null;
         }
 
         // People need the name of a fault at once, so only a message of its own kind delays it.
         var apart = Source.IsShared && IsSame(Present, Reported) ? s_joinsApart : Apart;
-        var limit = News.Any(cause => NamesFault(cause) && ReportedKinds?.Contains(cause.Kind) != true)
+        var limit = News.Any(cause => cause.Is(CauseKind.Test) || (NamesFault(cause) && ReportedKinds?.Contains(cause.Kind) != true))
             ? TimeSpan.Zero
             : Until(ReportedAt + apart, now);
         return TimeSpan.FromTicks(Math.Max(limit.Ticks, Until(SettlesAt, now).Ticks));
@@ -72,9 +85,14 @@ internal sealed class AlarmRecord
     /// <summary>The message that is due, if any. From this call on it counts as reported.</summary>
     public Notification? TakeDue(DateTimeOffset now)
     {
-        if (DueIn(now) != TimeSpan.Zero || (Present ?? Reported) is not { } alarm)
+        if (DueIn(now) != TimeSpan.Zero)
         {
             return null;
+        }
+
+        if ((!HasNews && Gone is null) || (Present ?? Reported) is not { } alarm)
+        {
+            return TakeMissed(now);
         }
 
         var state = (HasNews, Reported, Present) switch
@@ -84,7 +102,7 @@ internal sealed class AlarmRecord
             (_, _, null) => Notification.Ended,
             _ => Notification.Resumed,
         };
-        var message = Notification.Of(Source, state, alarm, now) with { Skipped = Skipped };
+        var message = Notification.Of(Source, state, alarm, now);
         if (Gone is { } gone)
         {
             var isPartOver = state == Notification.Resumed && !gone.Is(CauseKind.Silence);
@@ -95,25 +113,47 @@ internal sealed class AlarmRecord
             };
         }
 
-        if (HasNews)
+        if (News.Any(static cause => !cause.Is(CauseKind.Test)))
         {
             var earlier = Until(ReportedAt + Apart, now) > TimeSpan.Zero ? ReportedKinds : null;
             ReportedKinds = [.. News.Select(static cause => cause.Kind).Union(earlier ?? [])];
             ReportedAt = now;
+            RemindedAt = null;
         }
 
         InterruptedId = Present is { Others: null } && Present.Is(CauseKind.Silence) ? Reported?.Id : null;
         Reported = Present;
-        Skipped = 0;
         SettlesAt = null;
         Ending = null;
         Reason = null;
-        return message;
+
+        // People do not read a test closely, so it does not count real alarms.
+        return alarm.Is(CauseKind.Test) ? message : WithSkipped(message, Skipped);
     }
+
+    /// <summary>Counts a cause that has ended before it was reported.</summary>
+    public void Skip(LiveAlarm cause, DateTimeOffset now)
+    {
+        var lasted = (now - (cause.Renewed ?? cause.Time)).Duration();
+        Skipped++;
+        LongestMissed = LongestMissed?.Lasted > lasted ? LongestMissed : new(cause with { Others = null }, lasted);
+    }
+
+    /// <summary>The message about alarms that have ended before they were reported; null for none. It does not use the limit.</summary>
+    public Notification? TakeMissed(DateTimeOffset now) =>
+        LongestMissed is { } missed ? WithSkipped(Notification.Of(Source, Notification.Missed, missed.Alarm, now), Skipped - 1) : null;
 
     /// <summary>True if the record no longer affects later messages.</summary>
     public bool IsSpent(DateTimeOffset now) =>
-        Present is null && Reported is null && Skipped == 0 && Until(ReportedAt + Apart, now) == TimeSpan.Zero;
+        Present is null && Reported is null && Skipped == 0 && QuestionId is null && Until(ReportedAt + Apart, now) == TimeSpan.Zero;
+
+    private Notification WithSkipped(Notification message, int count)
+    {
+        message = message with { Skipped = count, LongestMissed = LongestMissed };
+        Skipped = 0;
+        LongestMissed = null;
+        return message;
+    }
 
     private static bool NamesFault(LiveAlarm cause) => cause.Is(CauseKind.Class) || cause.Is(CauseKind.State) || cause.Is(CauseKind.Limit);
 

@@ -15,9 +15,15 @@ internal sealed record AlarmSource(string Agent, string? Dataset = null, string?
     /// <summary>True for all devices of a dataset together.</summary>
     public bool IsShared { get; init; }
 
+    /// <summary>For an alarm of the sender about itself, what it concerns, such as <c>broker</c>.</summary>
+    public string? Subject { get; init; }
+
     /// <summary>The source's key in the state store.</summary>
     [JsonIgnore]
-    public string Key => Dataset is null ? Agent : $"{Dataset}.{Level}";
+    public string Key =>
+        Subject is not null ? $"own.{Subject}.alarm"
+        : Dataset is null ? Agent
+        : $"{Dataset}.{Level}";
 
     /// <summary>The source's name in messages.</summary>
     [JsonIgnore]

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Live.Notifying;
@@ -15,6 +16,10 @@ internal sealed record Notification(string Id, AlarmSource Source, string State,
     public const string Resumed = "resumed";
     public const string Ended = "ended";
     public const string Test = "test";
+    public const string Missed = "missed";
+    public const string Reminder = "reminder";
+    public const string Question = "question";
+    public const string Summary = "summary";
 
     /// <summary>Why the alarm has ended, if not by itself, such as <c>the device is paused</c>.</summary>
     public string? Ending { get; init; }
@@ -24,6 +29,33 @@ internal sealed record Notification(string Id, AlarmSource Source, string State,
 
     /// <summary>Alarms since the last message that had no message of their own.</summary>
     public int Skipped { get; init; }
+
+    /// <summary>The longest alarm that ended before it was sent; null for none.</summary>
+    public MissedAlarm? LongestMissed { get; init; }
+
+    /// <summary>What a summary stands for; null in other messages.</summary>
+    public MessageSummary? Contents { get; init; }
+
+    /// <summary>How often the server has refused this message.</summary>
+    public int Refusals { get; init; }
+
+    /// <summary>True if the server has refused this message, and has accepted a summary that counts it.</summary>
+    public bool IsCounted { get; init; }
+
+    /// <summary>The number of messages that this one stands for.</summary>
+    [JsonIgnore]
+    public int Count => Contents?.Messages ?? 1;
+
+    /// <summary>How loud a phone should be.</summary>
+    [JsonIgnore]
+    public Urgency Urgency =>
+        Contents?.Urgency
+        ?? State switch
+        {
+            Ended or Resumed when Skipped == 0 => Urgency.Low,
+            Began or Changed or Reminder when Alarm.Causes.Any(static cause => cause.Severity == AlarmWords.Major) => Urgency.High,
+            _ => Urgency.Usual,
+        };
 
     /// <summary>A message with a new id.</summary>
     public static Notification Of(AlarmSource source, string state, LiveAlarm alarm, DateTimeOffset now) =>

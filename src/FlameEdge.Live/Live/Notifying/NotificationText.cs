@@ -6,16 +6,22 @@ using FlameEdge.Live.Devices.Alarms;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>Formats a notification as two lines: the alarm, then the agent and further notes.</summary>
+/// <summary>Formats a notification as two lines: the alarm, then the agent and further notes. A summary has more.</summary>
 internal static class NotificationText
 {
     // Slack accepts 3000 characters in a block, and escaping makes five characters of '&'. ntfy accepts 4096 bytes.
     private const int LongestLine = 500;
+    private const int LongestBrief = 110;
     private static readonly TimeSpan s_lateAfter = TimeSpan.FromMinutes(1);
 
     /// <summary>The text, as it is sent at this time.</summary>
     public static string Of(Notification message, DateTimeOffset now)
     {
+        if (message.Contents is { } summary)
+        {
+            return OfSummary(message, summary, now);
+        }
+
         var isNew = message.State is Notification.Began or Notification.Changed;
         var happened = isNew ? message.Alarm.Causes.Max(static cause => cause.Renewed ?? cause.Time) : message.Time;
         string?[] notes =
@@ -23,12 +29,11 @@ internal static class NotificationText
             message.Source.Dataset is null ? null : $"Agent {message.Source.Agent}.",
             now - happened >= s_lateAfter ? $"This was {TimeWords.Of(now - happened)} ago." : null,
             message.Reason == "accepted" ? "Answer 'unusual' to take this back." : null,
-            message.Skipped switch
-            {
-                0 => null,
-                1 => "1 other alarm since the last message.",
-                var count => string.Create(CultureInfo.InvariantCulture, $"{count} other alarms since the last message."),
-            },
+            Counted(message.Skipped, "other alarm since the last message.", "other alarms since the last message."),
+            message is { LongestMissed: { } missed, State: not Notification.Missed }
+                ? $"One lasted {TimeWords.Of(missed.Lasted)}: {Brief(missed.Alarm.TextWithout(message.Source.Name))}"
+                : null,
+            message.State == Notification.Question ? "Answer on the page, or in 'flame-edge live'." : null,
         ];
         return $"{HeadOf(message)}\n{string.Join(' ', notes.OfType<string>())}".TrimEnd();
     }
@@ -47,6 +52,9 @@ internal static class NotificationText
                 Notification.Ended when message.Source.Dataset is null => $"{name}: {ending}",
                 Notification.Ended => $"{name}: {ending}. It was: {bare}",
                 Notification.Resumed => $"{name}: {message.Ending ?? "sends values again"}. Its earlier alarm goes on: {bare}",
+                Notification.Missed when message.LongestMissed is { } missed =>
+                    $"{name}: a further alarm lasted {TimeWords.Of(missed.Lasted)} and has ended. It was: {bare}",
+                Notification.Reminder => $"{name}: not acknowledged after {TimeWords.Of((message.Time - alarm.Time).Duration())}: {bare}",
                 _ when message.Ending is { } earlier => $"{WithFirstValue(alarm)}{others}. About the earlier alarm: {earlier}",
                 _ => WithFirstValue(alarm) + others,
             }
@@ -58,6 +66,27 @@ internal static class NotificationText
     {
         var letters = text.EnumerateRunes().Select(static letter => Rune.IsControl(letter) ? " " : letter.ToString());
         return RetainedForm.Cut(string.Concat(letters), LongestLine) ?? string.Empty;
+    }
+
+    /// <summary>The start of a text, for a title or a list.</summary>
+    public static string Brief(string text) => RetainedForm.Cut(Plain(text), LongestBrief) ?? string.Empty;
+
+    /// <summary>A number with its words; null for 0.</summary>
+    public static string? Counted(int count, string one, string many) =>
+        count == 0 ? null : string.Create(CultureInfo.InvariantCulture, $"{count} {(count == 1 ? one : many)}");
+
+    private static string OfSummary(Notification message, MessageSummary summary, DateTimeOffset now)
+    {
+        string?[] notes =
+        [
+            summary.Lines.Count == 0
+                ? "This receiver has refused the details. See the page, or 'flame-edge live'."
+                : Counted(summary.Messages - summary.Lines.Count, "more is not listed.", "more are not listed."),
+            now - message.Time >= s_lateAfter ? $"The first was {TimeWords.Of(now - message.Time)} ago." : null,
+            Counted(summary.AlarmsOn, "alarm is on now.", "alarms are on now.") ?? "No alarm is on now.",
+        ];
+        string[] lines = [HeadOf(message), .. summary.Lines.Select(static line => line.Text), string.Join(' ', notes.OfType<string>())];
+        return string.Join('\n', lines);
     }
 
     // Only a class alarm needs the value added. Other kinds have their value in the text already, or have none.

@@ -17,13 +17,16 @@ internal sealed class Notifier : IAsyncDisposable
     private readonly NotifyStore _store;
     private readonly TaskGroup _tasks;
     private readonly TimeProvider _time;
+    private readonly Outbox _outbox;
+    private long _turns;
 
-    private Notifier(IReadOnlyList<WebhookSettings> webhooks, IStateStore state, ILogger logger, TimeProvider time)
+    private Notifier(string sender, IReadOnlyList<WebhookSettings> webhooks, IStateStore state, ILogger logger, TimeProvider time)
     {
         _log = new(logger);
         _time = time;
         _book = new(_log);
-        _queues = [.. webhooks.Select(webhook => new WebhookQueue(webhook, _log, time))];
+        _queues = [.. webhooks.Select(webhook => new WebhookQueue(sender, webhook, _log, time))];
+        _outbox = new(_book, _queues);
         _store = new(state, _gate, _book, _queues, _log);
         _tasks = new(FailureLog.Of(logger, "The sending of notifications"));
         foreach (var status in Statuses().Where(static status => !status.IsWell))
@@ -32,8 +35,13 @@ internal sealed class Notifier : IAsyncDisposable
         }
     }
 
+    /// <summary>The number of turns that monitors have taken. It grows for as long as they work.</summary>
+    public long Turns => Interlocked.Read(ref _turns);
+
     /// <summary>Restores the stored messages and sends until disposed. Without webhooks, the notifier does nothing.</summary>
+    /// <param name="sender">The name of the agent or controller.</param>
     public static async Task<Notifier> StartAsync(
+        string sender,
         IReadOnlyList<WebhookSettings> webhooks,
         IStateStore state,
         ILogger logger,
@@ -41,19 +49,28 @@ internal sealed class Notifier : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
-        var notifier = new Notifier(webhooks, state, logger, time);
+        var notifier = new Notifier(sender, webhooks, state, logger, time);
         await notifier._store.LoadAsync(cancellationToken);
         await notifier._store.SaveAsync();
         notifier.Start();
         return notifier;
     }
 
-    /// <summary>Applies the alarm changes in the messages of a monitor's turn.</summary>
+    /// <summary>Applies the alarm changes and questions in the messages of a monitor's turn.</summary>
     public void Take(IReadOnlyList<LivePost> posts, string agent, MonitorRules terms)
     {
+        Interlocked.Increment(ref _turns);
         if (_queues.Length > 0 && PostedAlarms.In(posts, agent, terms) is { Count: > 0 } changes)
         {
             Take(changes);
+        }
+
+        if (Array.Exists(_queues, static queue => queue.Settings.SendsQuestions))
+        {
+            foreach (var question in PostedQuestions.In(posts, agent, terms.Dataset, _time.GetUtcNow()))
+            {
+                Ask(question);
+            }
         }
     }
 
@@ -62,16 +79,7 @@ internal sealed class Notifier : IAsyncDisposable
     {
         lock (_gate)
         {
-            var covered = changes
-                .Where(static change => change.IsCovered && change.Accepted is null)
-                .Select(change => _book.Find(change.Source.Key) is { Present: { } alarm } ? (change.Source.Key, alarm.Time) : default)
-                .ToHashSet();
-            foreach (var queue in _queues)
-            {
-                queue.Drop(message => covered.Contains((message.Source.Key, message.Alarm.Time)), "the alarm of all devices replaces it");
-            }
-
-            Add(_book.Take(changes, _time.GetUtcNow()));
+            _outbox.Take(changes, _time.GetUtcNow());
         }
 
         _changed.Send();
@@ -110,7 +118,11 @@ internal sealed class Notifier : IAsyncDisposable
     {
         foreach (var queue in _queues)
         {
-            _tasks.StartAndRestart(s_afterFailure, _time, new WebhookSender(queue, _gate, _store, _log, _time).RunAsync);
+            _tasks.StartAndRestart(
+                s_afterFailure,
+                _time,
+                new WebhookSender(queue, new(queue, _book, _log), _gate, _store, _log, _time).RunAsync
+            );
         }
 
         if (_queues.Length > 0)
@@ -124,18 +136,18 @@ internal sealed class Notifier : IAsyncDisposable
         WebhookAddress.TryRead(queue.Settings.UrlFile, out var address, out var fault);
         lock (_gate)
         {
-            return fault is not null ? new(false, fault, null, queue.Count)
-                : queue.Last is { } last ? new(last.IsDelivered, last.Text, last.Time, queue.Count)
-                : new(true, $"no message has gone to {address?.Host} yet", null, queue.Count);
+            return WebhookStatus.Of(queue.Save(), address?.Host, fault, _time.GetUtcNow());
         }
     }
 
-    private void Add(List<Notification> messages)
+    private void Ask(Notification question)
     {
-        foreach (var queue in _queues)
+        lock (_gate)
         {
-            messages.ForEach(queue.Add);
+            _outbox.Ask(question);
         }
+
+        _changed.Send();
     }
 
     // Stores changes, and reports the alarms whose wait is over.
@@ -145,14 +157,14 @@ internal sealed class Notifier : IAsyncDisposable
         {
             lock (_gate)
             {
-                Add(_book.TakeDue(_time.GetUtcNow()));
+                _outbox.TakeDue(_time.GetUtcNow());
             }
 
             await _store.SaveAsync();
             TimeSpan? wait;
             lock (_gate)
             {
-                wait = _book.DueIn(_time.GetUtcNow());
+                wait = _outbox.DueIn(_time.GetUtcNow());
             }
 
             if (_store.HasFailed && !(wait < s_afterFailure))

@@ -8,10 +8,22 @@ internal sealed partial class NotifyLog(ILogger logger)
     [LoggerMessage(LogLevel.Information, "The notification \"{Text}\" is sent: {Outcome}.")]
     public partial void LogDelivered(string text, string outcome);
 
-    [LoggerMessage(LogLevel.Warning, "Notifications wait and are tried again for a day: {Why}.")]
+    [LoggerMessage(LogLevel.Warning, "Notifications wait and are tried again: {Why}.")]
     public partial void LogWaiting(string why);
 
-    [LoggerMessage(LogLevel.Warning, "The notification \"{Text}\" for the webhook in {File} is dropped: {Why}.")]
+    [LoggerMessage(LogLevel.Information, "Notifications wait: {Why}.")]
+    public partial void LogPaced(string why);
+
+    [LoggerMessage(LogLevel.Information, "{Count} notifications for the webhook in {File} become one summary.")]
+    public partial void LogSummarised(int count, string file);
+
+    [LoggerMessage(LogLevel.Warning, "The notification \"{Text}\" for the webhook in {File} is lost, and was only counted: {Why}.")]
+    public partial void LogLost(string text, string file, string why);
+
+    [LoggerMessage(LogLevel.Warning, "The heartbeat does not arrive: {Why}.")]
+    public partial void LogNoHeartbeat(string why);
+
+    [LoggerMessage(LogLevel.Information, "The notification \"{Text}\" for the webhook in {File} is dropped: {Why}.")]
     public partial void LogDropped(string text, string file, string why);
 
     [LoggerMessage(LogLevel.Warning, "The notification \"{Text}\" is dropped: its webhook is not configured any more.")]

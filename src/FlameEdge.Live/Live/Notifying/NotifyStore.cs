@@ -17,6 +17,7 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
     private const int KeyDigits = 16;
     private readonly AsyncLock _writing = new();
     private readonly Dictionary<(string Collection, string Key), byte[]?> _unwritten = [];
+    private int _damaged;
 
     /// <summary>True while the last write has failed.</summary>
     public bool HasFailed { get; private set; }
@@ -40,6 +41,10 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
 
             var stored = await state.ListAsync(Queues, cancellationToken);
             Restore(stored.ToDictionary(static entry => entry.Key, entry => Read(entry.Key, entry.Value, NotifyJson.Default.StoredQueue)));
+            foreach (var queue in _damaged > 0 ? queues : [])
+            {
+                queue.NoteLoss(_damaged);
+            }
         }
         catch (StateException error)
         {
@@ -117,7 +122,7 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
             foreach (var heir in heirs)
             {
                 var all = heir.Save().Messages.Concat(messages).DistinctBy(static message => message.Id);
-                heir.Restore(new([.. all.OrderBy(static message => message.Time)], heir.Last));
+                heir.Restore(heir.Save() with { Messages = [.. all.OrderBy(static message => message.Time)] });
             }
         }
     }
@@ -155,6 +160,7 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
         catch (JsonException)
         {
             log.LogDamaged(key);
+            _damaged++;
             return null;
         }
     }

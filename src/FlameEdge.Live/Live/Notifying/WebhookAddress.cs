@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Security.Cryptography;
 using System.Text;
 
 namespace FlameEdge.Live.Notifying;
@@ -41,6 +42,10 @@ internal static class WebhookAddress
 
         return false;
     }
+
+    /// <summary>Three bytes of the address's hash: enough to notice another address, and too few to find the secret.</summary>
+    public static string? MarkOf(Uri? address) =>
+        address is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(address.AbsoluteUri)), 0, 3);
 
     /// <summary>The user and password of an address, as the scheme <c>Basic</c> sends them; null without any.</summary>
     public static string? LoginOf(Uri address)

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Net.Http.Headers;
 using System.Text.Json;
+using FlameEdge.Channels;
 
 namespace FlameEdge.Live.Notifying;
 
@@ -11,9 +12,16 @@ internal static class WebhookBody
     public const string Text = "text";
     public const string Slack = "slack";
     public const string Teams = "teams";
+    public const string Ntfy = "ntfy";
+    public const string Discord = "discord";
+    public const string Gotify = "gotify";
+
+    // Their limits, less the mark that shows a cut.
+    private const int LongestAtSlack = 3000 - 1;
+    private const int LongestAtDiscord = 2000 - 1;
 
     /// <summary>The values of the key <c>format</c>.</summary>
-    public static IReadOnlyList<string> Formats { get; } = [Json, Text, Slack, Teams];
+    public static IReadOnlyList<string> Formats { get; } = [Json, Text, Slack, Teams, Ntfy, Discord, Gotify];
 
     /// <summary>The body of the request, with its media type.</summary>
     public static HttpContent Of(string format, Notification message, DateTimeOffset now)
@@ -21,7 +29,9 @@ internal static class WebhookBody
         var words = NotificationText.Of(message, now);
         return format switch
         {
-            Text => new StringContent(words),
+            Text or Ntfy => new StringContent(words),
+            Discord => JsonOf(json => WriteDiscord(json, words)),
+            Gotify => JsonOf(json => PushFormats.WriteGotify(json, message, words)),
             Slack => JsonOf(json => WriteSlack(json, words)),
             Teams => JsonOf(json => WriteTeams(json, words)),
             _ => JsonOf(json => WriteAlarm(json, message, words)),
@@ -76,12 +86,27 @@ internal static class WebhookBody
             .Replace("&", "&amp;", StringComparison.Ordinal)
             .Replace("<", "&lt;", StringComparison.Ordinal)
             .Replace(">", "&gt;", StringComparison.Ordinal);
+        text = RetainedForm.Cut(text, LongestAtSlack) ?? string.Empty;
         json.WriteString("text", text);
         json.WriteBoolean("mrkdwn", false);
         json.WriteBoolean("unfurl_links", false);
         json.WriteBoolean("unfurl_media", false);
         json.WritePropertyName("blocks");
         json.WriteRawValue($$$"""[{"type":"section","text":{"type":"plain_text","emoji":false,"text":"{{{Encode(text)}}}"}}]""");
+    }
+
+    // Discord has no plain text. A backslash takes the meaning from the marks of Markdown, mentions, emoji and links.
+    private static void WriteDiscord(Utf8JsonWriter json, string words)
+    {
+        const string Marks = @"\*_~`|<>#-+[]()@:./";
+        const int SuppressEmbeds = 4;
+        var text = string.Concat(
+            words.Select(static letter => Marks.Contains(letter, StringComparison.Ordinal) ? $@"\{letter}" : $"{letter}")
+        );
+        json.WriteString("content", RetainedForm.Cut(text, LongestAtDiscord));
+        json.WriteNumber("flags", SuppressEmbeds);
+        json.WritePropertyName("allowed_mentions");
+        json.WriteRawValue("""{"parse":[]}""");
     }
 
     // A TextRun has no Markdown, unlike a TextBlock. Both replace functions in double braces, such as DATE.

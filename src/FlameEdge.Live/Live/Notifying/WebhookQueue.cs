@@ -2,22 +2,23 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>The messages that a webhook has not confirmed, the oldest first. Not thread-safe.</summary>
-/// <param name="log">Gets a line for each message that is dropped.</param>
-internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, TimeProvider time)
+/// <summary>The messages that a webhook has not confirmed, the oldest first. Too many become a summary. Not thread-safe.</summary>
+/// <param name="sender">The name of the agent or controller, for summaries.</param>
+internal sealed class WebhookQueue(string sender, WebhookSettings settings, NotifyLog log, TimeProvider time)
 {
-    /// <summary>The capacity of the queue. When it is full, the oldest message is dropped.</summary>
+    /// <summary>The capacity of the queue.</summary>
     public const int MaxCount = 100;
 
-    /// <summary>Older messages are dropped.</summary>
-    public static readonly TimeSpan KeptFor = TimeSpan.FromDays(1);
+    // One or two refusals may be a short fault of the server, which must not change the order of messages.
+    private const int RefusalsInOrder = 3;
+    private readonly List<Notification> _waiting = [];
+    private StoredQueue _notes = new([]);
 
-    // The expiry uses a monotonic clock, because a gateway may get its date only after its first alarm.
-    private readonly List<(Notification Message, TimeSpan End)> _waiting = [];
-    private readonly long _start = time.GetTimestamp();
-    private string? _logged;
+    public string Sender => sender;
 
     public WebhookSettings Settings => settings;
+
+    public IReadOnlyList<Notification> Messages => _waiting;
 
     /// <summary>Wakes the sender.</summary>
     public Wakeup Added { get; } = new();
@@ -25,81 +26,101 @@ internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, Time
     /// <summary>True if the queue has changed. The caller resets this when it stores the queue.</summary>
     public bool IsUnsaved { get; set; }
 
+    /// <summary>The id of the message that is on its way. A summary must not count it too.</summary>
+    public string? SendingId { get; set; }
+
     /// <summary>The last attempt, which may be from an earlier run.</summary>
-    public WebhookOutcome? Last { get; private set; }
+    public WebhookOutcome? Last => _notes.Last;
 
-    public int Count => _waiting.Count;
+    /// <inheritdoc cref="StoredQueue.Limits"/>
+    public Dictionary<string, DateTimeOffset> Limits { get; private set; } = [];
 
-    private TimeSpan Now => time.GetElapsedTime(_start);
+    /// <summary>True if the server has refused a message so often that later ones may pass it.</summary>
+    public static bool IsRefused(Notification message) => message.Refusals >= RefusalsInOrder;
 
     /// <summary>Replaces the queue by that of an earlier run.</summary>
     public void Restore(StoredQueue stored)
     {
-        Last = stored.Last;
+        _notes = stored with { Messages = [] };
+        Limits = stored.Limits ?? [];
         IsUnsaved = true;
         _waiting.Clear();
-        foreach (var message in stored.Messages)
-        {
-            var age = time.GetUtcNow() - message.Time;
-            _waiting.Add((message, Now + KeptFor - (age > TimeSpan.Zero ? age : TimeSpan.Zero)));
-        }
+        _waiting.AddRange(stored.Messages);
     }
 
-    public StoredQueue Save() => new([.. _waiting.Select(static entry => entry.Message)], Last);
+    public StoredQueue Save() => _notes with { Messages = [.. _waiting], Limits = Limits };
 
     public void Add(Notification message)
     {
         if (_waiting.Count >= MaxCount)
         {
-            var oldest = _waiting[0].Message;
-            Drop(waiting => ReferenceEquals(waiting, oldest), $"more than {MaxCount} messages wait");
+            Summarise(waiting => !IsRefused(waiting) && waiting.Id != SendingId, above: 1);
         }
 
-        _waiting.Add((message, Now + KeptFor));
+        _waiting.Add(message);
         IsUnsaved = true;
         Added.Send();
     }
 
-    /// <summary>The message to send next; null for none.</summary>
-    public Notification? Next()
+    /// <summary>Replaces messages by one summary, if their number is above a limit.</summary>
+    public void Summarise(Predicate<Notification> isMeant, int above)
     {
-        while (_waiting is [var (oldest, end), ..] && end <= Now)
+        if (_waiting.FindAll(isMeant) is var parts && parts.Count > above)
         {
-            Drop(waiting => ReferenceEquals(waiting, oldest), "it could not be delivered for a day");
+            var first = _waiting.FindIndex(isMeant);
+            var summary = MessageSummary.Of(sender, parts) with { Refusals = parts.Max(static part => part.Refusals) };
+            _waiting.RemoveAll(isMeant);
+            _waiting.Insert(first, summary);
+            log.LogSummarised(summary.Count, settings.UrlFile);
+            IsUnsaved = true;
         }
-
-        return _waiting.Count > 0 ? _waiting[0].Message : null;
     }
 
-    /// <summary>Takes the result of an attempt. The message stays only if a later attempt may succeed.</summary>
+    /// <summary>Takes the result of an attempt. A message stays until it has arrived, or a summary that counts it.</summary>
     public void Note(Notification message, WebhookOutcome outcome)
     {
+        _notes = _notes with { Last = outcome };
+        IsUnsaved = true;
         if (outcome.IsDelivered)
         {
-            _waiting.RemoveAll(entry => ReferenceEquals(entry.Message, message));
+            if (_waiting.RemoveAll(waiting => waiting.Id == message.Id) > 0 && message.Contents is not null)
+            {
+                _notes = _notes with { Summarised = RecentCount.Add(_notes.Summarised, message.Count, time.GetUtcNow()) };
+            }
         }
-        else if (!outcome.IsPassing)
+        else if (outcome.IsRefusal && message.IsCounted)
         {
-            Drop(waiting => ReferenceEquals(waiting, message), outcome.Text);
+            _waiting.RemoveAll(waiting => waiting.Id == message.Id);
+            log.LogLost(NotificationText.HeadOf(message), settings.UrlFile, outcome.Text);
+            NoteLoss(message.Count);
         }
-        else if (outcome.Text != _logged)
+        else if (outcome.IsRefusal)
         {
-            log.LogWaiting(outcome.Text);
+            Replace(message with { Refusals = message.Refusals + 1 });
         }
+    }
 
-        _logged = outcome.Text;
-        Last = outcome;
+    /// <summary>Counts messages whose text will never arrive.</summary>
+    public void NoteLoss(int count)
+    {
+        _notes = _notes with { Lost = RecentCount.Add(_notes.Lost, count, time.GetUtcNow()) };
         IsUnsaved = true;
     }
 
-    /// <summary>Drops messages, with a line in the log for each.</summary>
-    public void Drop(Func<Notification, bool> isMeant, string why)
+    /// <summary>Replaces the message with the same id, if that still waits.</summary>
+    public void Replace(Notification message)
     {
-        foreach (var (message, _) in _waiting.Where(entry => isMeant(entry.Message)))
+        if (_waiting.FindIndex(waiting => waiting.Id == message.Id) is >= 0 and var at)
         {
-            log.LogDropped(NotificationText.HeadOf(message), settings.UrlFile, why);
+            _waiting[at] = message;
+            IsUnsaved = true;
         }
+    }
 
-        IsUnsaved |= _waiting.RemoveAll(entry => isMeant(entry.Message)) > 0;
+    /// <summary>Drops messages that are not needed any more, with a line in the log for each.</summary>
+    public void Drop(Predicate<Notification> isMeant, string why)
+    {
+        _waiting.FindAll(isMeant).ForEach(message => log.LogDropped(NotificationText.HeadOf(message), settings.UrlFile, why));
+        IsUnsaved |= _waiting.RemoveAll(isMeant) > 0;
     }
 }

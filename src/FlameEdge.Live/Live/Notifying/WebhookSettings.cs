@@ -8,6 +8,15 @@ internal sealed record WebhookSettings(string UrlFile, string? Format = null)
     /// <summary>The file as the configuration names it. A relative name stays the same when the folder moves.</summary>
     public string Name { get; init; } = UrlFile;
 
+    /// <summary>True if the webhook also gets the monitors' questions.</summary>
+    public bool SendsQuestions { get; init; }
+
+    /// <summary>The time after which a major alarm that is not acknowledged is sent again; null for never.</summary>
+    public TimeSpan? RepeatAfter { get; init; }
+
+    /// <summary>The format in use.</summary>
+    public string FormatAt(Uri address) => Format ?? Webhook.FormatFor(address);
+
     /// <summary>True if a path is an address, which must not be shown in a message.</summary>
     public static bool IsAddress(string path) => path.Contains("://", StringComparison.Ordinal);
 }

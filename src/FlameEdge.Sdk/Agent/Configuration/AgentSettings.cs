@@ -63,6 +63,9 @@ internal sealed class AgentSettings
     /// <summary>The webhooks that alarms are sent to.</summary>
     public IReadOnlyList<WebhookSettings> Notify { get; set; } = [];
 
+    /// <summary>The outside service that notices a dead gateway; null for none.</summary>
+    public HeartbeatSettings? Heartbeat { get; set; }
+
     /// <summary>The minimum log level.</summary>
     public LogLevel LogLevel { get; set; } = LogLevel.Information;
 

@@ -223,6 +223,7 @@ internal static class ConfigKeys
             IsTree = true,
         },
         new(NotifyKey.Name, "none", "webhooks that get a message when an alarm begins or ends", NotifyKey.Apply) { IsTree = true },
+        new(HeartbeatKey.Name, "none", "an outside service that the agent calls while it watches", HeartbeatKey.Apply) { IsTree = true },
         new("logLevel", "information", "lowest level of the messages in the log", (_, node, to) =>
             Word(node, ["debug", "information", "warning", "error"], value => to.LogLevel = Enum.Parse<LogLevel>(value, ignoreCase: true))
         )

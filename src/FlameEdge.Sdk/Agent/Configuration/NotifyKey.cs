@@ -9,11 +9,14 @@ namespace FlameEdge.Agent.Configuration;
 internal static class NotifyKey
 {
     public const string Name = "notify";
+    public const string Format = "format";
+    public const string Questions = "questions";
+    public const string RepeatAfter = "repeatAfter";
+    public const string Off = "off";
+    public const string RepeatTimes = $"a time from 1m to 7d, such as 30m, or {Off}";
 
     // The status of every webhook must fit into the agent's birth message.
-    private const int MaxWebhooks = 4;
-    private const string UrlFile = "urlFile";
-    private const string Format = "format";
+    public const int MaxWebhooks = 4;
     private const string Example = """such as [{ "urlFile": "notify-url" }]""";
 
     /// <summary>Puts the webhooks into the settings. Returns the fault, or null.</summary>
@@ -27,7 +30,7 @@ internal static class NotifyKey
         var webhooks = new List<WebhookSettings>();
         foreach (var item in list.Items)
         {
-            if (Read(item, webhooks) is { } fault)
+            if (Read(new(item), webhooks) is { } fault)
             {
                 return $"is not valid: webhook {webhooks.Count + 1} {fault}";
             }
@@ -37,50 +40,45 @@ internal static class NotifyKey
         return null;
     }
 
-    private static string? Read(SpecNode item, List<WebhookSettings> webhooks)
+    /// <summary>Reads a value of <see cref="RepeatAfter"/>; null if it is not one of <see cref="RepeatTimes"/>.</summary>
+    public static TimeSpan? RepeatTimeOf(string? text) =>
+        Durations.TryParse(text ?? string.Empty, out var time) && time >= TimeSpan.FromMinutes(1) && time <= TimeSpan.FromDays(7)
+            ? time
+            : null;
+
+    private static string? Read(AddressEntry entry, List<WebhookSettings> webhooks)
     {
-        var entries = (item as SpecMapping)?.Entries.Where(static entry => !SpecMapping.IsComment(entry.Key.Text)).ToList() ?? [];
-        if (
-            Find(UrlFile) is not SpecScalar { IsNull: false, Text: { Length: > 0 } path } file
-            || WebhookSettings.IsAddress(path)
-            || path.Contains('\0', StringComparison.Ordinal)
-        )
+        if (entry.File() is not { } file)
         {
-            return $"needs '{UrlFile}' with the path of a file; the address is a secret and belongs in that file";
+            return AddressEntry.NoFile;
         }
 
-        var format = Find(Format) is { } given ? (given as SpecScalar)?.Text.ToLowerInvariant() ?? string.Empty : null;
-        if (format is not null && !WebhookBody.Formats.Contains(format))
+        if (FaultOf(entry) is { } fault)
         {
-            return $"has an unknown '{Format}'; write one of {string.Join(", ", WebhookBody.Formats)}, or leave it out";
+            return fault;
         }
 
-        if (entries.Count > (format is null ? 1 : 2))
-        {
-            return $"has an unknown key; its keys are '{UrlFile}' and '{Format}'";
-        }
-
-        var whole = WholePathOf(path, file.Position);
-        if (webhooks.Exists(webhook => webhook.UrlFile == whole))
+        if (webhooks.Exists(webhook => webhook.UrlFile == file.Path))
         {
             return "has the same file as an earlier one; remove it";
         }
 
-        webhooks.Add(new(whole, format) { Name = path });
+        webhooks.Add(
+            new(file.Path, entry.Word(Format))
+            {
+                Name = file.Name,
+                SendsQuestions = entry.Word(Questions) == "true",
+                RepeatAfter = RepeatTimeOf(entry.Word(RepeatAfter)),
+            }
+        );
         return null;
-
-        // In .NET's configuration, keys may have any case.
-        SpecNode? Find(string key) =>
-            entries
-                .Where(entry => entry.Key.Text.Equals(key, StringComparison.OrdinalIgnoreCase))
-                .Select(static entry => entry.Value)
-                .FirstOrDefault();
     }
 
-    // A relative path is relative to the configuration file, so that both files can be copied together.
-    private static string WholePathOf(string path, SpecPosition position)
-    {
-        var folder = Path.IsPathFullyQualified(position.File) ? Path.GetDirectoryName(position.File) ?? string.Empty : string.Empty;
-        return Path.GetFullPath(Path.Combine(folder, HomeFolder.Resolve(path, folder)));
-    }
+    private static string? FaultOf(AddressEntry entry) =>
+        entry.Word(Format) is { } format && !WebhookBody.Formats.Contains(format)
+            ? $"has an unknown '{Format}'; write one of {string.Join(", ", WebhookBody.Formats)}, or leave it out"
+        : entry.Word(Questions) is not (null or "true" or "false") ? $"has a wrong '{Questions}'; write true or false"
+        : entry.Word(RepeatAfter) is { } time and not Off && RepeatTimeOf(time) is null
+            ? $"has a wrong '{RepeatAfter}'; write {RepeatTimes}"
+        : entry.OtherThan(AddressEntry.UrlFile, Format, Questions, RepeatAfter);
 }

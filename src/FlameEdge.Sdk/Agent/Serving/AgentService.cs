@@ -70,18 +70,14 @@ internal sealed partial class AgentService(
         setLogLevel?.Invoke(present.LogLevel);
 
         // Starts before the broker is connected, because stored notifications do not need it.
-        await using var webhooks = await Notifier.StartAsync(
-            settings.Notify,
-            state,
-            loggers.CreateLogger<Notifier>(),
-            time,
-            CancellationToken.None
-        );
+        var log = loggers.CreateLogger<Notifier>();
+        await using var webhooks = await Notifier.StartAsync(settings.Name, settings.Notify, state, log, time, CancellationToken.None);
+        await using var self = new SelfWatch(webhooks, log, time);
         var parts = new AgentParts(host, policy, ProfileFile.Read(settings.Profile), Hardware.Measure(settings.State))
         {
             LostState = LiteDbStateStore.LossIn(folder),
             StateFault = () => state.Fault,
-            Webhooks = () => WebhookReports.Of(webhooks),
+            Webhooks = () => WebhookReports.Of(webhooks, self.HeartbeatStatus),
             Log = _recent,
         };
         try
@@ -92,6 +88,7 @@ internal sealed partial class AgentService(
             var mqtt = parts.MqttOf(present);
             mqtt.RequestFolder = Path.Combine(folder, "requests");
             mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
+            self.Start(settings.Name, mqtt, settings.Heartbeat);
             await using var session = await ConnectAsync(mqtt, new AgentId(settings.Name), stoppingToken);
             await using var datasets = new AgentDatasets(
                 session,
@@ -104,6 +101,8 @@ internal sealed partial class AgentService(
                 webhooks,
                 Found
             );
+            self.HasMonitors = () => config.Present.Configuration.Settings.Watched.Monitors.Count > 0;
+            self.Session = session;
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
             var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, stoppingToken);
             FleetAgent? agent = null;

@@ -20,7 +20,6 @@ public sealed class AlarmBookTests : IDisposable
     [InlineData("unusual")]
     [InlineData("class")]
     [InlineData("silent")]
-    [InlineData("test")]
     public void A_device_sends_one_pair_in_ten_minutes_and_the_next_message_counts_the_others(string kind)
     {
         List<string> messages = [];
@@ -56,7 +55,6 @@ public sealed class AlarmBookTests : IDisposable
     [Theory]
     [InlineData("unusual")]
     [InlineData("silent")]
-    [InlineData("test")]
     public void A_class_gets_through_at_once_after_another_kind_but_not_twice(string kind)
     {
         Take(0, Alarm(kind, 0));
@@ -80,17 +78,17 @@ public sealed class AlarmBookTests : IDisposable
     }
 
     [Theory]
-    [InlineData(2, "", "", "ended unusual +1")]
-    [InlineData(20, "changed silent", "resumed unusual", "ended unusual")]
-    public void An_alarm_that_goes_on_after_a_silence_is_not_a_new_one(int silentAt, string first, string second, string last)
+    [InlineData(2, "", "", "missed silent")]
+    [InlineData(20, "changed silent", "resumed unusual", "")]
+    public void An_alarm_that_goes_on_after_a_silence_is_not_a_new_one(int silentAt, string first, string second, string later)
     {
         var alarm = Alarm("unusual", 0);
         Take(0, alarm);
 
         Assert.Equal(first, Take(silentAt, Alarm("silent", silentAt)));
         Assert.Equal(second, Take(silentAt + 1, alarm));
-        Assert.Empty(Due(50));
-        Assert.Equal(last, Take(60, null));
+        Assert.Equal(later, Due(50));
+        Assert.Equal("ended unusual", Take(60, null));
     }
 
     [Fact]

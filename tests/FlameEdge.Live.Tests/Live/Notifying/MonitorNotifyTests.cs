@@ -1,4 +1,7 @@
 using System.Text;
+using FlameEdge.Channels;
+using FlameEdge.Live;
+using FlameEdge.Live.Devices;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Telemetry;
@@ -106,6 +109,26 @@ public sealed class MonitorNotifyTests : IAsyncDisposable
         Assert.False(turn.IsCompleted);
         broker.SetResult();
         await turn;
+    }
+
+    [Fact]
+    public async Task A_question_goes_once_to_the_webhook_that_wants_it_also_over_a_restart()
+    {
+        await StartAsync();
+        var now = _agent.Time.GetUtcNow();
+        LivePost[] posts =
+        [
+            new("a", LiveKind.Question, LivePost.Of(new LiveQuestion("q1", now, "unusual", 0, [], []) { Text = "x went from 1 to 4" })),
+            new("a", LiveKind.State, LivePost.Of(new LiveState { Device = "Press A", Since = now })),
+        ];
+        for (var run = 0; run < 2; run++)
+        {
+            await _bench.StartAsync("missing", "asking");
+            _bench.Notifier.Take(posts, "gw-1", _agent.Monitor.Terms);
+        }
+
+        Assert.Equal([0, 1], _bench.Notifier.Statuses().Select(static status => status.Waiting));
+        Assert.Equal(["Press A: x went from 1 to 4. What was it?"], (await _bench.StoredAsync()).Select(NotificationText.HeadOf));
     }
 
     private async Task StartAsync()

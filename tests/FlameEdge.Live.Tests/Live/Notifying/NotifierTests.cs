@@ -57,18 +57,23 @@ public sealed class NotifierTests : IAsyncDisposable
         Assert.Equal(2, _server.Requests.Count);
     }
 
-    [Fact]
-    public async Task A_refused_message_is_dropped_with_the_reason_and_the_next_one_is_sent()
+    [Theory]
+    [InlineData(404)]
+    [InlineData(401)]
+    [InlineData(403)]
+    [InlineData(307)]
+    [InlineData(400)]
+    public async Task One_refusal_delays_a_message_and_keeps_the_order(int status)
     {
-        _server.Respond = _ => _server.Requests.Count == 0 ? WebhookServer.Response(400, "invalid_payload") : WebhookServer.Response(200);
+        _server.Respond = _ => WebhookServer.Response(_server.Requests.Count == 0 ? status : 200);
         await _bench.StartAsync("url");
         _bench.Raise("cnc-1");
         _bench.Raise("cnc-2");
-
+        await _bench.PassPauseAsync(TimeSpan.FromSeconds(5));
         await _bench.DrainAsync();
 
-        Assert.Equal(["cnc-1: is offline", "cnc-2: is offline"], Heads);
-        Assert.Equal(1, Count("dropped: 127.0.0.1 refuses the message (status 400: invalid_payload)"));
+        Assert.Equal(["cnc-1: is offline", "cnc-1: is offline", "cnc-2: is offline"], Heads);
+        Assert.Equal(1, Count($"status {status}"));
     }
 
     [Fact]
@@ -137,33 +142,30 @@ public sealed class NotifierTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task At_most_100_messages_are_stored_and_the_oldest_go()
+    public async Task At_most_100_messages_are_stored_and_the_oldest_become_a_summary()
     {
         await _bench.StartAsync("missing");
-        string[] devices = [.. Enumerable.Range(0, 103).Select(static number => $"cnc-{number}")];
+        Enumerable.Range(0, 150).ToList().ForEach(number => _bench.Raise($"cnc-{number}"));
 
-        Array.ForEach(devices, _bench.Raise);
-
-        Assert.Equal(devices[3..], (await _bench.StoredAsync()).Select(static message => message.Source.Name));
-        Assert.Equal(3, Count("more than 100 messages wait"));
+        var stored = await _bench.StoredAsync();
+        Assert.InRange(stored.Count, 1, 100);
+        Assert.Equal(150, stored.Sum(static message => message.Count));
     }
 
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_message_is_dropped_after_a_day(bool isStoppedMeanwhile)
+    public async Task A_server_gets_a_pause_of_half_an_hour_at_most_and_a_new_address_ends_it(bool restarts)
     {
-        _server.Respond = static _ => WebhookServer.Response(503, headers: "Retry-After: 999999\r\n");
+        _server.Respond = static request => WebhookServer.Response(request.Path == "/new" ? 200 : 503, headers: "Retry-After: 86400\r\n");
         await _bench.StartAsync("url");
         _bench.Raise("cnc-1");
-        await Eventually.HoldsAsync(() => _bench.Time.HasTimerOf(TimeSpan.FromDays(1)));
+        await Eventually.HoldsAsync(() => _bench.Time.HasTimerOf(TimeSpan.FromMinutes(30)));
+        _bench.Point("url", new(_server.Url, "/new"));
+        await (restarts ? _bench.StartAsync("url") : Task.CompletedTask);
+        await _bench.Time.SkipPausesAsync(TimeSpan.FromSeconds(3), () => _bench.Notifier.Statuses()[0].Waiting == 0);
 
-        await (isStoppedMeanwhile ? _bench.StopAsync() : Task.CompletedTask);
-        _bench.Time.Advance(TimeSpan.FromDays(1));
-        await (isStoppedMeanwhile ? _bench.StartAsync("url") : Task.CompletedTask);
-
-        await _bench.DrainAsync();
-        Assert.Equal((1, 1), (_server.Requests.Count, Count("could not be delivered for a day")));
+        Assert.Equal("cnc-1: is offline\nAgent gw-1.", _server.Requests[1].Body);
     }
 
     [Fact]
@@ -235,6 +237,7 @@ public sealed class NotifierTests : IAsyncDisposable
         await _bench.DrainAsync();
 
         Assert.Equal((1, 1), (_server.Requests.Count, Count("are damaged")));
+        Assert.False(_bench.Notifier.Statuses()[0].IsWell);
     }
 
     private int Count(string text) => _bench.Log.Warnings.Count(line => line.Contains(text, StringComparison.Ordinal));

@@ -24,19 +24,35 @@ internal sealed class NotifyBench(TestClock time, IStateStore state) : IAsyncDis
     /// <summary>How the configuration names a file; by default with its full path.</summary>
     public Func<string, string> NameOf { get; set; } = static path => path;
 
+    public string Format { get; init; } = "text";
+
     public Notifier Notifier => _notifier ?? throw new InvalidOperationException("it is not started");
 
-    public static AlarmSource Source(string device) => new("gw-1", "cnc", device) { Device = device };
+    public static AlarmSource Source(string device) => new("gw-1", "cnc", DeviceLevel(device)) { Device = device };
 
     /// <summary>Writes an address into a file.</summary>
     public void Point(string file, Uri address) => File.WriteAllText(_folder[file], $"{address}\n");
 
-    /// <summary>Stops the notifier if it runs, and starts one with a webhook for each file.</summary>
+    /// <summary>Stops the notifier if it runs, and starts one with a webhook for each file. The file "asking" gets questions too.</summary>
     public async Task StartAsync(params string[] files)
     {
         await StopAsync();
-        WebhookSettings[] webhooks = [.. files.Select(file => new WebhookSettings(_folder[file], "text") { Name = NameOf(_folder[file]) })];
-        _notifier = await Notifier.StartAsync(webhooks, state, Log.CreateLogger("notify"), time, TestContext.Current.CancellationToken);
+        WebhookSettings[] webhooks =
+        [
+            .. files.Select(file => new WebhookSettings(_folder[file], Format)
+            {
+                Name = NameOf(_folder[file]),
+                SendsQuestions = file == "asking",
+            }),
+        ];
+        _notifier = await Notifier.StartAsync(
+            "gw-1",
+            webhooks,
+            state,
+            Log.CreateLogger("notify"),
+            time,
+            TestContext.Current.CancellationToken
+        );
     }
 
     public void Raise(string device) =>
@@ -82,4 +98,7 @@ internal sealed class NotifyBench(TestClock time, IStateStore state) : IAsyncDis
         Log.Dispose();
         _folder.Dispose();
     }
+
+    private static string DeviceLevel(string device) =>
+        string.Concat(device.Where(static letter => letter is '-' or (>= '0' and <= '9') or (>= 'a' and <= 'z')));
 }

@@ -95,6 +95,52 @@ public sealed class WebhookFormatTests
         Assert.Contains("*c* & [d](https://e.example) { { DATE", TextOf(runs[0]), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Discord_gets_content_without_markdown_links_and_mentions()
+    {
+        using var json = JsonDocument.Parse(
+            (await SendAsync("discord", Message(@"# @everyone <@1> \*a* ||b|| [c](https://d.example)"))).Body
+        );
+
+        Assert.StartsWith(
+            @"\# \@everyone \<\@1\> \\\*a\* \|\|b\|\| \[c\]\(https\:\/\/d\.example\)",
+            json.RootElement.GetProperty("content").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Empty(json.RootElement.GetProperty("allowed_mentions").GetProperty("parse").EnumerateArray());
+    }
+
+    [Theory]
+    [InlineData("began", "major", "4", 8)]
+    [InlineData("began", "warning", "3", 5)]
+    [InlineData("ended", "major", "2", 2)]
+    public async Task Ntfy_and_gotify_get_a_title_and_a_priority(string state, string severity, string ofNtfy, int ofGotify)
+    {
+        var message = Message("Kühl\r\nX-Tags: a");
+        message = message with { State = state, Alarm = message.Alarm with { Severity = severity } };
+        var ntfy = await SendAsync("ntfy", message);
+        using var json = JsonDocument.Parse((await SendAsync("gotify", message)).Body);
+        var gotify = json.RootElement;
+
+        Assert.Equal((ofNtfy, ofGotify), (ntfy.Headers["X-Priority"], gotify.GetProperty("priority").GetInt32()));
+        Assert.False(ntfy.Headers.ContainsKey("X-Tags"));
+        Assert.EndsWith(": Kühl  X-Tags: a", gotify.GetProperty("title").GetString(), StringComparison.Ordinal);
+        Assert.Equal(ntfy.Body, gotify.GetProperty("message").GetString());
+    }
+
+    [Theory]
+    [InlineData("discord", "content", '*', 2000)]
+    [InlineData("slack", "text", '&', 3000)]
+    public async Task A_long_summary_keeps_its_count_within_the_limit_of_a_chat(string format, string key, char letter, int limit)
+    {
+        var summary = MessageSummary.Of("gw-1", [.. Enumerable.Repeat(Message(new(letter, 600)), 20)]);
+        using var json = JsonDocument.Parse((await SendAsync(format, summary)).Body);
+        var text = $"{json.RootElement.GetProperty(key)}";
+
+        Assert.InRange(text.Length, 1, limit);
+        Assert.Contains("20 new alarms", text, StringComparison.Ordinal);
+    }
+
     // Limits: 4096 bytes at ntfy, 3000 characters in a section of Slack, 28 KB in Teams.
     [Theory]
     [InlineData("&")]

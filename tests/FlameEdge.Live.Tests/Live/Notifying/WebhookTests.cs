@@ -29,7 +29,7 @@ public sealed class WebhookTests : IAsyncDisposable
     [InlineData(429, false, true)]
     [InlineData(500, false, true)]
     [InlineData(503, false, true)]
-    public async Task The_status_decides_whether_an_attempt_is_repeated(int status, bool isDelivered, bool isPassing)
+    public async Task The_status_decides_whether_the_server_is_busy_or_refuses(int status, bool isDelivered, bool isPassing)
     {
         _server.Respond = _ => WebhookServer.Response(status);
 
@@ -79,7 +79,7 @@ public sealed class WebhookTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_refusal_whose_text_is_damaged_is_not_repeated()
+    public async Task A_refusal_whose_text_is_damaged_is_still_a_refusal()
     {
         _server.Respond = static _ => "HTTP/1.1 403 Any\r\nTransfer-Encoding: chunked\r\n\r\nno length\r\n";
 
@@ -147,9 +147,21 @@ public sealed class WebhookTests : IAsyncDisposable
         Assert.DoesNotContain(traced, static url => url.Contains(WebhookServer.Secret, StringComparison.Ordinal));
     }
 
-    private async Task<WebhookOutcome> SendAsync(string? content = null)
+    [Theory]
+    [InlineData("1", true, false)]
+    [InlineData("Microsoft Teams endpoint returned HTTP error 429 with ContextId 7", false, true)]
+    [InlineData("failed with error: Microsoft Teams endpoint returned HTTP error 400", false, false)]
+    public async Task The_status_of_teams_is_read_from_the_text_of_a_success(string body, bool isDelivered, bool isPassing)
+    {
+        _server.Respond = _ => WebhookServer.Response(200, body);
+        var outcome = await SendAsync(format: "teams");
+
+        Assert.Equal((isDelivered, isPassing), (outcome.IsDelivered, outcome.IsPassing));
+    }
+
+    private async Task<WebhookOutcome> SendAsync(string? content = null, string? format = null)
     {
         await File.WriteAllTextAsync(_folder["url"], content ?? $"{_server.Url}\r\nnotes", TestContext.Current.CancellationToken);
-        return await new Webhook(new(_folder["url"]), _time).TestAsync("gw-1", TestContext.Current.CancellationToken);
+        return await new Webhook(new(_folder["url"], format), _time).TestAsync("gw-1", TestContext.Current.CancellationToken);
     }
 }

@@ -1,0 +1,51 @@
+using FlameEdge.Live.Notifying;
+using FlameEdge.Mqtt;
+using FlameEdge.Waiting;
+using Microsoft.Extensions.Logging;
+
+namespace FlameEdge.Hosting;
+
+/// <summary>Runs the alarms of a program about itself, and its heartbeat. It starts before the program has its broker.</summary>
+internal sealed class SelfWatch(Notifier notifier, ILogger logger, TimeProvider time) : IAsyncDisposable
+{
+    private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "The watch of broker, certificate and heartbeat"));
+    private Heartbeat? _heartbeat;
+
+    /// <summary>The session; null until the program has connected.</summary>
+    public MqttSession? Session { get; set; }
+
+    /// <summary>Returns true if the program has monitors.</summary>
+    public Func<bool> HasMonitors { get; set; } = static () => false;
+
+    /// <summary>The status of the heartbeat; null without one.</summary>
+    public WebhookStatus? HeartbeatStatus => _heartbeat?.Status;
+
+    /// <summary>Starts the alarms if the notifier has a webhook, and the heartbeat if there is one.</summary>
+    public void Start(string name, MqttOptions mqtt, HeartbeatSettings? heartbeat = null)
+    {
+        if (notifier.Statuses().Count > 0)
+        {
+            var credentials = new Credentials(mqtt, time);
+            _tasks.StartAndRestart(
+                OwnAlarms.Pause,
+                time,
+                new OwnAlarms(name, notifier, HasBroker, () => EndOf(credentials), time).RunAsync
+            );
+        }
+
+        if (heartbeat is not null)
+        {
+            _heartbeat = new(heartbeat, HasBroker, () => HasMonitors() ? notifier.Turns : null, new(logger), time);
+            _tasks.StartAndRestart(heartbeat.Every, time, _heartbeat.RunAsync);
+        }
+    }
+
+    /// <inheritdoc/>
+    public ValueTask DisposeAsync() => _tasks.DisposeAsync();
+
+    // Sensors' messages come on a connection of their own.
+    private bool HasBroker() => Session is { IsConnected: true } session && (session.IsListening || !HasMonitors());
+
+    private (DateTimeOffset, bool)? EndOf(Credentials credentials) =>
+        credentials.Life() is { } life ? (life.Until, life.EndsSoon(time.GetUtcNow())) : null;
+}
