@@ -86,11 +86,17 @@ internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScr
         }
     }
 
-    // A server keeps its format. So does a new one whose name does not show what it takes.
-    private static string? FormatFor(Uri? address, Uri? known, WebhookSettings? before) =>
-        address is null || address.Host == known?.Host
-            ? before?.Format
-            : Webhook.BetterFormatFor(address) ?? (Webhook.FormatFor(address) == WebhookBody.Json ? before?.Format : null);
+    // A server keeps its format. One that the user has chosen also holds for a new server, unless that server's name shows another.
+    private static string? FormatFor(Uri? address, Uri? known, WebhookSettings? before)
+    {
+        if (address is null || address.Host == known?.Host)
+        {
+            return before?.Format;
+        }
+
+        var isChosen = known is null || before?.Format != Webhook.BetterFormatFor(known);
+        return Webhook.BetterFormatFor(address) ?? (isChosen && Webhook.FormatFor(address) == WebhookBody.Json ? before?.Format : null);
+    }
 
     private JsonObject EntryOf(JsonObject settings, WebhookSettings? known)
     {

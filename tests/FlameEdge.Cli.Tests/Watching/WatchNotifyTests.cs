@@ -56,6 +56,18 @@ public sealed class WatchNotifyTests : IAsyncDisposable
         Assert.Equal("""[{"urlFile":"notify-url"}]""", _file.ReadJson()["notify"]?.ToJsonString());
     }
 
+    [Fact]
+    public async Task The_format_of_a_service_does_not_follow_to_another_server()
+    {
+        await File.WriteAllTextAsync(_folder["notify-url"], "http://ntfy.localhost:1/plant", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(_folder["url"], _server.Url.AbsoluteUri, TestContext.Current.CancellationToken);
+        _file.Add([("notify", new() { ["urlFile"] = "notify-url", ["format"] = "ntfy" })]);
+        await KeepAsync(new() { Address = _server.Url, File = _folder["url"] });
+
+        Assert.Single(_file.ReadJson()["notify"]!.AsArray());
+        Assert.Equal("application/json", Assert.Single(_server.Requests).Headers["Content-Type"]);
+    }
+
     private async Task KeepAsync(NotifyRequest request)
     {
         var time = new TestClock();
