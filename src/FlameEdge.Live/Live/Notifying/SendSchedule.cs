@@ -16,6 +16,7 @@ internal sealed class SendSchedule(WebhookQueue queue, AlarmBook book, NotifyLog
     private readonly HashSet<string> _triedInRound = new(StringComparer.Ordinal);
     private List<Notification> _counting = [];
     private RateLimit[] _limits = [];
+    private string? _addressMark;
     private bool _isRoundOver;
     private int _failures;
     private string? _logged;
@@ -30,11 +31,17 @@ internal sealed class SendSchedule(WebhookQueue queue, AlarmBook book, NotifyLog
     public Notification? Next(Uri? address, DateTimeOffset now, out TimeSpan? idle)
     {
         _limits = RateLimit.For(queue.Settings, address);
+        if (WebhookAddress.MarkOf(address) is var mark && mark != _addressMark)
+        {
+            _addressMark = mark;
+            _failures = 0;
+            BeginRound();
+        }
+
         if (queue.Messages.Count == 0 || (_isRoundOver && queue.Messages.All(WebhookQueue.IsRefused)))
         {
             idle = queue.Messages.Count == 0 ? null : PauseAfter(queue.Messages.Min(static message => message.Refusals));
-            _isRoundOver = false;
-            _triedInRound.Clear();
+            BeginRound();
             return null;
         }
 
@@ -62,10 +69,7 @@ internal sealed class SendSchedule(WebhookQueue queue, AlarmBook book, NotifyLog
     /// <summary>Takes the result of the attempt with the message of <see cref="Next"/>. Returns the pause before the next call.</summary>
     public TimeSpan Note(Notification message, WebhookOutcome outcome)
     {
-        _failures =
-            !outcome.IsPassing ? 0
-            : outcome.AddressMark == queue.Last?.AddressMark ? _failures + 1
-            : 1;
+        _failures = outcome.IsPassing ? _failures + 1 : 0;
         queue.SendingId = null;
         queue.Note(message, outcome);
         _isRoundOver = _counting.Count > 0 && outcome.IsRefusal;
@@ -93,6 +97,12 @@ internal sealed class SendSchedule(WebhookQueue queue, AlarmBook book, NotifyLog
         outcome?.RetryAfter is { } pause
             ? TimeSpan.FromTicks(Math.Clamp(pause.Ticks, s_firstPause.Ticks, s_longestAskedPause.Ticks))
             : null;
+
+    private void BeginRound()
+    {
+        _isRoundOver = false;
+        _triedInRound.Clear();
+    }
 
     private Notification Choose(DateTimeOffset now)
     {

@@ -92,6 +92,22 @@ public sealed class DeliveryTests : IAsyncLifetime
     }
 
     [Fact]
+    public void A_new_address_gets_the_oldest_refused_message_first()
+    {
+        _played.Respond = static _ => PlayedDelivery.Refused;
+        _played.Raise("a");
+        _played.Set("a", null);
+
+        // The first message has had its three refusals, so the second would be next.
+        _played.Pass(16);
+        _played.Address = new(_played.Address, "/other");
+        _played.Respond = static _ => PlayedDelivery.Accepted;
+        _played.Pass(5);
+
+        Assert.Equal(["began", "ended"], _played.Delivered.Select(static one => one.Message.State));
+    }
+
+    [Fact]
     public void A_receiver_that_refuses_summaries_still_gets_later_alarms()
     {
         _played.Respond = static message => message.State == "summary" ? PlayedDelivery.Refused : PlayedDelivery.Accepted;

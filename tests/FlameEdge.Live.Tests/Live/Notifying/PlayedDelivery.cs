@@ -13,11 +13,12 @@ internal sealed class PlayedDelivery(IStateStore state, string host = "chat.exam
     public static readonly WebhookOutcome Refused = new(false, "refused");
     public static readonly WebhookOutcome Busy = new(false, "busy") { IsPassing = true };
 
-    private readonly Uri _address = new($"https://{host}/plant");
     private Run? _run;
     private Notification? _sending;
     private TimeSpan? _next;
     private bool _isIdle;
+
+    public Uri Address { get; set; } = new($"https://{host}/plant");
 
     public TestClock Time { get; } = new();
 
@@ -87,7 +88,7 @@ internal sealed class PlayedDelivery(IStateStore state, string host = "chat.exam
     {
         if (_sending is not { } message)
         {
-            _sending = Present.Schedule.Next(_address, Now, out var idle);
+            _sending = Present.Schedule.Next(Address, Now, out var idle);
             _isIdle = _sending is null;
             return _isIdle ? idle : TimeSpan.FromMilliseconds(250);
         }
