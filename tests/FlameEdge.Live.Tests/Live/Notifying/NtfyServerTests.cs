@@ -16,8 +16,10 @@ public sealed class NtfyServerTests
         bench.End(Name);
         await bench.DrainAsync();
 
-        // The clock stands still in the pause after the last message, so the whole storm waits.
+        // Without an address, the whole storm waits.
+        await bench.StartAsync("missing");
         Enumerable.Range(0, 1000).ToList().ForEach(number => bench.Raise($"{number}".PadRight(200, '€')));
+        await bench.StartAsync("url");
         await bench.DrainAsync();
 
         var messages = await server.MessagesAsync();
