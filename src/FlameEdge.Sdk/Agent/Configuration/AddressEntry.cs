@@ -7,7 +7,6 @@ namespace FlameEdge.Agent.Configuration;
 internal sealed class AddressEntry(SpecNode node)
 {
     public const string UrlFile = "urlFile";
-    public const string NoFile = $"needs '{UrlFile}' with the path of a file; the address is a secret and belongs in that file";
 
     private IEnumerable<(string Key, SpecNode Value)> Entries =>
         from entry in (node as SpecMapping)?.Entries ?? []

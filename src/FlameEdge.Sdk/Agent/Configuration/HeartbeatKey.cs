@@ -15,7 +15,7 @@ internal static class HeartbeatKey
         var entry = new AddressEntry(node);
         if (entry.File() is not { } file)
         {
-            return AddressEntry.NoFile;
+            return $"is not valid, but must be an object with '{AddressEntry.UrlFile}'; the address is a secret and belongs in that file";
         }
 
         if (

@@ -50,7 +50,7 @@ internal static class NotifyKey
     {
         if (entry.File() is not { } file)
         {
-            return AddressEntry.NoFile;
+            return $"needs '{AddressEntry.UrlFile}' with the path of a file; the address is a secret and belongs in that file";
         }
 
         if (FaultOf(entry) is { } fault)
