@@ -62,10 +62,10 @@ internal sealed class WebhookQueue(string sender, WebhookSettings settings, Noti
         Added.Send();
     }
 
-    /// <summary>Replaces messages by one summary, if their number is above a limit.</summary>
+    /// <summary>Replaces messages by one summary, if their number is above a limit. A summary counts with all its messages.</summary>
     public void Summarise(Predicate<Notification> isMeant, int above)
     {
-        if (_waiting.FindAll(isMeant) is var parts && parts.Count > above)
+        if (_waiting.FindAll(isMeant) is { Count: > 1 } parts && parts.Sum(static part => part.Count) > above)
         {
             var first = _waiting.FindIndex(isMeant);
             var summary = MessageSummary.Of(sender, parts) with { Refusals = parts.Max(static part => part.Refusals) };

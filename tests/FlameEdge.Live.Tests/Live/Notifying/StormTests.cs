@@ -77,6 +77,15 @@ public sealed class StormTests : IAsyncLifetime
     }
 
     [Fact]
+    public void The_last_alarms_of_a_storm_join_its_summary()
+    {
+        Enumerable.Range(0, 103).ToList().ForEach(number => _played.Raise($"d{number}"));
+        _played.Pass(10);
+
+        Assert.Equal(["gw-1: 103 new alarms"], _played.Heads);
+    }
+
+    [Fact]
     public async Task A_program_gets_fifty_alarms_one_by_one()
     {
         var played = new PlayedDelivery(_state, format: "json");
