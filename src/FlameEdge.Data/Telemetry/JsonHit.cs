@@ -10,6 +10,9 @@ internal readonly record struct JsonHit(JsonElement Element, bool IsBad = false)
     /// <summary>The named item that the path found by its list index; null for none.</summary>
     public Place? Placed { get; init; }
 
+    /// <summary>For a list whose items are samples: where the path within each item begins. 0 for any other value.</summary>
+    public int SamplePathStart { get; init; }
+
     /// <summary>The inner value of an object such as <c>{"value":52.1}</c>; otherwise this hit.</summary>
     public JsonHit Unwrapped =>
         Element.ValueKind == JsonValueKind.Object && JsonItem.ValueOf(Element) is { } value

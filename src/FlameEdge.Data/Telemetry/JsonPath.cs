@@ -8,10 +8,13 @@ namespace FlameEdge.Telemetry;
 /// <summary>Finds a field in a JSON message, such as <c>vibration.x</c>. Keys and names may hold dots themselves.</summary>
 /// <remarks>
 /// In a list, a level is an index (<c>current.0</c>) or an item's name (<c>values.Oven.Temp.v</c>, <c>values.id=7.v</c>). If several items
-/// have the same name, the last one is used.
+/// have the same name, the last one is used. The level <c>*</c> takes a sample from every item (<c>samples.*.x</c>).
 /// </remarks>
 internal sealed class JsonPath
 {
+    /// <summary>The level that stands for all items of a list.</summary>
+    public const string Every = "*";
+
     private readonly byte[]? _ascii;
     private readonly bool _endsWithValue;
     private readonly bool _endsWithQuality;
@@ -43,6 +46,10 @@ internal sealed class JsonPath
     /// <summary>The value in an item, if the path begins with one of its names.</summary>
     public JsonHit? InNamed(JsonElement item) => InNamed(item, 0);
 
+    /// <summary>The value in one item of a list of samples; null if the item lacks it.</summary>
+    /// <param name="start">The list's <see cref="JsonHit.SamplePathStart"/>.</param>
+    public JsonHit? InSample(JsonElement item, int start) => Below(item, start, isItem: true)?.Unwrapped;
+
     // Most paths are one key. A top-level key with dots takes precedence over a path through several objects.
     private bool IsKeyOf(JsonElement root, out JsonElement value)
     {
@@ -55,7 +62,7 @@ internal sealed class JsonPath
         {
             _ when at > Text.Length => new JsonHit(element),
             JsonValueKind.Object => _ascii is null ? InAnyForm(element, at, isItem) : InObject(element, at, isItem),
-            JsonValueKind.Array => ByPlace(element, at) ?? ByName(element, at),
+            JsonValueKind.Array => ByPlace(element, at) ?? ByName(element, at) ?? InEvery(element, at),
             _ => null,
         };
 
@@ -120,6 +127,24 @@ internal sealed class JsonPath
         }
 
         return found;
+    }
+
+    private JsonHit? InEvery(JsonElement list, int at)
+    {
+        if (EndOfName(Every, at) is not { } end)
+        {
+            return null;
+        }
+
+        foreach (var item in list.EnumerateArray())
+        {
+            if (InSample(item, end + 1) is not null)
+            {
+                return new(list) { SamplePathStart = end + 1 };
+            }
+        }
+
+        return null;
     }
 
     private JsonHit? Placed(JsonHit? found, JsonElement item, int at) =>

@@ -36,7 +36,7 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         }
         else if (hit.Element.ValueKind == JsonValueKind.Array)
         {
-            reading.Values[field] = SamplesIn(hit.Element, reading, field);
+            reading.Values[field] = SamplesIn(hit, reading, field);
         }
         else
         {
@@ -77,9 +77,9 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         );
     }
 
-    private double[] SamplesIn(JsonElement list, Reading reading, int field)
+    private double[] SamplesIn(JsonHit list, Reading reading, int field)
     {
-        var values = new double[list.GetArrayLength()];
+        var values = new double[list.Element.GetArrayLength()];
         if (values.Length == 0)
         {
             reading.NoteUnreadable(field, $"field '{maker.Fields[field]}' is an empty array; {ReadingValue.Remedy}");
@@ -87,9 +87,10 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         }
 
         var index = 0;
-        foreach (var part in list.EnumerateArray())
+        foreach (var part in list.Element.EnumerateArray())
         {
-            values[index++] = NumberIn(part, reading, field);
+            var sample = list.SamplePathStart == 0 ? new(part) : Paths[field]?.InSample(part, list.SamplePathStart);
+            values[index++] = sample is { IsBad: false } found ? NumberIn(found.Element, reading, field) : double.NaN;
         }
 
         return values;

@@ -15,6 +15,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         AllowTrailingCommas = true,
     };
     private readonly JsonFields _fields = new(settings, maker);
+    private readonly bool _readsWholeLists = settings.Fields.Exists(static field => field.Split('.')[0] == JsonPath.Every);
 
     /// <inheritdoc/>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
@@ -28,7 +29,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
             {
                 using var document = JsonDocument.ParseValue(ref reader);
                 var root = document.RootElement;
-                if (root.ValueKind != JsonValueKind.Array || root.GetArrayLength() == 0)
+                if (root.ValueKind != JsonValueKind.Array || root.GetArrayLength() == 0 || _readsWholeLists)
                 {
                     Keep(ReadItem(topic, root, isInList: false, faults), samples, ref room);
                     continue;
@@ -84,7 +85,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
 
     private TelemetrySamples? ReadItem(string topic, JsonElement item, bool isInList, PayloadFaults faults)
     {
-        if (item.ValueKind != JsonValueKind.Object)
+        if (item.ValueKind != JsonValueKind.Object && !(_readsWholeLists && item.ValueKind == JsonValueKind.Array))
         {
             faults.Add(string.Empty, () =>
                 $"a message holds {ReceivedText.Quote(item.GetRawText())}, not an object with {string.Join(", ", settings.Fields)}; "
