@@ -190,7 +190,7 @@ public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> 
     /// <summary>What the other values, the last hour or the time of day predict. Missing for other checks.</summary>
     public double? Expected { get; init; }
 
-    /// <summary>The finding in words. Missing for <c>range</c>.</summary>
+    /// <summary>The finding in words. Missing for <c>range</c>, unless it names a band in hertz.</summary>
     public string? Text { get; init; }
 
     /// <summary>A higher value raises an alarm.</summary>

@@ -78,6 +78,14 @@ public sealed class SpectrumTests
             MovedValues.Of(["x spectrum 3/16", "x envelope 1/16", "x 4-8 Hz", "y mean"], [9, 8, 7, -4])
         );
 
+    [Theory]
+    [InlineData("x spectrum 3/16", 3200, "x spectrum 200-300 Hz up")]
+    [InlineData("a b envelope 16/16", 100, "a b envelope 46.9-50 Hz up")]
+    [InlineData("x spectrum 1/16", 1e6, "x spectrum 0-31250 Hz up")]
+    [InlineData("x std", 100, "x std up")]
+    public void With_a_rate_a_band_is_named_in_hertz(string value, double rateHz, string text) =>
+        Assert.Equal(text, MovedValues.Of([value], [9], rateHz));
+
     private static float[] Of(string feature, int samples, Func<int, double> signal) =>
         WindowFeatures.Of(
             new() { Fields = ["x"], Features = [feature] },

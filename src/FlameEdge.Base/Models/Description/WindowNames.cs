@@ -1,3 +1,4 @@
+using System.Globalization;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Description;
@@ -6,6 +7,7 @@ namespace FlameEdge.Models.Description;
 internal static class WindowNames
 {
     private const string Hertz = " Hz";
+    private const int MaxDecimals = 8;
 
     // Maps the part of a name after the field to the feature that produces the value.
     private static readonly Dictionary<string, string> s_features = WindowSpec
@@ -36,6 +38,26 @@ internal static class WindowNames
         }
 
         return before > 0 && name.EndsWith(Hertz, StringComparison.Ordinal) ? (name[..before], null, name[(before + 1)..last]) : null;
+    }
+
+    /// <summary>The name in texts for people. With a rate, <c>a1 spectrum 3/16</c> becomes <c>a1 spectrum 200-300 Hz</c>.</summary>
+    /// <param name="name">The name of a value.</param>
+    /// <param name="rateHz">Samples a second; null if unknown.</param>
+    public static string InHertz(string name, double? rateHz)
+    {
+        if (rateHz is not { } rate || Split(name) is not (var field, { } feature, _) || !WindowSpec.Spectra.Contains(feature))
+        {
+            return name;
+        }
+
+        var band = EndsOf(feature).ToList().IndexOf(name[(field.Length + 1)..]);
+        var width = rate / 2 / WindowSpec.SpectrumBands;
+
+        // The width keeps at least two digits.
+        var format = $"0.{new string('#', Math.Clamp(1 - (int)Math.Floor(Math.Log10(width)), 0, MaxDecimals))}";
+        return $"{field} {feature} {Limit(band)}-{Limit(band + 1)}{Hertz}";
+
+        string Limit(int place) => (place * width).ToString(format, CultureInfo.InvariantCulture);
     }
 
     /// <summary>The distinct fields in the given names.</summary>

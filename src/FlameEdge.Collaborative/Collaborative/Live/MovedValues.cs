@@ -11,8 +11,8 @@ internal static class MovedValues
     // A second field is named only if it deviates by at least this much.
     private const float LeastOfSecond = 3;
 
-    /// <summary>Returns the description of a relative row whose values have these names.</summary>
-    public static string Of(IReadOnlyList<string> names, float[] row)
+    /// <summary>Returns the description of a relative row whose values have these names. With a rate, bands are in hertz.</summary>
+    public static string Of(IReadOnlyList<string> names, float[] row, double? rateHz = null)
     {
         var fields = names
             .Select((name, index) => (Name: name, Z: row[index]))
@@ -20,7 +20,10 @@ internal static class MovedValues
             .Select(static field => field.MaxBy(Weight))
             .OrderByDescending(static value => Math.Abs(value.Z))
             .Where(static (value, place) => place == 0 || Math.Abs(value.Z) >= LeastOfSecond);
-        return string.Join(", ", fields.Take(MaxFields).Select(static value => $"{Short(value.Name)} {(value.Z > 0 ? "up" : "down")}"));
+        return string.Join(
+            ", ",
+            fields.Take(MaxFields).Select(value => $"{WindowNames.InHertz(Short(value.Name), rateHz)} {(value.Z > 0 ? "up" : "down")}")
+        );
     }
 
     private static string FieldOf(string name) => WindowNames.Split(name)?.Field ?? name[..Math.Max(0, name.LastIndexOf(' '))];

@@ -44,6 +44,9 @@ internal sealed class RowMaker
     /// <summary>The names of a row's values, such as <c>motor.amps mean</c>.</summary>
     public IReadOnlyList<string> Names => field ??= [.. _description.Features.Select(static feature => feature.Column)];
 
+    /// <summary>Samples a second; null if the job's datasets have no rate.</summary>
+    public double? RateHz => _description.Window?.RateHz;
+
     /// <summary>A window's values in the job's order, with NaN for missing ones. Null if the window does not fit the job.</summary>
     public float[]? ValuesOf(ReadOnlySpan<float> window)
     {

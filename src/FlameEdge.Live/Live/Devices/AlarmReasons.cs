@@ -7,7 +7,7 @@ namespace FlameEdge.Live.Devices;
 /// <param name="names">The values of a window.</param>
 /// <param name="ranges">Their usual ranges, from the check <c>range</c>.</param>
 /// <param name="daily">The other checks; null for none.</param>
-internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ranges, DailyChecks? daily)
+internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnlyList<UsualRange> ranges, DailyChecks? daily)
 {
     private const int MaxReasons = 3;
     private const int FewestDigits = 4;
@@ -31,17 +31,19 @@ internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ran
     public static double DistanceOf(UsualRange range) =>
         Math.Max(range.Low - range.Is, range.Is - range.High) / Math.Max(range.High - range.Low, double.Epsilon);
 
-    private static LiveReason ReasonOf(Finding finding)
+    private LiveReason ReasonOf(Finding finding)
     {
         var digits = NumberWords.DigitsFor(FewestDigits, finding.Is, finding.Low, finding.High);
-        return new(finding.Value, Shown(finding.Is), [Shown(finding.Low) ?? 0, Shown(finding.High) ?? 0])
+        var name = terms.ShownName(finding.Value);
+        var reason = new LiveReason(finding.Value, Shown(finding.Is), [Shown(finding.Low) ?? 0, Shown(finding.High) ?? 0])
         {
             Check = CheckSet.NameOf(finding.Check),
             Expected = Shown(finding.Expected),
-            Text = FindingWords.Of(finding),
+            Text = FindingWords.Of(finding with { Value = name }),
             AlarmAbove = Shown(finding.AlarmAbove),
             AlarmBelow = Shown(finding.AlarmBelow),
         };
+        return AlarmWords.Named(reason, name);
 
         double? Shown(double? value) => NumberWords.Round(value, digits);
     }

@@ -60,6 +60,10 @@ internal static class AlarmWords
         return $"{reason.Value} is {value}, usually {NumberWords.Of(reason.Usual[0], digits)} to {NumberWords.Of(reason.Usual[1], digits)}";
     }
 
+    /// <summary>Gives a reason a text if people know its value by another name. Programs still get the stored name.</summary>
+    public static LiveReason Named(LiveReason reason, string name) =>
+        name == reason.Value ? reason : reason with { Text = Reason(reason with { Value = name }) };
+
     /// <summary>The first few of some texts, and how many more there are.</summary>
     public static string Some(IReadOnlyList<string> texts, int most = MaxFields, string between = ", ")
     {

@@ -13,12 +13,12 @@ internal static class ChangeQuestion
     /// <summary>Builds the question. It has a guess, because clients of the released versions drop a question without one.</summary>
     public static LiveQuestion Of(string id, string value, ValueChange change, MonitorRules terms)
     {
-        var name = value.EndsWith(Mean, StringComparison.Ordinal) ? value[..^Mean.Length] : value;
+        var name = value.EndsWith(Mean, StringComparison.Ordinal) ? value[..^Mean.Length] : terms.ShownName(value);
         var digits = NumberWords.DigitsFor(DigitsOfText, change.Before, change.After);
         var before = NumberWords.Of(change.Before, digits);
         var after = NumberWords.Of(change.After, digits);
         var reason = new LiveReason(value, Shown(change.After), [Shown(change.Low), Shown(change.High)]);
-        return new(id, change.From, "unusual", 0, terms.AllClasses, [reason])
+        return new(id, change.From, "unusual", 0, terms.AllClasses, [AlarmWords.Named(reason, terms.ShownName(value))])
         {
             Text = $"{name} went from {before} to {after} at {Clock(change.From, terms.Zone)}",
         };

@@ -165,6 +165,9 @@ internal sealed record MonitorRules
         };
     }
 
+    /// <summary>A value's name in texts for people. A band is in hertz if the dataset has a rate.</summary>
+    public string ShownName(string value) => WindowNames.InHertz(value, Sampling?.RateHz);
+
     /// <summary>Joins a window's features and measured labels into one array.</summary>
     /// <param name="measured">The measured values of the dataset's labels; empty if unknown.</param>
     public float[] Join(float[] features, double[] measured) =>

@@ -249,10 +249,10 @@ internal sealed class UsualWatch
         _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(_window);
 
     /// <summary>The values that the active checks find unusual. If there are none, the values furthest from their usual range.</summary>
-    public IReadOnlyList<LiveReason> Reasons() => new AlarmReasons(Names, Ranges(), _detector.Daily).Of(_alarms.On, Begun);
+    public IReadOnlyList<LiveReason> Reasons() => new AlarmReasons(_terms, Names, Ranges(), _detector.Daily).Of(_alarms.On, Begun);
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
-    public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(Names, Ranges(), null).Limits();
+    public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, Ranges(), null).Limits();
 
     /// <summary>The state to restore after a restart.</summary>
     public (UsualMemory Learned, UnusualMemory Last) Save(TimeSpan now)

@@ -177,7 +177,7 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
 
     private static double OldLevelOf(LiveReason reason) => reason.Expected ?? reason.Usual.Average();
 
-    private static string ChangeOf(LiveReason reason, double? level)
+    private string ChangeOf(LiveReason reason, double? level)
     {
         if (IsStuck(reason) || level is not { } after)
         {
@@ -186,7 +186,7 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
 
         var digits = NumberWords.DigitsFor(FewestDigits, OldLevelOf(reason), after);
         var numbers = $"from {NumberWords.Of(OldLevelOf(reason), digits)} to {NumberWords.Of(after, digits)}";
-        return $"{ValueChoice.FieldOf(reason.Value)} went {numbers}, and the new level now counts as usual";
+        return $"{ValueChoice.FieldOf(terms.ShownName(reason.Value))} went {numbers}, and the new level now counts as usual";
     }
 
     private LiveAlarmEnd Accept(LiveAlarm cause, LiveReason reason, double? level, DateTimeOffset utc)
