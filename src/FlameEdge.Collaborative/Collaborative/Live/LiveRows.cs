@@ -305,7 +305,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             Hint = HintOf(naming),
             IsRelative = naming.Relative is not null,
             Resemblance = naming is { KnownFrom: { } helper, Relative.Row: var row }
-                ? new(AgentOf(helper), MovedValues.Of(rows.Names, row))
+                ? new(AgentOf(helper), MovedValues.Of(rows.Names, row, rows.RateHz))
                 : null,
         };
     }
