@@ -13,6 +13,9 @@ internal sealed class DatasetDraft(JsonObject json)
     /// <summary>The sensor profile that the draft is based on; null for none.</summary>
     public KnownSender? Profile { get; init; }
 
+    /// <summary>The raw signal that the draft reads; null for other values.</summary>
+    public RawSignal? Signal { get; init; }
+
     /// <summary>The settings, which are not checked yet.</summary>
     public TelemetrySettings Settings => field ??= ToJson().Deserialize(TelemetryJson.Default.TelemetrySettings) ?? new();
 
@@ -52,7 +55,7 @@ internal sealed class DatasetDraft(JsonObject json)
             }
         }
 
-        return new(changed) { Profile = Profile };
+        return new(changed) { Profile = Profile, Signal = Signal };
     }
 
     /// <summary>Returns a copy with other fields. Plain values are expected on sibling topics.</summary>
@@ -103,7 +106,7 @@ internal sealed class DatasetDraft(JsonObject json)
     private static IEnumerable<JsonNode> FilterNodes(JsonObject dataset) =>
         (dataset["topics"] as JsonObject ?? []).Select(static topic => topic.Value).Prepend(dataset["filter"]).OfType<JsonNode>();
 
-    private DatasetDraft WithFilters(Func<string, string> change) => new(Changed(change)) { Profile = Profile };
+    private DatasetDraft WithFilters(Func<string, string> change) => new(Changed(change)) { Profile = Profile, Signal = Signal };
 
     private JsonObject Changed(Func<string, string> change)
     {

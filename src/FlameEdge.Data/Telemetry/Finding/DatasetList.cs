@@ -44,7 +44,8 @@ internal sealed class DatasetList(SurveyContext context)
             .ToList();
         if (!draft.Settings.HasOnlyStates)
         {
-            draft = (draft.Profile is null ? draft.With(pace.Window()) : draft).With(("classes", new JsonArray(HealthyClass)));
+            var window = draft.Signal is { } signal ? SignalSettings.Window(signal) : pace.Window();
+            draft = (draft.Profile is null ? draft.With(window) : draft).With(("classes", new JsonArray(HealthyClass)));
         }
 
         var (named, source) = DatasetNames
@@ -52,6 +53,7 @@ internal sealed class DatasetList(SurveyContext context)
             .Where(name => !_names.Contains(name))
             .SelectMany(name => Named(draft, name, topics))
             .First();
+        named = SignalSettings.WithRate(named);
         if (named.Refusal() is { } refusal)
         {
             return refusal;
@@ -61,6 +63,7 @@ internal sealed class DatasetList(SurveyContext context)
         _names.Add(name);
         var shown = devices.ConvertAll(static device => device.Length == 0 ? LiveTopic.All : device);
         All.Add(new(name, named.ToJson(), MonitorOf(named, pace), shown, pace.Pause));
+        Notes.AddRange(SignalSettings.NotesOf(named));
         if (source is not null)
         {
             Notes.Add($"{name} has the fields, window and classes of {source}.");

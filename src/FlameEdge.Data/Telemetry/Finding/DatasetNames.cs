@@ -11,7 +11,8 @@ internal static class DatasetNames
     /// <summary>An endless sequence of valid dataset names, the best first.</summary>
     public static IEnumerable<string> Of(DatasetDraft draft, IReadOnlyList<string> devices)
     {
-        var names = Wanted(draft, devices).Select(SafeName.From).OfType<string>().Distinct(StringComparer.Ordinal).ToList();
+        string[] wished = draft is { Profile: null, Settings.Name: [_, ..] own } ? [own] : [];
+        var names = wished.Concat(Wanted(draft, devices)).Select(SafeName.From).OfType<string>().Distinct(StringComparer.Ordinal).ToList();
         var start = names[0][..Math.Min(names[0].Length, LongestStart)].TrimEnd('-');
         return names.Concat(Enumerable.Range(2, int.MaxValue - 2).Select(number => $"{start}-{number}"));
     }

@@ -175,11 +175,32 @@ internal sealed class DatasetProposal
     private string AddGroup(SourceGroup group)
     {
         List<LeftOut> fields = [];
-        if (GroupSettings.Of(group, fields) is not { } draft)
+        HashSet<string> old = [.. _settled];
+        var count = _list.All.Count;
+        var why = FieldKinds.Counters;
+        foreach (var draft in GroupSettings.Of(group, fields))
         {
-            return FieldKinds.Counters;
+            // A dataset that was copied from another gateway may read the fields of the next one too.
+            var before = _list.All.Count;
+            var taken = _list.All[count..].SelectMany(static dataset => new DatasetDraft(dataset.Telemetry).Settings.Fields);
+            if (draft.Settings.Fields.Except(taken).ToList() is [_, ..] names)
+            {
+                var wished = before > count ? $"{_list.All[count].Name}-values" : null;
+                why = _list.WhyFull ?? AddReadable(draft.WithFields(names).With(("name", wished)), old, fields);
+                fields.AddRange(_list.All.Count > before ? [] : names.Select(name => new LeftOut(name, why)));
+            }
         }
 
+        if (_list.All.Count > count)
+        {
+            _leftOut.AddRange(fields.Concat(group.Sources.SelectMany(ShownOthers)));
+        }
+
+        return why;
+    }
+
+    private string AddReadable(DatasetDraft draft, HashSet<string> old, List<LeftOut> leftOut)
+    {
         var trial = new DatasetTrial(draft.Settings, _topics);
         var names = draft.Settings.Fields.ToLookup(name => trial.Topics.Exists(topic => topic.Fields.Contains(name)));
         if (!names[true].Any())
@@ -187,15 +208,8 @@ internal sealed class DatasetProposal
             return trial.Fault ?? "no values";
         }
 
-        var count = _list.All.Count;
-        var why = Add(draft.WithFields([.. names[true]]), trial.Topics, [.. _settled]);
-        if (_list.All.Count > count)
-        {
-            _leftOut.AddRange(fields.Concat(group.Sources.SelectMany(ShownOthers)));
-            _leftOut.AddRange(names[false].Select(static name => new LeftOut(name, "the agent cannot read it")));
-        }
-
-        return why;
+        leftOut.AddRange(names[false].Select(static name => new LeftOut(name, "the agent cannot read it")));
+        return Add(draft.WithFields([.. names[true]]), trial.Topics, old);
     }
 
     // Returns the reason to report for the topics that get no dataset.

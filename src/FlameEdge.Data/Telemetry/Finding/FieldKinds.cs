@@ -1,3 +1,5 @@
+using FlameEdge.Topology;
+
 namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>Decides by its name and its values whether a field is a measurement.</summary>
@@ -68,6 +70,7 @@ internal static class FieldKinds
             _ when IsState(field, words) => State,
             { HasNumbers: false } => Text,
             _ when !TelemetryChecks.IsName(field.Name) => "no usable name",
+            { Samples: >= WindowSpec.MinForSpectra } when last is ["channel" or "Channel"] => null,
             _ when words.Exists(s_radio.Contains) && !last.Exists(s_quantities.Contains) => "radio",
             _ when last.Exists(s_battery.Contains) || (hasBattery && field.Name == "voltage") => "battery",
             _ when words.Exists(s_uptime.Contains) => "uptime",

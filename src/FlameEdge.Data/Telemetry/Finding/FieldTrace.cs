@@ -32,6 +32,15 @@ internal sealed class FieldTrace(string name)
     /// <summary>The length of its last array of samples; 0 for single values.</summary>
     public int Samples { get; private set; }
 
+    /// <summary>True if its arrays had different lengths.</summary>
+    public bool IsUneven { get; private set; }
+
+    /// <summary>True if an array had samples on both sides of zero.</summary>
+    public bool CrossesZero { get; private set; }
+
+    /// <summary>The value that all readings had; null if they differed.</summary>
+    public double? Constant { get; private set; }
+
     /// <summary>True if no value had a fraction.</summary>
     public bool IsWhole { get; private set; } = true;
 
@@ -74,6 +83,9 @@ internal sealed class FieldTrace(string name)
 
         Count++;
         _flags += value is 0 or 1 ? 1 : 0;
+        Constant = Count == 1 || Constant == value ? value : null;
+        IsUneven |= Count > 1 && Samples != seen.Samples;
+        CrossesZero |= seen.CrossesZero;
         Samples = seen.Samples;
         IsWhole &= double.IsInteger(value);
         _dates += seen.Number is null ? 1 : 0;

@@ -5,21 +5,27 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Writes the settings that read a group of sources.</summary>
 internal static class GroupSettings
 {
-    /// <summary>Returns the settings without name and window; null if the group has no measurements.</summary>
+    /// <summary>Returns the settings of each dataset, without name and window; none if the group has no measurements.</summary>
+    /// <remarks>A raw signal comes first and has a dataset of its own, because all fields of a dataset get the same features.</remarks>
     /// <param name="leftOut">Receives the fields that are not read.</param>
-    public static DatasetDraft? Of(SourceGroup group, List<LeftOut> leftOut)
+    public static List<DatasetDraft> Of(SourceGroup group, List<LeftOut> leftOut)
     {
-        var (fields, areCounters) = FieldsOf(group.Sources, leftOut);
-        if (fields.Count == 0)
+        List<DatasetDraft> drafts = [];
+        var traces = group.Sources.SelectMany(static source => source.Fields).ToList();
+        if (RawSignal.Of(group.Sources) is { } signal)
         {
-            return null;
+            drafts.Add(new(MeasurementsOf(group, signal.Fields, areCounters: false)) { Signal = signal });
+            traces.RemoveAll(trace => signal.Fields.Contains(trace.Name));
+            leftOut.AddRange(traces.Where(SignalNames.IsLayout).Select(static trace => new LeftOut(trace.Name, "settings")));
+            traces.RemoveAll(SignalNames.IsLayout);
         }
 
-        var json = SourceOf(group, fields);
-        Put(json, "timeField", [.. TimesOf(group.Sources).Take(1)], isList: false);
-        Put(json, "fields", [.. fields], isList: true);
-        Put(json, "counters", areCounters ? [.. fields] : [], isList: true);
-        return new(json);
+        if (FieldsOf(traces, leftOut) is ([_, ..] fields, var areCounters))
+        {
+            drafts.Add(new(MeasurementsOf(group, fields, areCounters)));
+        }
+
+        return drafts;
     }
 
     /// <summary>Returns the settings of a dataset that has only these states.</summary>
@@ -28,6 +34,15 @@ internal static class GroupSettings
         var json = SourceOf(group, states);
         Put(json, "states", [.. states], isList: true);
         return new(json);
+    }
+
+    private static JsonObject MeasurementsOf(SourceGroup group, List<string> fields, bool areCounters)
+    {
+        var json = SourceOf(group, fields);
+        Put(json, "timeField", [.. TimesOf(group.Sources).Take(1)], isList: false);
+        Put(json, "fields", [.. fields], isList: true);
+        Put(json, "counters", areCounters ? [.. fields] : [], isList: true);
+        return json;
     }
 
     private static JsonObject SourceOf(SourceGroup group, List<string> fields)
@@ -71,10 +86,9 @@ internal static class GroupSettings
             .Select(static time => time.Key);
 
     // A meter sends only counters. The agent then watches their increase.
-    private static (List<string> Names, bool AreCounters) FieldsOf(List<SensorSource> sources, List<LeftOut> leftOut)
+    private static (List<string> Names, bool AreCounters) FieldsOf(List<FieldTrace> found, List<LeftOut> leftOut)
     {
-        var all = sources
-            .SelectMany(static source => source.Fields)
+        var all = found
             .GroupBy(static trace => trace.Name, static (name, traces) => (Name: name, Traces: traces.ToList()), StringComparer.Ordinal)
             .ToList();
         var counters = all.FindAll(static one => FieldKinds.IsCounter(one.Name, one.Traces));

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using FlameEdge.Telemetry.Payloads;
+using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -48,6 +49,11 @@ internal static class JsonValues
     private static List<List<SeenValue>> OfList(string[] levels, JsonElement list)
     {
         var items = list.EnumerateArray().Where(static item => item.ValueKind == JsonValueKind.Object).Take(SeenValue.MaxCount).ToList();
+        if (items.Count == 0 && list.GetArrayLength() >= WindowSpec.MinForSpectra && SampleLists.Of(null, list) is [_, ..] samples)
+        {
+            return [samples];
+        }
+
         var senml = SenmlRecords.Are(list) ? new SenmlRecords() : null;
         if (senml is null && !items.Exists(IsTag))
         {
@@ -139,10 +145,9 @@ internal static class JsonValues
 
     private static void AddList(List<SeenValue> values, string path, JsonElement list, bool isWrapped)
     {
-        var length = list.GetArrayLength();
-        if (length > (isWrapped ? 0 : MaxPlaces) && ReadingValue.Of(list[length - 1]) is { } last)
+        if (list.GetArrayLength() > (isWrapped ? 0 : MaxPlaces) && SampleLists.Of(path, list) is [_, ..] samples)
         {
-            values.Add(new(path, string.Empty, last) { Samples = length });
+            values.AddRange(samples.Take(SeenValue.MaxCount - values.Count));
             return;
         }
 

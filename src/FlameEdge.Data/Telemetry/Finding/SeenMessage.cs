@@ -17,6 +17,9 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
     /// <summary>The tag that holds the measurement of a line of Influx line protocol.</summary>
     public const string Measurement = "_measurement";
 
+    /// <summary>If the readings are those of several messages, the fewest that one had.</summary>
+    public int FewestReadings { get; init; } = 1;
+
     /// <summary>Reads a payload in any format except Sparkplug B.</summary>
     /// <param name="levels">The levels of its topic.</param>
     public static SeenMessage Of(string[] levels, ReadOnlySpan<byte> payload)

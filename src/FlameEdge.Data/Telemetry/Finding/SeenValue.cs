@@ -12,6 +12,9 @@ internal readonly record struct SeenValue(string Name, string Text, double? Numb
     /// <summary>The length of an array of samples, whose last one is <see cref="Number"/>; 0 for a single value.</summary>
     public int Samples { get; init; }
 
+    /// <summary>True for an array with samples on both sides of zero.</summary>
+    public bool CrossesZero { get; init; }
+
     /// <summary>Creates a value from its text.</summary>
     public static SeenValue Of(string name, string text) => new(name, text, ReadingValue.Of(text));
 }

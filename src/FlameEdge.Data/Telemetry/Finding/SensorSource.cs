@@ -17,6 +17,12 @@ internal sealed class SensorSource
     /// <summary>Its measurements and counters, in the order of the messages.</summary>
     public required List<FieldTrace> Fields { get; init; }
 
+    /// <summary>All its fields with numbers, also settings such as the sample rate.</summary>
+    public List<FieldTrace> Numbers { get; init; } = [];
+
+    /// <summary>The fewest objects or lines of one device that a message had.</summary>
+    public int ReadingsInMessage { get; init; } = 1;
+
     /// <summary>Its states.</summary>
     public List<FieldTrace> States { get; init; } = [];
 

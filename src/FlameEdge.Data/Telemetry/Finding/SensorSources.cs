@@ -43,7 +43,7 @@ internal static class SensorSources
             .OrderBy(static form => form.Count())
             .Last();
         var readings = usual.SelectMany(static message => message.Readings).TakeLast(SeenValue.MaxCount).ToList();
-        return new(usual.Key.Form, readings);
+        return new(usual.Key.Form, readings) { FewestReadings = usual.Min(static message => message.Readings.Count) };
     }
 
     private static SensorSource SourceOf(string[] levels, List<SurveyedTopic> topics, SeenMessage seen)
@@ -80,6 +80,8 @@ internal static class SensorSources
                     .Where(static kind => kind.Why is not (null or FieldKinds.State))
                     .Select(static kind => new LeftOut(kind.Trace.Name, kind.Why!)),
             ],
+            Numbers = [.. traces.Values.Where(static trace => trace.HasNumbers)],
+            ReadingsInMessage = seen.FewestReadings / previous.Count,
             DeviceFields = keys,
             Devices = [.. previous.Keys],
             Columns = seen.Form == "csv" ? seen.Readings[0].ConvertAll(static value => value.Name) : [],
@@ -91,6 +93,7 @@ internal static class SensorSources
     private static bool IsClock(FieldTrace trace, int readings, int repeats) =>
         FieldKinds.IsTime(trace)
         && TelemetryChecks.IsName(trace.Name)
+        && trace.Samples == 0
         && trace.Count == readings
         && trace.Stays <= repeats
         && trace.Falls * RisesForAFall <= trace.Rises;

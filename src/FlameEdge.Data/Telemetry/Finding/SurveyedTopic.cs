@@ -6,6 +6,9 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="Messages">The messages; at least one.</param>
 internal sealed record SurveyedTopic(string Name, double FirstSeconds, SurveyedMessage[] Messages)
 {
+    /// <summary>The mean seconds between all its messages, also those that were not kept; null if they came within a moment.</summary>
+    public double? MeanPause { get; init; }
+
     /// <summary>True if a message has arrived that is not a retained message.</summary>
     public bool IsLive => !Messages[^1].IsRetained;
 }

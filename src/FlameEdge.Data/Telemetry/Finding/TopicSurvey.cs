@@ -21,6 +21,7 @@ internal sealed class TopicSurvey(string prefix)
     // A few topics with large messages must not use up the memory of all others. Three messages are enough to measure a rate.
     private const int TopicBytes = 128 << 10;
     private const int MinMessages = 3;
+    private const double BurstSeconds = 2;
     private const string UsualPrefix = "flameedge";
 
     private readonly Lock _gate = new();
@@ -71,7 +72,10 @@ internal sealed class TopicSurvey(string prefix)
         {
             var topics = _topics
                 .Where(static topic => topic.Value.Messages.Count > 0)
-                .Select(static topic => new SurveyedTopic(topic.Key, topic.Value.FirstSeconds, [.. topic.Value.Messages]))
+                .Select(static topic => new SurveyedTopic(topic.Key, topic.Value.FirstSeconds, [.. topic.Value.Messages])
+                {
+                    MeanPause = topic.Value.MeanPause,
+                })
                 .OrderBy(static topic => topic.Name, StringComparer.Ordinal);
             var skipped = _skipped
                 .Where(topic => !_topics.ContainsKey(topic.Key))
@@ -129,6 +133,7 @@ internal sealed class TopicSurvey(string prefix)
         }
 
         kept.Messages.Enqueue(message);
+        kept.Count++;
         kept.Bytes += message.Payload.Length;
         _bytes += message.Payload.Length;
         while (kept.Messages.Count > MaxMessages || (kept.Bytes > TopicBytes && kept.Messages.Count > MinMessages))
@@ -155,5 +160,9 @@ internal sealed class TopicSurvey(string prefix)
         public Queue<SurveyedMessage> Messages { get; } = new();
 
         public long Bytes { get; set; }
+
+        public long Count { get; set; }
+
+        public double? MeanPause => Messages.Last().Seconds - FirstSeconds is >= BurstSeconds and var span ? span / (Count - 1) : null;
     }
 }

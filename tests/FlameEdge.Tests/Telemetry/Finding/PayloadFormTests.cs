@@ -92,7 +92,7 @@ public sealed class PayloadFormTests
 
         var text = PlayedSurvey.Text(survey.Single().Telemetry);
 
-        Assert.Contains("'fields':['vibration.x'],'window':{'samples':200}", text, StringComparison.Ordinal);
+        Assert.Contains("'fields':['vibration.x'],'window':{'samples':256}", text, StringComparison.Ordinal);
     }
 
     [Fact]
