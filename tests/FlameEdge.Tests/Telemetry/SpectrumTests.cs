@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Live;
+using FlameEdge.Live.Devices;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 
@@ -85,6 +86,19 @@ public sealed class SpectrumTests
     [InlineData("x std", 100, "x std up")]
     public void With_a_rate_a_band_is_named_in_hertz(string value, double rateHz, string text) =>
         Assert.Equal(text, MovedValues.Of([value], [9], rateHz));
+
+    [Theory]
+    [InlineData(3200.0, "x spectrum 200-300 Hz went")]
+    [InlineData(null, "x spectrum 3/16 went")]
+    public void A_question_has_hertz_only_with_a_rate_and_keeps_the_stored_name(double? rateHz, string start)
+    {
+        var rules = MonitorRules.Of(new(), new() { RateHz = rateHz });
+
+        var question = ChangeQuestion.Of("q", "x spectrum 3/16", new(default, 1, 3, 0, 2, 9), rules);
+
+        Assert.StartsWith(start, question.Text, StringComparison.Ordinal);
+        Assert.Equal("x spectrum 3/16", question.Because[0].Value);
+    }
 
     private static float[] Of(string feature, int samples, Func<int, double> signal) =>
         WindowFeatures.Of(

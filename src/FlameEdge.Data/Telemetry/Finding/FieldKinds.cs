@@ -70,6 +70,7 @@ internal static class FieldKinds
             _ when IsState(field, words) => State,
             { HasNumbers: false } => Text,
             _ when !TelemetryChecks.IsName(field.Name) => "no usable name",
+            // A single channel number is an id, but the array channel1 holds samples.
             { Samples: >= WindowSpec.MinForSpectra } when last is ["channel" or "Channel"] => null,
             _ when words.Exists(s_radio.Contains) && !last.Exists(s_quantities.Contains) => "radio",
             _ when last.Exists(s_battery.Contains) || (hasBattery && field.Name == "voltage") => "battery",

@@ -12,8 +12,8 @@ internal static class JsonValues
     /// <summary>The base name of SenML.</summary>
     public const string BaseName = "bn";
 
-    // A short array holds phases or axes. A longer one holds samples.
-    private const int MaxPlaces = 8;
+    /// <summary>An array of up to this length holds phases or axes. A longer one holds samples.</summary>
+    public const int MaxPlaces = 8;
     private static readonly JsonReaderOptions s_bounds = new()
     {
         MaxDepth = 16,

@@ -58,6 +58,7 @@ internal sealed record RawSignal(List<string> Fields, int Samples, bool IsUneven
         return field.Samples switch
         {
             0 => isNamed && source.ReadingsInMessage >= WindowSpec.MinForSpectra,
+            <= JsonValues.MaxPlaces => false,
             < WindowSpec.MinForSpectra => (isNamed || hasRate) && field.Samples / PauseOf(source) >= LeastSamplesASecond,
             < SureSamples => isNamed || hasRate || field.CrossesZero,
             _ => true,

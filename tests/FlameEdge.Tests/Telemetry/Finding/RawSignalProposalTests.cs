@@ -91,6 +91,15 @@ public sealed class RawSignalProposalTests
     }
 
     [Fact]
+    public void The_three_axes_of_one_moment_are_no_signal_however_fast_they_come()
+    {
+        var survey = new PlayedSurvey();
+        survey.Every(0.1, "hall/fan-1/raw", static _ => $"{{'acc':{{'value':[-1,2,9]}}}}");
+
+        Assert.DoesNotContain("spectrum", TextOf(survey), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Six_axes_stay_within_100_values() =>
         Assert.Contains("'features':['spectrum']", TextOf(Of("{'s':[@]}", "[~,~,~,~,~,~]")), StringComparison.Ordinal);
 
