@@ -37,7 +37,7 @@ live-figures        live       Speed and memory of live monitors, and their exch
 live-learning       learning   How well live sites learn when labels come late
 live-restarts       live       Ten restarts of a gateway during a borrowed fault on the first day of its machine
 live-speed          live       Messages in a second of processor time, beside another version of the agent
-live-vibration      vibration  Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
+live-vibration      live       Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
 live-weeks          table      False alarms in five simulated weeks of fifty monitored machines
 live-year           table      A simulated year of live Canoe sites
 mode-kills          kills      Kills workers in every topology and algorithm
