@@ -12,7 +12,15 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
     private const string Filter = "a filter";
 
     private static readonly string[] s_search = [Filter, "--listen", "--name"];
-    private static readonly string[] s_page = ["--port", "--address", "--page-password-file", "--page-cert-file", "--page-key-file"];
+    private static readonly string[] s_page =
+    [
+        "--port",
+        "--address",
+        "--page-password-file",
+        "--page-cert-file",
+        "--page-key-file",
+        "--new-page-key",
+    ];
     private static readonly string[] s_running = [.. s_search, .. s_page, .. NotifyArguments.Names, "--again"];
 
     /// <exception cref="TopologyException">The options cannot be combined.</exception>
