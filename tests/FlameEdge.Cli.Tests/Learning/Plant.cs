@@ -111,6 +111,23 @@ internal sealed class Plant : IAsyncDisposable
         );
     }
 
+    /// <summary>Gives a gateway's machine <c>a</c> a fault for 30 windows, and labels them with one answer.</summary>
+    public async Task MarkAsync(string gateway, string fault, string name)
+    {
+        var topic = $"live/{gateway}/cnc/a";
+        var from = TimeProvider.System.GetUtcNow();
+        var sent = 0;
+        Faults[$"{gateway}/a"] = fault;
+        await UntilAsync($"{topic}/state", _ => ++sent >= 30);
+        var answer = $$"""{"from":"{{from:O}}","class":"{{name}}","add":true}""";
+        await PostAsync($"{topic}/answer", answer);
+        await UntilKnownAsync(gateway, name, static known => known["canHelp"] is not null);
+        Faults.Clear();
+    }
+
+    public Task PostAsync(string topic, string text) =>
+        _person.PublishAsync($"flameedge/{topic}", Encoding.UTF8.GetBytes(text), false, _stopping.Token);
+
     /// <summary>The last message on a topic; null for none, or an empty one.</summary>
     public JsonNode? Last(string topic) => _last.GetValueOrDefault($"flameedge/{topic}");
 

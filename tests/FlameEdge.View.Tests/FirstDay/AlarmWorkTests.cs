@@ -1,4 +1,5 @@
 using FlameEdge.Agent;
+using FlameEdge.Mqtt;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 using FlameEdge.View.Tests.Browsing;
@@ -48,6 +49,19 @@ public sealed class AlarmWorkTests(Chromium chromium) : IDisposable
             ["limit vib_rms above 1", "alarm  above the limit of 1\"", "acknowledged I am on it", $"note '{Note}"],
             rows.Select(static cells => $"{cells[4]} {cells[^1]}")
         );
+        await using var person = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new(broker), Prefix = "outside" },
+            new("person"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
+        await tab.UntilAsync("document.querySelector('#device-view .facts').innerText.includes('vib_rms')");
+        await person.PublishAsync(
+            "flameedge/live/gw/cnc/cnc-1/answer",
+            """{"class":"baering","add":true}"""u8.ToArray(),
+            false,
+            TestContext.Current.CancellationToken
+        );
+        await CorrectAsync(tab);
         await PauseAndRemoveAsync(tab);
     }
 
@@ -67,6 +81,21 @@ public sealed class AlarmWorkTests(Chromium chromium) : IDisposable
         await tab.UntilTextAsync(".entries .text", Note);
     }
 
+    private static async Task CorrectAsync(Tab tab)
+    {
+        const string Classes = "[...document.querySelector('main:not([hidden]) .corrections select').options].map(one => one.text).join()";
+        await tab.PressAsync("Correct a label");
+        await tab.UntilAsync($"{Classes} === 'baering'");
+        await SendAsync(tab, "Rename", ("New name", "bearing"));
+        await tab.UntilAsync($"{Classes} === 'bearing'");
+        await tab.PressUntilTakenAsync(() => tab.PressAsync("Undo the last answer"));
+        await tab.UntilAsync($"{Events}.includes('Taken back')");
+        await tab.PressAsync("Remove class");
+        await tab.UntilAsync("document.querySelector('main:not([hidden]) .details > .report').innerText.startsWith('This deletes all')");
+        await tab.PressUntilTakenAsync(() => tab.PressAsync("Remove class"));
+        await tab.UntilAsync($"{Classes} === ''");
+    }
+
     private static async Task PauseAndRemoveAsync(Tab tab)
     {
         await SendAsync(tab, "Pause", ("Length of the pause", "3"), ("Unit of the pause", "d"));
@@ -74,7 +103,7 @@ public sealed class AlarmWorkTests(Chromium chromium) : IDisposable
         await tab.PressAsync("Remove…");
         await tab.PressUntilTakenAsync(() => tab.PressAsync("Remove cnc-1"));
         await tab.PressAsync("Journal");
-        await tab.UntilAsync($"{Events} === 'Removed,Ended,Paused,Note,Acknowledged,Alarm,Limit'");
+        await tab.UntilAsync($"{Events} === 'Removed,Ended,Paused,Class,Taken back,Class,Answered,Note,Acknowledged,Alarm,Limit'");
     }
 
     private static async Task SendAsync(Tab tab, string button, params (string Label, string Text)[] fields)

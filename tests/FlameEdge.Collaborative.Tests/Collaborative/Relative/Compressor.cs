@@ -13,6 +13,9 @@ internal sealed class Compressor(int number)
     public static readonly float[] Leak = [12, -9, 0, 0, 0, 0];
     public static readonly float[] Bearing = [0, 0, 8, 14, 0, 0];
     public static readonly float[] HighSpeed = [0, 0, 0, 0, 30, 25];
+    public static readonly float[] Idle = [-60, -20, -30, -50, -70, -80];
+    public static readonly float[] Standstill = [-100, -100, -40, -100, -100, -100];
+    public static readonly float[] LowFlow = [0, 0, 0, -5, 0, -12];
 
     private readonly PortableRandom _random = new(17, (ulong)number);
 

@@ -125,6 +125,33 @@ public sealed class BorrowedAlarmTests
     }
 
     [Fact]
+    public async Task A_fault_outside_its_range_is_a_question_on_the_first_day()
+    {
+        await PlayAsync(30, s_quick, Healthy);
+        _site.Borrow(TestSite.Knowing(0, 30));
+
+        await PlayAsync(30, s_quick, Leak, HighSpeed);
+
+        Assert.Empty(_classAlarms);
+        Assert.Contains("this may be leak, known from box-0", TextOf(LiveKind.Question), StringComparison.Ordinal);
+        await AnswerAsync("leak");
+        await PlayAsync(20, s_quick, Leak, HighSpeed);
+        Assert.Equal("major", Alarm?.Severity);
+    }
+
+    [Fact]
+    public async Task A_fault_outside_its_range_is_named_in_the_alarm_for_unusual_behaviour()
+    {
+        await PlayAsync(300, s_slow, Healthy);
+        _site.Borrow(TestSite.Knowing(0, 30));
+
+        await PlayAsync(60, s_quick, Leak, HighSpeed);
+
+        Assert.Empty(_classAlarms);
+        Assert.Contains("box-0 knows this: leak", TextOf(LiveKind.Alarm), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_site_says_so_if_no_monitor_uses_it()
     {
         await PlayAsync(30, s_quick, Healthy);
@@ -151,6 +178,8 @@ public sealed class BorrowedAlarmTests
             }
         }
     }
+
+    private string TextOf(LiveKind kind) => _played.Board.Retained[(TestSite.Device, kind)];
 
     private float[] Seen(float[] window)
     {

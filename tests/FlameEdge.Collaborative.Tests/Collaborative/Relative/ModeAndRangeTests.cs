@@ -1,0 +1,84 @@
+using static FlameEdge.Tests.Collaborative.Relative.Compressor;
+
+namespace FlameEdge.Tests.Collaborative.Relative;
+
+/// <summary>Borrowed faults on machines that idle and stand still, and what a helper does not lend.</summary>
+public sealed class ModeAndRangeTests
+{
+    [Theory]
+    [InlineData(20)]
+    [InlineData(60)]
+    [InlineData(100)]
+    public void A_fault_is_named_in_both_modes_and_neither_mode_gets_its_name(int idleWindows)
+    {
+        var helper = Idling(0, 60);
+        helper.Answer("leak", helper.Machine.Windows(30, Leak));
+        var site = Idling(1, idleWindows);
+
+        site.Borrow(helper);
+
+        Assert.InRange(site.ShareOf("leak", Leak), 0.95, 1);
+        Assert.InRange(site.ShareOf("leak", Idle, Leak), 0.95, 1);
+        Assert.InRange(site.ShareOf("leak", Healthy) + site.ShareOf("leak", Idle), 0, 0.02);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    [InlineData(10)]
+    public void A_stronger_case_of_the_fault_keeps_its_name(int size)
+    {
+        var site = TestSite.Knowing(1, 0);
+
+        site.Borrow(TestSite.Knowing(0, 30));
+
+        Assert.InRange(site.ShareOf("leak", [.. Enumerable.Repeat(Leak, size)]), 0.97, 1);
+    }
+
+    [Fact]
+    public void A_first_standstill_gets_the_name_of_the_fault_only_as_a_hint()
+    {
+        var helper = TestSite.Knowing(0, 0);
+        helper.Answer("leak", helper.Machine.Windows(30, LowFlow));
+        var site = TestSite.Knowing(1, 0);
+
+        site.Borrow(helper);
+
+        Assert.InRange(site.ShareOf("leak", LowFlow), 0.97, 1);
+        Assert.Equal(0, site.ShareOf("leak", Standstill));
+        Assert.Equal("leak", site.Rows.Name(TestSite.Device, site.Machine.Window(Standstill))?.Hint?.Class);
+    }
+
+    [Fact]
+    public void A_released_site_gets_a_packet_without_the_two_bytes_of_each_range()
+    {
+        var helper = TestSite.Knowing(0, 30);
+        var request = TestSite.Knowing(1, 0).Site.TakeRequests()[0];
+
+        Assert.Equal(2 * Fields.Length, helper.Site.Help(request)?.Length - helper.Site.Help(request with { TakesRange = false })?.Length);
+    }
+
+    [Theory]
+    [InlineData(0, 35)]
+    [InlineData(3, 8)]
+    [InlineData(4, 100)]
+    public void A_mark_on_a_healthy_time_is_not_lent_and_a_shorter_true_one_is(int machine, int rows)
+    {
+        var mistaken = TestSite.Knowing(machine, 0);
+        mistaken.Answer("leak", mistaken.Machine.Windows(rows, Healthy));
+        var site = TestSite.Knowing(1, 0);
+
+        Assert.Single(site.Borrow(mistaken, TestSite.Knowing(2, 7)));
+
+        Assert.Empty(TestSite.Knowing(5, 0).Borrow(mistaken));
+        Assert.Contains("the time marked as leak looks as usual", mistaken.Needs, StringComparison.Ordinal);
+        Assert.InRange(site.ShareOf("leak", Leak), 0.97, 1);
+    }
+
+    private static TestSite Idling(int number, int idleWindows)
+    {
+        var site = new TestSite(number);
+        site.SetUsual([.. site.Machine.Windows(120 - idleWindows, Healthy), .. site.Machine.Windows(idleWindows, Idle)]);
+        return site;
+    }
+}
