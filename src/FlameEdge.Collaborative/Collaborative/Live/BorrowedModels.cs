@@ -38,6 +38,9 @@ internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
     /// <summary>Removes all models.</summary>
     public void Clear() => _models.Clear();
 
+    /// <summary>Removes the models of one neighbour.</summary>
+    public void Clear(string helper) => _models.RemoveAll(model => model.Helper == helper);
+
     /// <summary>Rates a lender when the label arrives for a row that its model classified.</summary>
     public void Judge(string helper, bool wasRight, double trivial, long namedAt, long now)
     {

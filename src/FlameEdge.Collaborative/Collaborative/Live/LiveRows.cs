@@ -315,15 +315,12 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         var hint = naming switch
         {
             { Relative.Hint: var (label, answer, from) } => (label, Logits.Sigmoid(answer), from),
-            { IsNew: true, BorrowedConfidence: >= SureOfHint, Helper: { } lender } => (
-                naming.By.Borrowed,
-                naming.BorrowedConfidence,
-                lender
-            ),
+            { IsNew: true, BorrowedConfidence: >= SureOfHint, Helper: { } lender }
+                when naming.Relative?.Decides[naming.By.Borrowed] != true => (naming.By.Borrowed, naming.BorrowedConfidence, lender),
             _ => default((int Label, float Confidence, string Helper)?),
         };
         return hint is { } found && site.Classes.NameOf(found.Label) is { } name
-            ? new(name, found.Confidence, AgentOf(found.Helper))
+            ? new(name, found.Confidence, AgentOf(found.Helper)) { IsRelative = naming.Relative?.Hint is not null }
             : null;
     }
 

@@ -173,6 +173,9 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         _borrowed.Clear();
     }
 
+    /// <summary>Removes the models that a neighbour has lent, because they may have learned labels that it has taken back.</summary>
+    public void Withdraw(string helper) => _borrowed.Clear(helper);
+
     /// <summary>Writes the live state, without that of the inner site.</summary>
     public void Write(SnapshotWriter writer)
     {

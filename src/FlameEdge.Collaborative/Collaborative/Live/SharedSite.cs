@@ -132,8 +132,14 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public T WithCorrections<T>(Func<SiteCorrections, T> work) => Locked(() => work(new(Classes, site, _live, relative)));
 
     /// <inheritdoc cref="RelativeSpecialists.Withdraw"/>
-    public void Withdraw(string helper, IReadOnlyDictionary<string, uint> takenBack) =>
-        WithRelative(one => one.Withdraw(helper, takenBack));
+    public void Withdraw(string helper, IReadOnlyDictionary<string, uint> takenBack)
+    {
+        lock (_gate)
+        {
+            relative?.Withdraw(helper, takenBack);
+            _live.Withdraw(helper);
+        }
+    }
 
     /// <summary>Updates the relative specialists, and returns the verdicts on borrowed ones.</summary>
     public IReadOnlyList<Verdict> Review() => Locked(() => relative?.Review() ?? []);

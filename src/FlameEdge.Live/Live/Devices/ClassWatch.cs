@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Questions;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -131,6 +132,9 @@ internal sealed class ClassWatch
 
     /// <summary>The present name of a class; null if it was removed.</summary>
     public string? NameOf(string name) => _terms.NameOf(name);
+
+    /// <inheritdoc cref="HintWatch.Renamed"/>
+    public OpenQuestion? Renamed(OpenQuestion? open) => Hints.Renamed(open, _model);
 
     /// <summary>Discards the prediction, because the last window is out of date. Only a pause also ends the faults.</summary>
     public void Drop(bool isPause)

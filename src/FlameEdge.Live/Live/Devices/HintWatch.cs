@@ -14,7 +14,7 @@ internal sealed class HintWatch(MonitorRules terms)
 
     private NeighbourHint? _hint;
     private (TimeSpan Clock, DateTimeOffset Utc) _since;
-    private (string? Class, TimeSpan At) _asked;
+    private (string Class, TimeSpan At) _asked = (string.Empty, default);
     private int _windows;
     private int _missed;
 
@@ -44,7 +44,7 @@ internal sealed class HintWatch(MonitorRules terms)
     public OpenQuestion? Ask(OpenQuestion? open, string? changeId, bool hasAlarm, HistoryRow row, TimeSpan now)
     {
         if (
-            Hint is not { } hint
+            Hint is not { IsRelative: true } hint
             || _windows < FewestWindows
             || now - _since.Clock < terms.RaiseAfter
             || terms.QuestionsPerDay == 0
@@ -60,7 +60,9 @@ internal sealed class HintWatch(MonitorRules terms)
         if (
             hasAlarm
             || open?.Text.Id == id
-            || (isOfChange ? open?.Text.Guess != "unusual" : _asked.Class == hint.Class && now - _asked.At < s_askedAgainAfter)
+            || (
+                isOfChange ? open?.Text.Guess != "unusual" : terms.NameOf(_asked.Class) == hint.Class && now - _asked.At < s_askedAgainAfter
+            )
         )
         {
             return hasAlarm && open?.Text.Id == id ? null : open;
@@ -78,10 +80,19 @@ internal sealed class HintWatch(MonitorRules terms)
             };
     }
 
-    /// <summary>Gives a question the present name of its guess. One that only asks about a removed class ends.</summary>
-    public OpenQuestion? Renamed(OpenQuestion? open)
+    /// <summary>Gives a question the present name of its guess. One that only asks about a removed or lost class ends.</summary>
+    public OpenQuestion? Renamed(OpenQuestion? open, ModelInUse? model)
     {
-        if (open is not { Text: var asked } || terms.NameOf(asked.Guess) is var name && name == asked.Guess)
+        if (open is not { Text: var asked })
+        {
+            return null;
+        }
+
+        var name =
+            asked.Text?.Contains(Words, StringComparison.Ordinal) == true && model?.HasLost(asked.Guess) == true
+                ? null
+                : terms.NameOf(asked.Guess);
+        if (name == asked.Guess)
         {
             return open;
         }

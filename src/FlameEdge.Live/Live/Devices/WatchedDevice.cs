@@ -448,7 +448,7 @@ internal sealed class WatchedDevice
             _targets.Question = null;
         }
 
-        _targets.Question = _classes.Hints.Renamed(Question);
+        _targets.Question = _classes.Renamed(Question);
         _first.Tick(now);
         var isOther = _ticked != Essence;
         if (isOther || _shownClass != _classes.Class)
