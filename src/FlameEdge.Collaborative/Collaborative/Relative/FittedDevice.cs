@@ -43,7 +43,7 @@ internal sealed class FittedDevice
         float[][] cleared = [.. usual.Doubtful.Where(window => !fitted.NamesAny(fitted.Scale.Apply(window.AsSpan()), withHints: true))];
         if (cleared.Length > 0)
         {
-            fitted = new(device, DeviceMode.Split([.. fitted.Scale.Modes.SelectMany(static mode => mode.Windows), .. cleared]), classes);
+            fitted = new(device, fitted.Scale.With(cleared), classes);
         }
 
         if (usual.Old.Count >= UsualWindow.Fewest)

@@ -28,10 +28,20 @@ internal sealed class ModeScale(IReadOnlyList<DeviceMode> modes)
     /// <summary>Returns the z values of several windows.</summary>
     public float[][] Apply(IEnumerable<float[]> windows) => [.. windows.Select(window => Apply(window.AsSpan()))];
 
+    /// <summary>The modes with more windows, each in its nearest mode.</summary>
+    public DeviceMode[] With(IEnumerable<float[]> windows)
+    {
+        var added = windows.ToLookup(window => modes.MinBy(mode => mode.Scale.Apply(window.AsSpan()).Sum(static z => z * z)));
+        return [.. modes.Select(mode => new DeviceMode([.. mode.Windows, .. added[mode]]))];
+    }
+
     /// <summary>The size of the median z of the value that these windows have moved most.</summary>
     public double LargestShift(IReadOnlyList<float[]> windows) => LargestMedian(Apply(windows));
 
     /// <summary>The same for rows of z values.</summary>
-    public static double LargestMedian(IReadOnlyList<float[]> rows) =>
-        Enumerable.Range(0, rows[0].Length).Max(value => Math.Abs(Quantiles.Of([.. rows.Select(row => (double)row[value])], 0.5)));
+    public static double LargestMedian(IReadOnlyList<float[]> rows) => Medians(rows).Max();
+
+    /// <summary>The size of the median z of each value.</summary>
+    public static IEnumerable<double> Medians(IReadOnlyList<float[]> rows) =>
+        Enumerable.Range(0, rows[0].Length).Select(value => Math.Abs(Quantiles.Of([.. rows.Select(row => (double)row[value])], 0.5)));
 }

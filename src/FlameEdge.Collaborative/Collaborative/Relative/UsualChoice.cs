@@ -55,14 +55,20 @@ internal sealed record UsualChoice(
         var trusted = old.Length >= UsualWindow.Fewest && !Hide(old, first, faults) ? old : first;
         var taken = trusted.Select(RelativeRows.KeyOf).ToHashSet();
         float[][] doubtful = [.. all.Where(window => !taken.Contains(RelativeRows.KeyOf(window)))];
-        var later =
-            doubtful.Length == 0
-                ? []
-                : DeviceMode
-                    .Split([.. trusted, .. doubtful])
-                    .FindAll(mode => mode.Windows.Intersect(trusted).Count() < DeviceMode.FewestWindows);
-        var modes = DeviceMode.Split(trusted).FindAll(mode => !(IsRare(mode, trusted.Count) && HasFault(mode)));
-        return new(modes, later.FindAll(mode => !HasFault(mode)), [.. doubtful.Except(later.SelectMany(static mode => mode.Windows))], old)
+
+        // All windows together show best which of the trusted ones belong to a later mode, or to a change of mode.
+        var joint = ModeSplit.Of([.. trusted, .. doubtful]);
+        var later = joint.FindAll(mode => mode.Windows.Intersect(trusted).Count() < DeviceMode.FewestWindows);
+        List<DeviceMode> modes = [.. joint.Except(later).Select(mode => new DeviceMode([.. mode.Windows.Intersect(trusted)]))];
+        modes = modes.Count > 1 || doubtful.Length == 0 ? modes : ModeSplit.Of(modes is [var only] ? only.Windows : trusted);
+        var known = joint.Except(later).SelectMany(static mode => mode.Windows).ToHashSet();
+        var count = modes.Sum(static mode => mode.Windows.Count);
+        return new(
+            modes.FindAll(mode => !(IsRare(mode, count) && HasFault(mode))),
+            later.FindAll(mode => !HasFault(mode)),
+            [.. doubtful.Where(known.Contains)],
+            old
+        )
         {
             Present = later.Find(mode => doubtful.SkipWhile(window => window != mode.Windows[0]).All(mode.Windows.Contains)),
         };
@@ -81,8 +87,8 @@ internal sealed record UsualChoice(
             return false;
         }
 
-        var byOld = new ModeScale(DeviceMode.Split(old));
-        var byFirst = new ModeScale(DeviceMode.Split(first));
+        var byOld = new ModeScale(ModeSplit.Of(old));
+        var byFirst = new ModeScale(ModeSplit.Of(first));
         return faults.Any(rows => byOld.LargestShift(rows) < Hidden && byFirst.LargestShift(rows) >= Clear);
     }
 }

@@ -22,14 +22,15 @@ internal sealed class TestSite
     /// <param name="number">Chooses its name and its machine.</param>
     /// <param name="settings">More keys of the job's section <c>canoe</c>, each behind a comma.</param>
     /// <param name="time">The clock.</param>
-    public TestSite(int number, string settings = "", FakeTimeProvider? time = null)
+    public TestSite(int number, string settings = "", FakeTimeProvider? time = null, string[]? fields = null)
     {
+        var description = fields is null ? Description : Description with { Features = [.. fields.Select(FeatureOf)] };
         Time = time ?? new();
         Machine = new(number);
         Job = JobOf(settings);
-        Site = SharedSite.Of(Job, $"site_{number}", Description, 0, Time);
-        Rows = new("plant", new RowMaker(Description), Site, Time) { AgentOf = static worker => worker.Replace("site_", "box-") };
-        Rows.Begin(new([.. Description.Features.Select(static feature => feature.Column)], string.Empty));
+        Site = SharedSite.Of(Job, $"site_{number}", description, 0, Time);
+        Rows = new("plant", new RowMaker(description), Site, Time) { AgentOf = static worker => worker.Replace("site_", "box-") };
+        Rows.Begin(new([.. description.Features.Select(static feature => feature.Column)], string.Empty));
     }
 
     public static DataDescription Description { get; } =
