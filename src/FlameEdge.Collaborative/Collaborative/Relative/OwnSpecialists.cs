@@ -68,12 +68,22 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         var specialist = cut.Cut(setup.LabelIds[label], varied, setup.Seed);
         if (specialist is { Rows: >= RelativeHelp.FewestRows })
         {
-            specialist.IsProven = cut.Separates(setup.LabelIds[label], varied with { Known = [] }, setup.Seed);
+            specialist.IsProven = cut.Separates(setup.LabelIds[label], AgainstAll(rows[label]), setup.Seed);
         }
 
         return specialist;
 
         float[] Relative((string Device, float[] Values) row) => ScaleOf(row.Device).Apply(row.Values.AsSpan());
+    }
+
+    // Against its first windows alone, any later time of a machine that warms up would pass for a fault.
+    private VariedRows AgainstAll(IReadOnlyList<(string Device, float[] Values)> rows)
+    {
+        var byDevice = rows.GroupBy(static row => row.Device, static row => row.Values, StringComparer.Ordinal)
+            .Select(marked => (Rows: marked, Scale: new ModeScale(ScaleOf(marked.Key).With(devices.UsualOf(marked.Key)?.Doubtful ?? []))))
+            .ToList();
+        var usual = Quantiles.Thinned([.. byDevice.SelectMany(static one => one.Scale.Usual)], UsualWindow.MaxCount);
+        return new([.. byDevice.SelectMany(static one => one.Scale.Apply(one.Rows))], usual, []);
     }
 
     // The counts at a specialist's extraction: rows of its class, usual windows, and classes with rows.

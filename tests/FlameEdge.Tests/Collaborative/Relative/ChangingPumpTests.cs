@@ -30,12 +30,28 @@ public sealed class ChangingPumpTests
         }
     }
 
+    [Theory]
+    [InlineData(0, 0.8, 1)]
+    [InlineData(-60, 0, 0.2)]
+    public async Task Most_marks_on_the_fault_are_lent_and_few_on_a_healthy_time(int start, double least, double most)
+    {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
+        List<int> lent = [];
+
+        foreach (var file in Directory.GetFiles(SharedData.Path("data", "skab", "valve1"), "*.csv"))
+        {
+            lent.Add(await new Pump(0, file, changeSeconds: null).LabelAsync(start, 35, isOkBefore: false) ? 1 : 0);
+        }
+
+        Assert.InRange(lent.Average(), least, most);
+    }
+
     // The seconds from the start of each pump's fault to its alarm. They are negative for a false alarm.
     private static async Task<List<int>> DelaysAsync(int? changeSeconds)
     {
         var files = Directory.GetFiles(SharedData.Path("data", "skab", "valve1"), "*.csv").Order(StringComparer.Ordinal).ToList();
         var helper = new Pump(0, files[^1], changeSeconds);
-        await helper.LabelAsync();
+        await helper.LabelAsync(0, 50, isOkBefore: true);
         List<int> delays = [];
         foreach (var (number, file) in files[..^1].Index())
         {
@@ -98,18 +114,21 @@ public sealed class ChangingPumpTests
             _played.Learner = _site.Rows;
         }
 
-        public async Task LabelAsync()
+        // The start counts from the first window of the fault. Returns true if the site lends the class.
+        public async Task<bool> LabelAsync(int start, int length, bool isOkBefore)
         {
-            var from = _played.Time.GetUtcNow() + (_healthy * s_window);
-            foreach (var window in _windows)
+            var from = _played.Time.GetUtcNow() + ((_healthy + start) * s_window);
+            foreach (var window in _windows.Take(_healthy + start + length))
             {
                 await PlayAsync(window);
             }
 
-            Assert.Null(_played.Monitor.Requests.Answer(TestSite.Device, $$"""{"from":"{{from:O}}","class":"leak","before":"ok"}"""));
+            var before = isOkBefore ? ",\"before\":\"ok\"" : string.Empty;
+            Assert.Null(_played.Monitor.Requests.Answer(TestSite.Device, $$"""{"from":"{{from:O}}","class":"leak"{{before}}}"""));
             await _played.PlayAsync(s_window, s_window);
             _site.Rows.Learn(await new AnswerRows(_played.State, "plant", _played.Monitor.Terms.Form).AllAsync(CancellationToken.None));
             _site.Work();
+            return _site.Site.Known(40, _site.Rows.AgentOf)[1].CanHelp == true;
         }
 
         public async Task<int> UntilAlarmAsync(Pump helper)
