@@ -73,11 +73,19 @@ internal sealed record UsualChoice(
             Present = later.Find(mode => doubtful.SkipWhile(window => window != mode.Windows[0]).All(mode.Windows.Contains)),
         };
 
-        bool HasFault(DeviceMode mode) => faults.Any(rows => new ModeScale([mode]).LargestShift(rows) < Hidden);
+        bool HasFault(DeviceMode mode) => faults.Any(rows => Shows(mode, rows));
     }
 
     /// <summary>True if a mode has so few of the trusted windows that it may be a fault which nobody has marked.</summary>
     public static bool IsRare(DeviceMode mode, int trusted) => mode.Windows.Count < RareShare * trusted;
+
+    // A few windows can lie close together by chance. Then the fault's rows give the better scale.
+    private static bool Shows(DeviceMode mode, IReadOnlyList<float[]> fault) =>
+        new ModeScale([mode]).LargestShift(fault) < Hidden
+        || (
+            mode.Windows.Count < Math.Min(fault.Count, 2 * UsualWindow.Fewest)
+            && new ModeScale([new(fault)]).LargestShift(mode.Windows) < Hidden
+        );
 
     // True if a labelled fault is clear against the first windows but not against the old ones. The old windows then contain that fault.
     private static bool Hide(IReadOnlyList<float[]> old, IReadOnlyList<float[]> first, IReadOnlyList<IReadOnlyList<float[]>> faults)

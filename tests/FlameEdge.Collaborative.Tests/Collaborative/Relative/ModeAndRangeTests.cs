@@ -1,3 +1,5 @@
+using FlameEdge.Collaborative.Relative;
+using FlameEdge.Telemetry;
 using static FlameEdge.Tests.Collaborative.Relative.Compressor;
 
 namespace FlameEdge.Tests.Collaborative.Relative;
@@ -33,6 +35,26 @@ public sealed class ModeAndRangeTests
         site.Borrow(TestSite.Knowing(0, 30));
 
         Assert.InRange(site.ShareOf("leak", [.. Enumerable.Repeat(Leak, size)]), 0.97, 1);
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(5)]
+    [InlineData(7)]
+    [InlineData(12)]
+    [InlineData(30)]
+    public void Windows_of_a_fault_that_its_mark_has_missed_are_no_mode(int missed)
+    {
+        var hidden =
+            from number in Enumerable.Range(0, 200)
+            let machine = new Compressor(number)
+            let marked = machine.Windows(40, Leak)
+            let windows = machine.Windows(missed, Leak).Concat(machine.Windows(20, Healthy))
+            let usual = UsualChoice.Of([.. windows.Select(static one => new UsualWindow(one, false))], machine.Windows(40), [marked])
+            where usual.Scale.LargestShift(marked) < 4
+            select number;
+
+        Assert.Empty(hidden);
     }
 
     [Fact]
