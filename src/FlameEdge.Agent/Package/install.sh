@@ -7,6 +7,7 @@
 # DIR is the root of an image; nothing is started and no service manager is asked there. The service is not started before /etc/flameedge/agent.json names a broker.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
+. "$here/purge.sh"
 root= action=install start=no
 while [ $# -gt 0 ]; do
   case $1 in
@@ -53,8 +54,8 @@ if [ "$action" != install ]; then
   manager disable --now flame-edge-agent.service 2>/dev/null || true
   rm -rf "$lib" "$unit" "$watch.path" "$watch.service" "$dropin" "$root/usr/lib/sysusers.d/flameedge.conf" "$root/usr/bin/flame-edge-agent"
   if [ "$action" = purge ]; then
-    rm -rf "$etc" "$state"
-    if [ -z "$root" ] && getent passwd flameedge >/dev/null; then userdel flameedge; fi
+    purge_agent "$root"
+    if [ -z "$root" ] && ! has_controller "" && [ ! -e "$state" ] && getent passwd flameedge >/dev/null; then userdel flameedge; fi
   fi
   manager daemon-reload
   exit 0

@@ -87,11 +87,10 @@ if [ "$1" = remove ] && [ -d /run/systemd/system ]; then
   systemctl disable --now flame-edge-agent.service || true
 fi
 PRERM
-cat > "$work/DEBIAN/postrm" <<'POSTRM'
-#!/bin/sh
-set -e
+printf '#!/bin/sh\nset -e\n' > "$work/DEBIAN/postrm"
+cat "$here/purge.sh" - >> "$work/DEBIAN/postrm" <<'POSTRM'
 if [ "$1" = purge ]; then
-  rm -rf /var/lib/flameedge /etc/flameedge
+  purge_agent ''
 fi
 rm -f /etc/systemd/system/flame-edge-agent.service.d/credentials.conf
 if [ -d /run/systemd/system ]; then
