@@ -103,7 +103,7 @@ public sealed class RetainedKeeperTests
 
     private async Task<(TrackedBoard Board, RetainedKeeper Keeper)> StartAsync(TestBoard? broker = null)
     {
-        var board = new TrackedBoard(broker ?? _broker);
+        var board = new TrackedBoard(broker ?? _broker, TimeProvider.System);
         var host = new MonitorHost
         {
             Agent = new("bakery"),

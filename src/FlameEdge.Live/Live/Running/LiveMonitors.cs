@@ -39,13 +39,16 @@ public sealed class LiveMonitors : IAsyncDisposable
     private volatile MonitorRun[] _monitors = [];
     private bool _isBegun;
 
+    // When the running turn began; 0 between turns.
+    private long _turnBegan;
+
     /// <summary>Creates monitors that watch nothing yet.</summary>
     /// <param name="collector">The collector of the watched datasets.</param>
     /// <param name="host">The agent that they run in.</param>
     public LiveMonitors(TelemetryCollector collector, MonitorHost host)
     {
         _collector = collector;
-        _board = new(host.Board);
+        _board = new(host.Board, host.Time);
         var journal = new AgentJournal(host.State, host.Time);
         _host = host with { Board = _board, Journal = journal };
         _store = new(host.State, journal);
@@ -54,6 +57,12 @@ public sealed class LiveMonitors : IAsyncDisposable
         _retained = new(host, _board);
         _requests = new(host, () => _monitors.Select(static run => run.Monitor), _turned.Task, _replies);
     }
+
+    /// <summary>How long a turn has neither ended nor published anything. Waiting for a missing broker does not count.</summary>
+    internal TimeSpan Stalled =>
+        Volatile.Read(ref _turnBegan) is not 0 and var began && _host.IsListening()
+            ? _host.Time.GetElapsedTime(Math.Max(began, _board.PostedAt))
+            : TimeSpan.Zero;
 
     /// <summary>The current numbers for the agent's metrics; null without monitors. Thread-safe.</summary>
     public LiveFigures? Figures => LiveFigures.Of([.. _monitors.Select(static run => run.Monitor)]);
@@ -220,6 +229,7 @@ public sealed class LiveMonitors : IAsyncDisposable
             hurried = _hurry.Next;
             using (await _gate.EnterAsync(cancellationToken))
             {
+                Volatile.Write(ref _turnBegan, _host.Time.GetTimestamp());
                 var confirm = _requests.Confirm;
                 pause = DatasetMonitor.Turn;
                 foreach (var monitor in _monitors)
@@ -241,6 +251,7 @@ public sealed class LiveMonitors : IAsyncDisposable
                 await _retained.TidyAsync(isUrgent: _monitors.Length == 0, cancellationToken);
             }
 
+            Volatile.Write(ref _turnBegan, 0);
             _turned.TrySetResult();
         }
     }

@@ -6,10 +6,14 @@ namespace FlameEdge.Live.Running;
 /// <summary>A board that tracks the retained messages of the present monitors, and stale ones that may remain at the broker.</summary>
 /// <remarks>Only one caller at a time may post retained messages or use its other members.</remarks>
 /// <param name="board">The agent's board.</param>
-internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
+internal sealed class TrackedBoard(ILiveBoard board, TimeProvider time) : ILiveBoard
 {
     private readonly HashSet<LiveTopic> _posted = [];
     private readonly HashSet<LiveTopic> _left = [];
+    private long _postedAt;
+
+    /// <summary>When the last message was posted or cleared. Any thread may read it.</summary>
+    public long PostedAt => Volatile.Read(ref _postedAt);
 
     /// <summary>The present or last discovery prefix of each dataset.</summary>
     public Dictionary<string, string> DiscoveryPrefixes { get; } = new(StringComparer.Ordinal);
@@ -62,6 +66,7 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
     /// <inheritdoc/>
     public Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {
+        Volatile.Write(ref _postedAt, time.GetTimestamp());
         topic = Place(topic);
         if (topic.IsRetained)
         {
@@ -75,6 +80,7 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
     /// <inheritdoc/>
     public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken)
     {
+        Volatile.Write(ref _postedAt, time.GetTimestamp());
         topic = Place(topic);
         _left.Remove(topic);
         HasNews |= _posted.Remove(topic) && topic.Kind is LiveKind.State or LiveKind.Discovery;

@@ -112,6 +112,9 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <summary>The figures of the monitors; null if there are no monitors.</summary>
     public LiveFigures? Live => _monitors.Figures;
 
+    /// <inheritdoc cref="LiveMonitors.Stalled"/>
+    public TimeSpan Stalled => _monitors.Stalled;
+
     /// <summary>Applies new settings to the telemetry collector and the monitors.</summary>
     /// <exception cref="Diagnostics.StateException">The state cannot be read or written.</exception>
     public async Task ApplyAsync(AgentSettings settings, AgentLimits limits, CancellationToken cancellationToken)

@@ -138,7 +138,7 @@ internal sealed partial class AgentService(
     {
         var watch = new ProgressWatch(
             notifier,
-            () => agent.SinceTurn,
+            () => TimeSpan.FromTicks(Math.Max(agent.SinceTurn.Ticks, datasets.Stalled.Ticks)),
             () => session.IsConnected ? session.Silence : null,
             () => StatusOf(agent, session),
             time
