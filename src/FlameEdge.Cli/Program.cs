@@ -1,1 +1,4 @@
+#if PAGE_INSIDE
+FlameEdge.Cli.Verbs.ViewProgram.Inside = FlameEdge.View.PageProgram.RunAsync;
+#endif
 return await FlameEdge.Cli.FlameEdgeHost.RunAsync(args);

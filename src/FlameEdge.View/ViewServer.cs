@@ -117,10 +117,14 @@ internal sealed class ViewServer : IAsyncDisposable
 
     /// <summary>Serves until the process is asked to end.</summary>
     /// <param name="input">The standard input from the parent program. The server also stops when this stream ends. Null for none.</param>
-    public async Task RunAsync(Stream? input)
+    public async Task RunAsync(Stream? input, CancellationToken cancellationToken)
     {
-        var stopped = _app.WaitForShutdownAsync();
-        await (input is null ? stopped : Task.WhenAny(stopped, Task.Run(() => input.CopyToAsync(Stream.Null))));
+        var stopped = _app.WaitForShutdownAsync(cancellationToken);
+        await (
+            input is null
+                ? stopped
+                : Task.WhenAny(stopped, Task.Run(() => input.CopyToAsync(Stream.Null, cancellationToken), cancellationToken))
+        );
         foreach (
             var failed in _app
                 .Services.GetServices<IHostedService>()

@@ -6,11 +6,14 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary>Runs <c>flame-edge-view.dll</c>, which lies beside the tool. It needs ASP.NET Core, and the tool does not.</summary>
+/// <summary>Runs <c>flame-edge-view.dll</c>, which lies beside the .NET tool and needs ASP.NET Core. The native tool has it inside.</summary>
 internal static class ViewProgram
 {
     private const string Framework = "Microsoft.AspNetCore.App";
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(10);
+
+    /// <summary>The page's program, if this build contains it.</summary>
+    public static Func<string[], Action<string>, TextWriter, Stream?, CancellationToken, Task<int>>? Inside { get; set; }
 
     /// <summary>
     /// Runs the page's program until it ends or is cancelled. It also ends with this process, because its input closes then.
@@ -27,23 +30,32 @@ internal static class ViewProgram
         CancellationToken cancellationToken
     )
     {
+        string[] arguments = [.. from setting in settings where setting.Value is not null select $"--{setting.Key}={setting.Value}"];
+        return await (
+            Inside?.Invoke(arguments, WriteLine, streams.Error, null, cancellationToken)
+            ?? RunBesideAsync(arguments, WriteLine, streams.Error, cancellationToken)
+        );
+
+        void WriteLine(string line) => Write(streams.Output, shown(line));
+    }
+
+    private static async Task<int> RunBesideAsync(
+        string[] arguments,
+        Action<string> writeLine,
+        TextWriter errors,
+        CancellationToken cancellationToken
+    )
+    {
         var program = Path.Combine(AppContext.BaseDirectory, "flame-edge-view.dll");
         if (!File.Exists(program))
         {
             throw new TopologyException(
-                "this flame-edge has no page, because it is a native program or part of another one; install the .NET tool: "
+                "this flame-edge has no page, because it is part of another program; install the .NET tool: "
                     + "dotnet tool install --global FlameEdge.Tool"
             );
         }
 
-        var start = new ProcessStartInfo(
-            DotNet(),
-            [
-                "exec",
-                program,
-                .. settings.Where(static setting => setting.Value is not null).Select(static setting => $"--{setting.Key}={setting.Value}"),
-            ]
-        )
+        var start = new ProcessStartInfo(DotNet(), ["exec", program, .. arguments])
         {
             UseShellExecute = false,
             RedirectStandardInput = true,
@@ -52,8 +64,8 @@ internal static class ViewProgram
         };
         using var process = Process.Start(start)!; // Start returns null only with UseShellExecute.
         var copied = Task.WhenAll(
-            CopyAsync(process.StandardOutput, streams.Output, shown),
-            CopyAsync(process.StandardError, streams.Error, static line => line)
+            CopyAsync(process.StandardOutput, writeLine),
+            CopyAsync(process.StandardError, line => Write(errors, line))
         );
         try
         {
@@ -100,15 +112,20 @@ internal static class ViewProgram
     }
 
     // Copies line by line, so that the page's address appears at once.
-    private static async Task CopyAsync(StreamReader from, TextWriter to, Func<string, string?> shown)
+    private static async Task CopyAsync(StreamReader from, Action<string> writeLine)
     {
         while (await from.ReadLineAsync() is { } line)
         {
-            if (shown(line) is { } text)
-            {
-                await to.WriteLineAsync(text);
-                await to.FlushAsync();
-            }
+            writeLine(line);
+        }
+    }
+
+    private static void Write(TextWriter to, string? line)
+    {
+        if (line is not null)
+        {
+            to.WriteLine(line);
+            to.Flush();
         }
     }
 }

@@ -1,0 +1,50 @@
+using System.Net.Sockets;
+using FlameEdge.Agent;
+using FlameEdge.Diagnostics;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Options;
+
+namespace FlameEdge.View;
+
+/// <summary>Runs the page, in a process of its own or inside the native tool.</summary>
+internal static class PageProgram
+{
+    /// <summary>Serves until it is cancelled, and returns an exit code.</summary>
+    /// <param name="settings">Each as <c>--key=value</c>; see <see cref="ViewServer.StartAsync"/>.</param>
+    /// <param name="writeLine">Receives a hint, and then the address.</param>
+    /// <param name="input">The page also stops when this stream ends; null for none.</param>
+    public static async Task<int> RunAsync(
+        string[] settings,
+        Action<string> writeLine,
+        TextWriter errors,
+        Stream? input,
+        CancellationToken cancellationToken
+    )
+    {
+        await using var log = new PlainWriter(errors);
+        try
+        {
+            await using var server = await ViewServer.StartAsync(
+                new ConfigurationBuilder().AddCommandLine(settings).Build(),
+                log,
+                TimeProvider.System
+            );
+            writeLine(
+                $"Open this address in a browser{(server.Address.IsLoopback ? " on this machine" : string.Empty)}. Ctrl-C ends the page."
+            );
+            writeLine($"{server.Address}");
+            await server.RunAsync(input, cancellationToken);
+            return ExitCode.Ok;
+        }
+        catch (SocketException error)
+        {
+            await log.WriteLineAsync($"the page cannot listen: {error.Message}; check --address and --port");
+            return ExitCode.PortInUse;
+        }
+        catch (Exception error) when (error is FlameEdgeException or IOException or OptionsValidationException)
+        {
+            await log.WriteLineAsync(error.Message);
+            return error is IOException ? ExitCode.PortInUse : ExitCode.BadJob;
+        }
+    }
+}
