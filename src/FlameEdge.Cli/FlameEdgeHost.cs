@@ -8,6 +8,7 @@ using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Cli.Running;
+using FlameEdge.Cli.Service;
 using FlameEdge.Cli.Verbs;
 using FlameEdge.Models;
 using FlameEdge.Running;
@@ -94,6 +95,7 @@ public static class FlameEdgeHost
                 ModelExportVerb.Create(jobs),
             },
             WatchVerb.Create(parts),
+            ServiceVerbs.Create(parts),
             LearnVerb.Create(),
             LiveVerb.Create(),
             AlarmsVerb.Create(),

@@ -16,7 +16,10 @@ internal static class ClientSettings
 
     /// <summary>The options that the command line lacks, with their values.</summary>
     /// <exception cref="TopologyException">The settings file cannot be used.</exception>
-    public static IReadOnlyList<(string Option, SettingValue Value)> Missing(ParseResult parsed)
+    public static IReadOnlyList<(string Option, SettingValue Value)> Missing(
+        ParseResult parsed,
+        string serviceFile = SettingsFile.OfService
+    )
     {
         var command = parsed.CommandResult.Command;
         if (command.Options.OfType<SettingsOption>().FirstOrDefault() is not { } config || IsGiven(parsed, WithoutBroker))
@@ -25,6 +28,7 @@ internal static class ClientSettings
         }
 
         var file = SettingsFile.Read(parsed.GetResult(config) is { Tokens: [var token, ..] } ? token.Value : Variable(FileVariable));
+        file = file.Count == 0 && LacksBroker(parsed) && File.Exists(serviceFile) ? SettingsFile.Read(serviceFile) : file;
         List<(string Option, SettingValue Value)> missing = [];
         foreach (var option in command.Options.Select(option => option.Name).Where(option => !IsGiven(parsed, option)))
         {
@@ -55,10 +59,16 @@ internal static class ClientSettings
     private static ClientSetting? SettingOf(Command command, string option) =>
         (command.Name, option) switch
         {
-            ("watch", "--name") => null,
+            ("watch" or "install", "--name") => null,
             ("controller", "--name") => SettingOf(command, "--controller"),
             _ => ClientSetting.All.FirstOrDefault(setting => setting.Option == option),
         };
+
+    // Only a command that would fail gets the service's settings, so its login never goes to another broker.
+    private static bool LacksBroker(ParseResult parsed) =>
+        parsed.CommandResult.Command.Options.Any(static option => option is { Name: "--broker", Required: true })
+        && !IsGiven(parsed, "--broker")
+        && Variable("FLAMEEDGE_BROKER") is null;
 
     private static SettingValue? ValueOf(ClientSetting setting, IReadOnlyDictionary<ClientSetting, SettingValue> file) =>
         Variable(setting.Variable) is { } text ? new SettingValue(text, setting.Variable)

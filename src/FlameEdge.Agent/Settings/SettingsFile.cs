@@ -11,6 +11,9 @@ internal static class SettingsFile
     /// <summary>The file that is read by default, if it exists.</summary>
     public const string DefaultName = "flame-edge.json";
 
+    /// <summary>The file that <c>service install</c> writes.</summary>
+    public const string OfService = $"/etc/flame-edge-watch/{DefaultName}";
+
     /// <summary>Reads the values, each with its position.</summary>
     /// <param name="named">The file that the user named; null for the default file in the current folder, if it exists.</param>
     /// <exception cref="TopologyException">

@@ -27,12 +27,16 @@ internal sealed class SearchArguments
     private readonly Option<bool> _list = new("--list") { Description = "print the sensors and their settings, and start nothing" };
 
     /// <summary>Adds the options to a verb.</summary>
-    public SearchArguments(Command verb)
+    public SearchArguments(Command verb, bool isOfService = false)
     {
         verb.Add(_filters);
         verb.Add(_listen);
-        verb.Add(_list);
-        Broker = new(verb, isRequired: false);
+        if (!isOfService)
+        {
+            verb.Add(_list);
+        }
+
+        Broker = new(verb, isRequired: isOfService);
     }
 
     /// <summary>The broker's options.</summary>

@@ -40,6 +40,7 @@ internal sealed class PageArguments
         new(parsed.GetValue(_port))
         {
             Address = parsed.GetValue(_address),
+            IsAddressGiven = parsed.GetResult(_address) is { Implicit: false },
             PasswordFile = parsed.GetValue(_password),
             CertificateFile = parsed.GetValue(_certificate),
             KeyFile = parsed.GetValue(_key),

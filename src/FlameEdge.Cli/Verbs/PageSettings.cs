@@ -8,6 +8,8 @@ internal sealed record PageSettings(int? Port)
 {
     public string? Address { get; init; }
 
+    public bool IsAddressGiven { get; init; }
+
     public string? PasswordFile { get; init; }
 
     public string? CertificateFile { get; init; }

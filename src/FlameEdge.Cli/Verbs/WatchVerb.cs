@@ -41,6 +41,15 @@ internal sealed class WatchVerb
         var time = _parts.Time;
         var filters = _search.Filters(parsed);
         _modes.Check(parsed, filters);
+        if (_running.IsHealthCheck(parsed))
+        {
+            var status = WatchStatus.Read(WatchFolder.Here, time);
+            await streams.Output.WriteLineAsync(
+                status is { Page: null } ? "the page does not run" : status?.Line ?? "watch does not run here, or hangs"
+            );
+            return status?.Page is null ? ExitCode.TimedOut : ExitCode.Ok;
+        }
+
         if (_replay.Read(parsed) is { } request)
         {
             await new ReplayCommand(request, streams.Output, streams.Error, time).RunAsync(cancellationToken);

@@ -60,6 +60,7 @@ internal sealed class FoundSensors(
                 if (_search is null)
                 {
                     _search = await SensorSearch.StartAsync(request.Mqtt, kept.Filters, agent, time, cancellationToken);
+                    kept.Write(request.Folder.SearchFile);
                     await Task.Delay(request.Listen, time, cancellationToken);
                 }
 

@@ -10,7 +10,7 @@ using FlameEdge.Watching;
 namespace FlameEdge.Cli.Watching;
 
 /// <summary>
-/// Runs the other parts of <c>watch</c> beside the agent: the page, the controller, and the lines about the agent's devices.
+/// Runs the other parts of <c>watch</c> beside the agent: the controller, and the lines about the agent's devices.
 /// </summary>
 /// <param name="folder">The folder with the controller's state.</param>
 /// <param name="mqtt">The broker and the login.</param>
@@ -30,14 +30,7 @@ internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WebhookSetti
         );
 
     /// <summary>Runs until cancelled.</summary>
-    public Task RunAsync(AgentId agent, PageSettings page, CancellationToken cancellationToken) =>
-        TaskGroup.RunAsync(
-            cancellationToken,
-            token => WatchPage.RunAsync(page with { SecretFile = folder.PageSecret }, mqtt, screen, token),
-            token => FollowAsync(agent, token)
-        );
-
-    private async Task FollowAsync(AgentId agent, CancellationToken cancellationToken)
+    public async Task RunAsync(AgentId agent, CancellationToken cancellationToken)
     {
         // The agent logs why the broker is unreachable.
         var connecting = Retry.While<ChannelException>(static _ => true, s_pause, time);

@@ -3,6 +3,7 @@ using FlameEdge.Agent.Files;
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Serving;
 using FlameEdge.Agent.Systemd;
+using FlameEdge.Hosting;
 using FlameEdge.Running;
 
 namespace FlameEdge.Cli.Watching;
@@ -11,14 +12,20 @@ namespace FlameEdge.Cli.Watching;
 internal sealed class GatewayAgent : IDisposable
 {
     private readonly Loggers _loggers;
-    private readonly SystemdNotifier _notifier = SystemdNotifier.OfEnvironment();
     private readonly AgentService _service;
 
     /// <param name="parts">The program's engines and roles.</param>
     /// <param name="configuration">A configuration without faults.</param>
     /// <param name="error">Receives the agent's log.</param>
     /// <param name="finds">The search for sensors; null without one.</param>
-    public GatewayAgent(HostParts parts, AgentConfiguration configuration, TextWriter error, TimeProvider time, FoundSensors? finds = null)
+    public GatewayAgent(
+        HostParts parts,
+        AgentConfiguration configuration,
+        TextWriter error,
+        TimeProvider time,
+        IServiceReporter status,
+        FoundSensors? finds = null
+    )
     {
         var settings = configuration.Settings;
         PrivateFiles.Keep(settings.State, settings.DataFolder);
@@ -28,7 +35,7 @@ internal sealed class GatewayAgent : IDisposable
         }
 
         _loggers = new(error) { MinLevel = settings.LogLevel };
-        _service = new(parts, configuration, _loggers, level => _loggers.MinLevel = level, _notifier, time)
+        _service = new(parts, configuration, _loggers, level => _loggers.MinLevel = level, status, time)
         {
             Found = finds is null ? null : finds.Latest,
         };
@@ -44,7 +51,6 @@ internal sealed class GatewayAgent : IDisposable
     public void Dispose()
     {
         _service.Dispose();
-        _notifier.Dispose();
         _loggers.Dispose();
     }
 }

@@ -29,16 +29,45 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
 
     public bool Exists => File.Exists(Path);
 
+    /// <summary>True if the folder was moved or copied, and the file still has the path of the state that <c>watch</c> wrote.</summary>
+    public bool HasMoved =>
+        Exists
+        && File.Exists(folder.StatePathFile)
+        && File.ReadAllText(folder.StatePathFile) is var written
+        && written != OwnState
+        && $"{ReadJson()["state"]}" == written;
+
+    private string OwnState => System.IO.Path.GetFullPath(folder.State);
+
     /// <summary>Writes the file for a new agent without datasets.</summary>
-    public void Create(string name) =>
+    public void Create(string name)
+    {
         Write(
             new()
             {
                 ["name"] = name,
-                ["state"] = folder.State,
+                ["state"] = OwnState,
                 ["logLevel"] = "warning",
             }
         );
+        SetState(OwnState);
+    }
+
+    /// <summary>Lets a moved or copied folder use its own state, unless a person has named another one.</summary>
+    public void FollowMove()
+    {
+        if (HasMoved)
+        {
+            SetState(OwnState);
+        }
+    }
+
+    /// <summary>Writes the full path of the state, which holds from any current folder.</summary>
+    public void SetState(string path)
+    {
+        Change(settings => settings["state"] = path);
+        DurableFile.Write(folder.StatePathFile, new(Encoding.UTF8.GetBytes(path)));
+    }
 
     /// <summary>Reads the agent's configuration from the file, its drop-ins and the broker options.</summary>
     /// <exception cref="TopologyException">The configuration has mistakes.</exception>

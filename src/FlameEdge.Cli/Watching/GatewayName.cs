@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 
@@ -8,6 +9,12 @@ internal static class GatewayName
 {
     // Room for a dash and a number.
     private const int LongestStem = SafeName.MaxLength - 6;
+
+    /// <summary>The host name. A container gets a new one at each update, so there it is a random name.</summary>
+    public static string OfThisMachine() =>
+        Environment.GetEnvironmentVariable("FLAMEEDGE_CONTAINER") is [_, ..]
+            ? $"flame-edge-{RandomNumberGenerator.GetHexString(4, lowercase: true)}"
+            : Environment.MachineName;
 
     /// <summary>
     /// Returns the name that the user gave, or else the host name. A number is appended if an agent already has that host name.

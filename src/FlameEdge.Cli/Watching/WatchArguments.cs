@@ -20,11 +20,14 @@ internal sealed class WatchArguments
         Description = "show three simulated machines, one of which borrows a fault; needs no broker",
     };
     private readonly Option<bool> _stay = new("--stay") { Description = "keep the demo running, with its page" };
+    private readonly Option<bool> _wait = new("--wait") { Description = "wait for a missing broker at the first start too" };
+    private readonly Option<bool> _health = new("--health") { Description = "end with 0 if watch and its page run in this folder" };
     private readonly NotifyArguments _notify;
     private readonly PageArguments _page;
 
     /// <summary>Adds the options to a verb.</summary>
-    public WatchArguments(Command verb)
+    /// <param name="isOfService">True to leave out the options that a service cannot have.</param>
+    public WatchArguments(Command verb, bool isOfService = false)
     {
         _name.Validators.Add(static result =>
         {
@@ -35,13 +38,15 @@ internal sealed class WatchArguments
         });
         verb.Add(_name);
         _notify = new(verb);
-        Option[] all = [_again, _demo, _stay];
+        Option[] all = isOfService ? [] : [_again, _wait, _health, _demo, _stay];
         Array.ForEach(all, verb.Add);
         _page = new(verb, defaultPort: $"{WatchPage.UsualPort}, or a free one if that is taken");
     }
 
     /// <summary>The value of <c>--name</c>; null without it.</summary>
     public string? Name(ParseResult parsed) => parsed.GetValue(_name);
+
+    public bool IsHealthCheck(ParseResult parsed) => parsed.GetValue(_health);
 
     public bool IsDemo(ParseResult parsed) => parsed.GetValue(_demo);
 
@@ -56,5 +61,6 @@ internal sealed class WatchArguments
             Name = Name(parsed),
             Notify = _notify.Read(parsed),
             SearchesAgain = parsed.GetValue(_again),
+            Waits = parsed.GetValue(_wait),
         };
 }

@@ -1,10 +1,13 @@
 using FlameEdge.Agent.Configuration;
+using FlameEdge.Agent.Files;
+using FlameEdge.Agent.Systemd;
 using FlameEdge.Cli.Searching;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.Running;
 using FlameEdge.Waiting;
+using Polly;
 
 namespace FlameEdge.Cli.Watching;
 
@@ -12,26 +15,80 @@ namespace FlameEdge.Cli.Watching;
 /// <param name="parts">The program's engines and roles.</param>
 internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchScreen screen, TimeProvider time)
 {
+    private readonly string _machine = GatewayName.OfThisMachine();
+    private readonly TaskCompletionSource _pageDue = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private string _name = string.Empty;
+
     /// <summary>Runs until cancelled.</summary>
     /// <exception cref="TopologyException">The settings have a mistake.</exception>
     /// <exception cref="ChannelException">The broker cannot be reached for a search.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var file = new GatewayFile(request.Folder, request.Mqtt, parts.Roles.Kinds);
+        file.FollowMove();
         var known = file.Exists ? file.Read().Settings : null;
         if (request.Notify is { ChangesWebhook: true, Address: null } && known is not { Notify.Count: > 0 })
         {
             throw new TopologyException("there is no webhook for these options yet; add --notify or --notify-file");
         }
 
-        var name = known is null ? await NewNameAsync(cancellationToken) : SameName(known, file);
-        var mqtt = WithUser(name);
+        using var systemd = SystemdNotifier.OfEnvironment();
+        var status = new WatchStatus(request.Folder, systemd, time);
+        _name = known is null ? GatewayName.Choose(request.Name, _machine, new Dictionary<string, bool>()) : SameName(known, file);
+        if (request.Waits)
+        {
+            // From here on, this process creates files that only their owner can read.
+            PrivateFiles.Keep(known?.State ?? request.Folder.State, known?.DataFolder);
+            status.Ready();
+            _pageDue.SetResult();
+        }
+
+        try
+        {
+            await TaskGroup.RunAsync(
+                cancellationToken,
+                token => WatchAsync(file, known, status, token),
+                token => ServeAsync(status, token)
+            );
+        }
+        finally
+        {
+            status.Stopping();
+        }
+    }
+
+    private async Task ServeAsync(WatchStatus status, CancellationToken cancellationToken)
+    {
+        await _pageDue.Task.WaitAsync(cancellationToken);
+        await WatchPage.RunAsync(
+            request.Page with
+            {
+                SecretFile = request.Folder.PageSecret,
+            },
+            WithUser(_name),
+            screen,
+            status,
+            cancellationToken
+        );
+    }
+
+    private async Task WatchAsync(GatewayFile file, AgentSettings? known, WatchStatus status, CancellationToken cancellationToken)
+    {
+        var waiting = request.Waits ? BrokerWait.Of(screen, status, time) : ResiliencePipeline.Empty;
+        if (known is null)
+        {
+            await status.DuringAsync(waiting.ExecuteAsync(ChooseNameAsync, cancellationToken).AsTask());
+        }
+
+        var mqtt = WithUser(_name);
         var isSearching = request.SearchesAgain || known is not { Telemetry.Sources.Count: > 0 };
-        var search = isSearching ? new(request.Filters, []) : SearchFile.Read(request.Folder.SearchFile);
-        await using var finds = search is null ? null : new FoundSensors(request with { Mqtt = mqtt }, search, file, name, screen, time);
+        await using var finds = SearchOf(isSearching) is { } search
+            ? new FoundSensors(request with { Mqtt = mqtt }, search, file, _name, screen, time)
+            : null;
         if (isSearching && finds is not null)
         {
-            await finds.ListenAsync(cancellationToken);
+            status.Status("listening for sensors");
+            await status.DuringAsync(waiting.ExecuteAsync(token => new(finds.ListenAsync(token)), cancellationToken).AsTask());
         }
 
         if (ClientFile.Keep(request.Folder.ClientFile, mqtt) is { } warning)
@@ -39,21 +96,30 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             screen.Warn(warning);
         }
 
-        var configuration = file.Read();
         screen.Line(
-            isSearching ? $"Settings: {file.Path}. The agent's name is {name}." : GoesOn(configuration.Settings, file, finds is not null)
+            isSearching ? $"Settings: {file.Path}. The agent's name is {_name}." : GoesOn(file.Read().Settings, file, finds is not null)
         );
         var notify = new WatchNotify(request.Folder, file, screen, time);
-        await notify.KeepAsync(request.Notify, cancellationToken);
-        var webhook = notify.SharedWebhook();
-        using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time, finds);
+        await status.DuringAsync(notify.KeepAsync(request.Notify, cancellationToken));
+        var gateway = new Gateway(request.Folder, mqtt, notify.SharedWebhook(), screen, time);
+        using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time, status, finds);
+        _pageDue.TrySetResult();
         await TaskGroup.RunAsync(
             cancellationToken,
             agent.RunAsync,
-            token => new Gateway(request.Folder, mqtt, webhook, screen, time).RunAsync(new(name), request.Page, token),
+            token => gateway.RunAsync(new(_name), token),
             token => finds?.AddNewSendersAsync(agent.Change, token) ?? Task.Delay(Timeout.InfiniteTimeSpan, time, token)
         );
     }
+
+    // A start without a filter keeps the last ones.
+    private SearchFile? SearchOf(bool isSearching) =>
+        (isSearching ? new(request.Filters, []) : SearchFile.Read(request.Folder.SearchFile)) is { } kept
+            ? kept with
+            {
+                Filters = request.Filters.Count > 0 ? request.Filters : kept.Filters,
+            }
+            : null;
 
     private static string GoesOn(AgentSettings settings, GatewayFile file, bool isAdding) =>
         $"{settings.Name} goes on with {string.Join(", ", settings.Telemetry.Sources.Select(static source => source.Name))}. "
@@ -66,14 +132,13 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
                 $"--name {request.Name}: {file.Path} belongs to the agent '{known.Name}'; leave --name out, or start in another folder"
             );
 
-    private async Task<string> NewNameAsync(CancellationToken cancellationToken)
+    private async ValueTask ChooseNameAsync(CancellationToken cancellationToken)
     {
-        var mqtt = WithUser(GatewayName.Choose(request.Name, Environment.MachineName, new Dictionary<string, bool>()));
-        await using var session = await Gateway.VisitAsync(mqtt, time, cancellationToken);
+        await using var session = await Gateway.VisitAsync(WithUser(_name), time, cancellationToken);
         var fleet = await FleetReading.ReadAsync(session, cancellationToken);
-        return GatewayName.Choose(
+        _name = GatewayName.Choose(
             request.Name,
-            Environment.MachineName,
+            _machine,
             fleet.ToDictionary(static agent => agent.Birth.Agent, static agent => agent.IsUp, StringComparer.Ordinal)
         );
     }

@@ -23,6 +23,12 @@ internal sealed record WatchFolder(string Root)
     /// <summary>The agent's state.</summary>
     public string State => Path.Combine(Root, "state");
 
+    /// <summary>The file with the path of the state that <c>watch</c> itself has written into the settings.</summary>
+    public string StatePathFile => Path.Combine(Root, "state-path");
+
+    /// <summary>See <see cref="WatchStatus"/>.</summary>
+    public string StatusFile => Path.Combine(Root, "status");
+
     /// <summary>The controller's state.</summary>
     public string Controller => Path.Combine(Root, "controller");
 

@@ -21,7 +21,7 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
         "--page-key-file",
         "--new-page-key",
     ];
-    private static readonly string[] s_running = [.. s_search, .. s_page, .. NotifyArguments.Names, "--again"];
+    private static readonly string[] s_running = [.. s_search, .. s_page, .. NotifyArguments.Names, "--again", "--wait"];
 
     /// <exception cref="TopologyException">The options cannot be combined.</exception>
     public void Check(ParseResult parsed, IReadOnlyList<string> filters)
@@ -30,6 +30,7 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
         [
             ("--file", ofReplay),
             ("--list", ["--list", .. s_search]),
+            ("--health", ["--health"]),
             ("--demo", ["--demo", "--stay", .. s_page]),
         ];
         var given = parsed

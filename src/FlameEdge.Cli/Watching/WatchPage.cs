@@ -12,31 +12,47 @@ internal static class WatchPage
 {
     public const int UsualPort = 8080;
 
-    /// <summary>Serves the page and prints its address, until cancelled.</summary>
-    public static async Task RunAsync(PageSettings page, MqttOptions mqtt, WatchScreen screen, CancellationToken cancellationToken)
+    private static readonly TimeSpan s_firstPause = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(2);
+
+    /// <summary>Serves the page and prints its address, until cancelled. A page that has ended starts again at the same address.</summary>
+    /// <param name="status">Receives the address; null for none.</param>
+    public static async Task RunAsync(
+        PageSettings page,
+        MqttOptions mqtt,
+        WatchScreen screen,
+        WatchStatus? status,
+        CancellationToken cancellationToken
+    )
     {
-        try
+        page = page with { Port = page.Port ?? (IsFree(UsualPort) ? UsualPort : 0) };
+        for (var pause = s_firstPause; ; pause = 2 * pause < s_longestPause ? 2 * pause : s_longestPause)
         {
-            var settings = page with { Port = page.Port ?? (IsFree(UsualPort) ? UsualPort : 0) };
-            if (
-                await ViewProgram.RunAsync(settings.For(mqtt), screen.Streams, Shown, cancellationToken) != ExitCode.Ok
-                && !cancellationToken.IsCancellationRequested
-            )
-            {
-                screen.Warn("the page has ended, and the agent goes on. 'flame-edge view' starts another page");
-            }
-        }
-        catch (TopologyException error)
-        {
-            screen.Warn($"the agent runs without a page: {error.Message}");
+            var began = TimeProvider.System.GetTimestamp();
+            var mayWork = await TryAsync(page.For(mqtt), screen, Shown, cancellationToken);
+            status?.ShowPage(null);
+            pause = TimeProvider.System.GetElapsedTime(began) > s_longestPause ? s_firstPause : pause;
+            await Task.Delay(mayWork ? pause : Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
+            screen.Warn("the page has ended, and starts again");
         }
 
-        await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
+        string? Shown(string line)
+        {
+            if (!IsAddress(line))
+            {
+                return null;
+            }
+
+            page = page with { Port = new Uri(line).Port, HasNewKey = false };
+            status?.ShowPage(line);
+            return $"Page: {line}";
+        }
     }
 
-    private static string? Shown(string line) => line.StartsWith("http", StringComparison.Ordinal) ? $"Page: {line}" : null;
+    /// <summary>True for the line of the page's output that has its address.</summary>
+    public static bool IsAddress(string line) => line.StartsWith("http", StringComparison.Ordinal);
 
-    private static bool IsFree(int port)
+    public static bool IsFree(int port)
     {
         try
         {
@@ -47,6 +63,26 @@ internal static class WatchPage
         catch (SocketException)
         {
             return false;
+        }
+    }
+
+    // Returns false if this program can never have a page.
+    private static async Task<bool> TryAsync(
+        IEnumerable<(string, string?)> settings,
+        WatchScreen screen,
+        Func<string, string?> shown,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await ViewProgram.RunAsync(settings, screen.Streams, shown, cancellationToken);
+            return true;
+        }
+        catch (Exception error) when (!cancellationToken.IsCancellationRequested)
+        {
+            screen.Warn($"the agent runs without a page: {error.Message}");
+            return error is not TopologyException;
         }
     }
 }

@@ -69,6 +69,6 @@ internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvi
         }
 
         screen.Line($"The plant goes on until Ctrl+C. Broker: {mqtt.Broker.OriginalString}");
-        await WatchPage.RunAsync(Page, mqtt, screen, cancellationToken);
+        await WatchPage.RunAsync(Page, mqtt, screen, status: null, cancellationToken);
     }
 }

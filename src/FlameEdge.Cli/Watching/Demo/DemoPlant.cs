@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Agent.Systemd;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
 using FlameEdge.Waiting;
@@ -29,7 +30,8 @@ internal sealed class DemoPlant(HostParts parts, string root, MqttOptions mqtt, 
             var file = new GatewayFile(new(Path.Combine(root, machine.Gateway)), mqtt, parts.Roles.Kinds);
             file.Create(machine.Gateway);
             file.Add(machine.Settings);
-            using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time);
+            using var systemd = SystemdNotifier.OfEnvironment();
+            using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time, systemd);
             await agent.RunAsync(cancellationToken);
         };
 
