@@ -52,6 +52,10 @@ round-figures       transport  Time, bytes and memory of rounds without training
 round-floor         transport  The time that the clients of mosquitto need for the bytes of one round
 runtime-curves      learning   Both runtimes in one job, and LeNet on all of MNIST
 same-bits           same-bits  Checks that jobs give the same bits as with another version, also after a kill
+service-arm64       service    The arm64 tool watches a sensor and serves its page under qemu
+service-figures     service    Memory and writes of the native watch with its page and 100 devices
+service-guest       service    The packages under systemd in a Debian guest: install, kill, upgrade, reboot and purge
+service-image       service    Builds the image, and runs two containers on one volume
 status-traffic      fleet      The bytes that a long job costs the device of the aggregator
 storage-figures     fleet      How often a small update waits for the disk
 takeovers           kills      Kills the active controller and the aggregator, and lets a standby take over

@@ -1,0 +1,51 @@
+# shellcheck shell=bash
+# What service.sh and its guest share. $work/log has the line with the page's address.
+# shellcheck disable=SC2154 # Both set $work.
+
+# check CLAIM COMMAND…: waits up to five minutes for the command to succeed.
+check() {
+  local until=$((SECONDS + 300))
+  until "${@:2}" >"$work/checked" 2>&1; do
+    [ "$SECONDS" -lt "$until" ] || fail "Not true: $1. $(tail -n 20 "$work/checked" "$work/log")"
+    sleep 2
+  done
+  echo "ok: $1"
+}
+
+# send_pumps COUNT OPTION…: each pump has a leak while the file $work/wet exists.
+send_pumps() {
+  local number leak
+  for number in $(seq "$1"); do
+    while sleep 1; do
+      leak=false
+      [ ! -e "$work/wet" ] || leak=true
+      echo "{\"amps\":$((200 + RANDOM % 20)),\"bar\":$((50 + RANDOM % 9)),\"heat\":$((600 + RANDOM % 30)),\"leak\":$leak}" || break
+    done | mosquitto_pub "${@:2}" -l -t "hall/pump-$number/data" &
+  done
+}
+
+page() {
+  sed -n 's/^Page: //p' "$work/log" | head -n 1
+}
+
+# get PATH: opens the page's address as a new browser would, and then asks for the path.
+get() {
+  rm -f "$work/cookies"
+  curl -sfL -m 20 -c "$work/cookies" "$(page)" >/dev/null && curl -sf -m "${2:-20}" -b "$work/cookies" "$(page | cut -d'?' -f1)$1"
+}
+
+# Prints the minutes in which the first pump has a window.
+history_minutes() {
+  local id
+  id=$(get api/devices 3 | grep -o '[a-z0-9-]*/pump/pump-1"' | head -n 1)
+  get "api/history?id=${id%?}&hours=168" | grep -o '"times":[^]]*' | grep -o '[0-9-]*T[0-9]*:[0-9]*' | uniq
+}
+
+# The agent stores a minute when it is over.
+has_history() {
+  history_minutes >"$work/history" && [ "$(wc -l <"$work/history")" -ge 3 ]
+}
+
+has_same_history() {
+  history_minutes | grep -qxF "$(sed -n 1,2p "${1:-$work/history}")"
+}

@@ -1,0 +1,189 @@
+# shellcheck shell=bash
+# The native tool as a package, a service and an image. With --built, a row uses what earlier rows have left in $kept.
+# shellcheck source=tests/long/common.sh
+. tests/long/common.sh
+# shellcheck source=tests/long/service-checks.sh
+. tests/long/service-checks.sh
+kept=$root/artifacts/service
+built=''
+
+# ./test long service-guest [--built]
+# Checks the package with lintian, and runs service-guest.sh in an emulated Debian 12 without .NET and without a network.
+# Needs root, and takes about half an hour with its builds.
+service_guest() {
+  local guest=$work/guest
+  read_options '' --built "$@"
+  require mmdebstrap qemu-system-x86_64 lintian mkfs.ext4 mosquitto mosquitto_pub curl
+  use_tool amd64
+  keep released make_released
+  keep agent make_agent .
+  use_debian guest amd64 --variant=apt \
+    --include=systemd-sysv,udev,linux-image-cloud-amd64,initramfs-tools,mosquitto,mosquitto-clients,curl,socat
+  cp -a "$kept/guest" "$guest"
+  mkdir "$guest/test"
+  cp -r "$kept"/{amd64,released,agent} tests/long/service-{guest,checks}.sh src/FlameEdge.Cli/Package/*controller.service "$guest/test"
+  rm "$guest/etc/systemd/system/multi-user.target.wants/mosquitto.service"
+  printf '%s\n' '[Unit]' 'Wants=multi-user.target' 'After=multi-user.target' 'FailureAction=poweroff' \
+    '[Service]' 'ExecStart=/bin/bash /test/service-guest.sh' 'StandardOutput=tty' 'TTYPath=/dev/ttyS1' \
+    >"$guest/etc/systemd/system/trial.service"
+  mkfs.ext4 -q -d "$guest" "$work/disk" 3G || exit 1
+  timeout 1h qemu-system-x86_64 -cpu Nehalem -m 2G -nic none -display none -serial "file:$kept/console.log" -serial stdio \
+    -drive "file=$work/disk,format=raw,if=virtio" -kernel "$guest/vmlinuz" -initrd "$guest/initrd.img" \
+    -append 'root=/dev/vda rw quiet console=ttyS0 systemd.unit=trial.service systemd.hostname=gw' </dev/null | tee "$work/log"
+  grep -q '^All steps have passed' "$work/log" || fail "The guest's console is in $kept/console.log."
+  lintian --allow-root --fail-on error,warning "$kept"/amd64/*.deb
+}
+
+# ./test long service-image [--built]
+# The base is a Debian 12 from mmdebstrap. The last container has the password and the certificate of the compose file. Needs root.
+service_image() {
+  local buildah=(buildah --root "$work/store" --runroot "$work/run" --storage-driver vfs) image first
+  read_options '' --built "$@"
+  require mmdebstrap buildah bwrap jq mosquitto mosquitto_pub curl
+  use_tool amd64
+  use_debian base amd64 --variant=apt --include=passwd
+  "${buildah[@]}" add -q "$("${buildah[@]}" from --name base scratch)" "$kept/base" / && "${buildah[@]}" commit -q base base &&
+    "${buildah[@]}" build -q --format docker --isolation chroot --pull=false --build-arg BASE=localhost/base \
+      -t tool -f samples/container/Containerfile "$kept/amd64" || exit 1
+  "${buildah[@]}" inspect --type image tool | jq .Docker.config >"$work/config"
+  mv "$("${buildah[@]}" mount "$("${buildah[@]}" from --pull=false tool)")" "$work/image"
+  image=$work/image
+  cp samples/container/page-secrets.sh "$image"
+  cp -a "$image/data" "$work/data"
+  chmod 755 "$work"
+  start_sensor
+  start_container one
+  check 'the first container has a history' has_history
+  first="$(page) $(jq -r .name "$work/data/flame-edge/agent.json")"
+  stop_container
+  start_container two
+  check 'the second has its name and key' grep -q "^${first#* } goes on" "$work/log"
+  [[ $first = "$(page) flame-edge-"???? ]] || fail "$first is not $(page)"
+  check 'and its history' has_same_history
+  stop_container
+  (in_container three sh /page-secrets.sh localhost) || exit 1
+  start_container three --page-password-file=page/password --page-cert-file=page/certificate.pem --page-key-file=page/key.pem
+  check 'TLS and password work' curl -sf --cacert "$work/data/page/certificate.pem" -u "any:$(<"$work/data/page/password")" "$(page)"
+  stop_container
+}
+
+# ./test long service-arm64 [--built]
+# Needs qemu-user, and the cross compiler of docs/install.md.
+service_arm64() {
+  read_options '' --built "$@"
+  require mmdebstrap qemu-aarch64 mosquitto mosquitto_pub curl
+  use_tool arm64
+  use_debian libraries arm64 --variant=extract --include=libc6,libstdc++6,libssl3
+  start_sensor
+  start_watch qemu-aarch64 -L "$kept/libraries" "$work/lib/flame-edge/flame-edge"
+  check 'the page shows the history of the sensor' has_history
+  touch "$work/wet"
+  check 'a leak is an alarm' grep -q 'ALARM.*leak' "$work/log"
+}
+
+# ./test long service-figures [--built]
+# 100 devices send a message a second, and a client follows the page. The state is on the disk of the checkout. Takes 13 minutes.
+# Fails above 100 MB of memory, or above 500 MB of writes a day.
+service_figures() {
+  local tool before memory daily
+  read_options '' --built "$@"
+  require mosquitto mosquitto_pub curl
+  use_tool amd64
+  rm -rf "$kept/data"
+  mkdir "$kept/data" && ln -s "$kept/data" "$work/data"
+  start_sensor 100
+  start_watch "$work/bin/flame-edge"
+  tool=$!
+  check 'the page shows a history' has_history
+  curl -s -b "$work/cookies" -m 720 "$(page | cut -d'?' -f1)api/devices" >"$work/stream" &
+  sleep 90
+  before=$(awk '/^write_bytes/ { print $2 }' "/proc/$tool/io")
+  sleep 600
+  daily=$(megabytes "$(awk -v before="$before" '/^write_bytes/ { print ($2 - before) * 144 }' "/proc/$tool/io")")
+  memory=$(megabytes "$(awk '/^VmHWM/ { print $2 * 1024 }' "/proc/$tool/status")")
+  echo "$(grep -o 'pump-[0-9]*' "$work/stream" | sort -u | wc -l) devices: at most $memory MB resident, $daily MB written a day"
+  [ "$(verdict "$memory" 100) $(verdict "$daily" 500)" = 'met met' ]
+}
+
+# keep NAME COMMAND…: the command fills $kept/NAME, whose path is its last argument.
+keep() {
+  [[ -z $built || ! -d $kept/$1 ]] || return 0
+  rm -rf "${kept:?}/$1" "$kept/$1.new"
+  mkdir -p "$kept/$1.new"
+  "${@:2}" "$kept/$1.new" && mv "$kept/$1.new" "$kept/$1" || exit 1
+}
+
+use_tool() {
+  keep "$1" make_tool "$1"
+  tar -xf "$kept/$1"/*.tar.gz -C "$work"
+}
+
+make_tool() {
+  ./pack "$2" --device "$1"
+}
+
+# use_debian NAME ARCHITECTURE OPTION…
+use_debian() {
+  built=1 keep "$1" mmdebstrap --quiet --architectures="$2" "${@:3}" bookworm
+}
+
+# make_agent CHECKOUT FOLDER
+make_agent() {
+  rm -rf "$work/agent"
+  dotnet publish "$1/src/FlameEdge.Agent" -c Release -o "$work/agent" -v quiet --nologo --artifacts-path "$1/artifacts/device" \
+    -p:FirmwareProfile=industrial-x64 -p:VectorBuild=false -p:RunAnalyzers=false && "$work/agent/make-deb.sh" "$2/agent.deb"
+}
+
+# The agent's package of the last release, and a folder in which its watch has run.
+make_released() {
+  local tool
+  build_release 7779a861 src/FlameEdge.Cli
+  start_sensor
+  start_watch dotnet "$work/release/$tool_dll"
+  tool=$!
+  make_agent "$work/release" "$1" || exit 1
+  check 'the released watch has a history' has_history
+  stop TERM "$tool"
+  cp -r "$work/data" "$work/history" "$1"
+}
+
+# start_sensor [COUNT]
+start_sensor() {
+  start_broker "$(random_port)"
+  send_pumps "${1:-1}" -p "$port"
+}
+
+start_watch() {
+  mkdir -p "$work/data"
+  (cd "$work/data" && exec "$@" watch --broker "$url" --name old --port 0 >"$work/log" 2>&1) &
+}
+
+# in_container HOST COMMAND…: has the user, the variables and the folder that the image names.
+in_container() {
+  local variables user
+  mapfile -t variables < <(jq -r '.Env[]' "$work/config")
+  user=$(jq -r .User "$work/config")
+  exec bwrap --ro-bind "$image" / --bind "$work/data" /data --dev /dev --proc /proc --perms 1777 --tmpfs /tmp --die-with-parent \
+    --unshare-uts --hostname "$1" --chdir "$(jq -r .WorkingDir "$work/config")" \
+    setpriv --reuid "${user%:*}" --regid "${user#*:}" --clear-groups --pdeathsig TERM env -i "${variables[@]}" "${@:2}"
+}
+
+is_healthy() {
+  local command
+  mapfile -t command < <(jq -r '.Healthcheck.Test[1:][]' "$work/config")
+  (in_container check "${command[@]}")
+}
+
+start_container() {
+  local entry
+  mapfile -t entry < <(jq -r '.Entrypoint[]' "$work/config")
+  in_container "$1" "${entry[@]}" --broker "$url" --port $((port + 1)) "${@:2}" >"$work/log" 2>&1 &
+  container=$!
+  check "the container '$1' is healthy" is_healthy
+}
+
+stop_container() {
+  kill "$(tr -d ' ' <"/proc/$container/task/$container/children")"
+  wait "$container" || fail "SIGTERM has not ended the container well: $(cat "$work/log")"
+  ! is_healthy >/dev/null || fail 'A stopped container is healthy.'
+}
