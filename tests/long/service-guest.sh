@@ -46,7 +46,7 @@ survives() {
 
 start_plant() {
   must systemctl start mosquitto
-  send_pumps 2 -u plant -P secret-word
+  send_pumps 2 -u plant -P secret-word -h 127.0.0.1
 }
 
 shows() {
@@ -55,7 +55,7 @@ shows() {
 
 install_tool() {
   echo secret-word >/root/password
-  must mosquitto_passwd -cb /etc/mosquitto/passwords plant secret-word
+  must mosquitto_passwd -c -b /etc/mosquitto/passwords plant secret-word
   printf '%s\n' 'listener 1883 127.0.0.1' 'password_file /etc/mosquitto/passwords' >/etc/mosquitto/conf.d/plant.conf
   printf 'HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n' >reply
   socat -t 5 TCP-LISTEN:9000,bind=127.0.0.1,fork,reuseaddr SYSTEM:'timeout 2 cat >>webhook; cat reply' &
@@ -110,7 +110,8 @@ first_boot() {
 
 controller_starts() {
   must systemctl restart flame-edge-controller
-  check "the controller starts $1" shows online mosquitto_sub -u plant -P secret-word -C 1 -W 5 -t other/fleet/controller/alive
+  check "the controller starts $1" shows online \
+    mosquitto_sub -u plant -P secret-word -h 127.0.0.1 -C 1 -W 5 -t other/fleet/controller/alive
 }
 
 purge() {

@@ -21,6 +21,7 @@ service_guest() {
     --include=systemd-sysv,udev,linux-image-cloud-amd64,initramfs-tools,mosquitto,mosquitto-clients,curl,socat
   cp -a "$kept/guest" "$guest"
   mkdir "$guest/test"
+  echo '127.0.0.1 localhost gw' >"$guest/etc/hosts"
   cp -r "$kept"/{amd64,released,agent} tests/long/service-{guest,checks}.sh src/FlameEdge.Cli/Package/*controller.service "$guest/test"
   rm "$guest/etc/systemd/system/multi-user.target.wants/mosquitto.service"
   printf '%s\n' '[Unit]' 'Wants=multi-user.target' 'After=multi-user.target' 'FailureAction=poweroff' \
