@@ -16,6 +16,7 @@ internal static class TelemetryChecks
     public const int LongestName = 100;
 
     private const int MaxNameParts = 4;
+    private const int MaxExcepted = 4096;
     private const long MaximumReservoirBytes = 64L << 20;
 
     /// <summary>Returns each problem, with its key relative to the dataset and the reason.</summary>
@@ -76,6 +77,7 @@ internal static class TelemetryChecks
             settings.Features,
             settings.Classes,
             settings.Topics.Values,
+            settings.Except ?? [],
             settings.Lags,
             settings.Counters,
             settings.DeviceFields,
@@ -163,6 +165,8 @@ internal static class TelemetryChecks
                 ? problem ?? string.Empty
                 : $"name the topic that brings {string.Join(", ", Read(settings).DefaultIfEmpty("the fields"))}, or give each field one under 'topics'"
         );
+        var wrong = settings.Except?.Select(static filter => TopicFilter.Problem(filter)).OfType<string>().FirstOrDefault();
+        yield return ("except", wrong is null && !(settings.Except?.Count > MaxExcepted), wrong ?? $"name at most {MaxExcepted} topics");
         foreach (var (field, topic) in settings.Topics)
         {
             yield return (
@@ -184,6 +188,11 @@ internal static class TelemetryChecks
             "deviceLevel",
             levels.TrueForAll(level => level >= 0 && level < count),
             "it must be a level that the topics have; the first level is 0"
+        );
+        yield return (
+            "devicesIn",
+            settings.DevicesIn is null || (IsName(settings.DevicesIn) && settings.Format == "json" && fields.Count == 1),
+            "name an object of JSON messages, and one 'deviceField'"
         );
         yield return ("deviceLevel", AreFew(levels), $"name at most {MaxNameParts} different levels");
         yield return ("deviceField", AreFew(fields) && fields.TrueForAll(IsName), $"name at most {MaxNameParts} different fields");

@@ -21,6 +21,10 @@ public sealed class TelemetrySettings
     /// </summary>
     public string Filter { get; set; } = string.Empty;
 
+    /// <summary>Topics that are not read although <c>filter</c> or <c>topics</c> match them: up to 4096 topics or filters.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public List<string>? Except { get; set; }
+
     /// <summary>Form of the messages: <c>json</c>, <c>csv</c> with one sample a line, <c>influx</c> for Influx line protocol,
     /// or <c>sparkplug</c> for Sparkplug B.</summary>
     public string Format { get; set; } = "json";
@@ -91,6 +95,13 @@ public sealed class TelemetrySettings
     [JsonPropertyName("deviceField")]
     [JsonConverter(typeof(TextOrListConverter))]
     public List<string> DeviceFields { get; set; } = [];
+
+    /// <summary>
+    /// Object of a JSON message whose members are devices, such as <c>ZbReceived</c>. All paths then begin in a member. A member without
+    /// the <c>deviceField</c> is named by its key.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? DevicesIn { get; set; }
 
     /// <summary>How many samples make a row.</summary>
     public TelemetryWindow Window { get; set; } = new();

@@ -26,13 +26,15 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
     {
         if (!_known.TryGetValue(topic, out var route))
         {
-            route = new(
-                settings.Label.Topic is { } label && TopicFilter.Matches(label, topic),
-                settings.OfflineTopic is { } offline && TopicFilter.Matches(offline, topic),
-                settings.Filter.Length > 0 && TopicFilter.Matches(settings.Filter, topic),
-                PlacesOf(fields, topic),
-                PlacesOf(settings.States ?? [], topic)
-            );
+            route = IsExcepted(topic)
+                ? TopicRoute.Excepted
+                : new(
+                    settings.Label.Topic is { } label && TopicFilter.Matches(label, topic),
+                    settings.OfflineTopic is { } offline && TopicFilter.Matches(offline, topic),
+                    settings.Filter.Length > 0 && TopicFilter.Matches(settings.Filter, topic),
+                    PlacesOf(fields, topic),
+                    PlacesOf(settings.States ?? [], topic)
+                );
             if (_known.Count == settings.MostNames)
             {
                 _known.Clear();
@@ -43,6 +45,8 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
 
         return route;
     }
+
+    private bool IsExcepted(string topic) => settings.Except?.Exists(filter => TopicFilter.Matches(filter, topic)) == true;
 
     private int[] PlacesOf(IReadOnlyList<string> names, string topic) =>
         [
@@ -60,6 +64,9 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
 /// <param name="OwnStates">The same for states.</param>
 internal sealed record TopicRoute(bool IsLabel, bool IsOffline, bool IsShared, int[] Own, int[] OwnStates)
 {
+    /// <summary>The route of a topic that <c>except</c> names.</summary>
+    public static TopicRoute Excepted { get; } = new(false, false, false, [], []);
+
     /// <summary>True if the topic carries values of any field.</summary>
     public bool HasReadings => IsShared || Own.Length + OwnStates.Length > 0;
 }

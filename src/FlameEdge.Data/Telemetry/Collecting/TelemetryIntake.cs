@@ -197,11 +197,11 @@ internal sealed class TelemetryIntake
         {
             TakeReport(arrived, isOffline, payload);
         }
-        else if (Taken.IsRepeated(message))
+        else if (route.HasReadings && Taken.IsRepeated(message))
         {
             TakeRepeated(arrived, route, payload);
         }
-        else
+        else if (route.HasReadings)
         {
             TakeReadings(arrived, route, payload);
         }

@@ -15,6 +15,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         AllowTrailingCommas = true,
     };
     private readonly JsonFields _fields = new(settings, maker);
+    private readonly JsonPath? _members = settings.DevicesIn is { } path ? new(path) : null;
     private readonly bool _readsWholeLists = settings.Fields.Exists(static field => field.Split('.')[0] == JsonPath.Every);
 
     /// <inheritdoc/>
@@ -29,6 +30,12 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
             {
                 using var document = JsonDocument.ParseValue(ref reader);
                 var root = document.RootElement;
+                if (_members?.Find(root) is { ValueKind: JsonValueKind.Object } holder)
+                {
+                    ReadMembers(topic, holder, samples, ref room, faults);
+                    continue;
+                }
+
                 if (root.ValueKind != JsonValueKind.Array || root.GetArrayLength() == 0 || _readsWholeLists)
                 {
                     Keep(ReadItem(topic, root, isInList: false, faults), samples, ref room);
@@ -65,6 +72,14 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         }
     }
 
+    private void ReadMembers(string topic, JsonElement holder, List<TelemetrySamples> samples, ref int room, PayloadFaults faults)
+    {
+        for (var members = holder.EnumerateObject(); room >= 0 && members.MoveNext(); )
+        {
+            Keep(ReadItem(topic, members.Current.Value, isInList: false, faults, members.Current.Name), samples, ref room);
+        }
+    }
+
     private void ReadList(string topic, JsonElement list, List<TelemetrySamples> samples, ref int room, PayloadFaults faults)
     {
         if (JsonTagList.Is(list, _fields))
@@ -83,7 +98,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         }
     }
 
-    private TelemetrySamples? ReadItem(string topic, JsonElement item, bool isInList, PayloadFaults faults)
+    private TelemetrySamples? ReadItem(string topic, JsonElement item, bool isInList, PayloadFaults faults, string? key = null)
     {
         if (item.ValueKind != JsonValueKind.Object && !(_readsWholeLists && item.ValueKind == JsonValueKind.Array))
         {
@@ -95,7 +110,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         }
 
         var reading = new Reading(_fields.Paths.Length);
-        if (_fields.Device.Length > 0 && (reading.Device = DeviceIn(topic, item, faults)) is null)
+        if (_fields.Device.Length > 0 && (reading.Device = DeviceIn(topic, item, key ?? (_members is null ? null : topic), faults)) is null)
         {
             return null;
         }
@@ -123,6 +138,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         return maker.Make(topic, reading, () => JsonNames.OfNumbers(item), faults);
     }
 
-    private string? DeviceIn(string topic, JsonElement item, PayloadFaults faults) =>
-        maker.Devices.Of(topic, index => JsonFields.NameIn(_fields.Device[index].Find(item)), () => JsonNames.OfTexts(item), faults);
+    // A message without the object of devicesIn comes from another kind of device, which its topic names.
+    private string? DeviceIn(string topic, JsonElement item, string? key, PayloadFaults faults) =>
+        maker.Devices.Of(topic, index => JsonFields.NameIn(_fields.Device[index].Find(item)) ?? key, () => JsonNames.OfTexts(item), faults);
 }
