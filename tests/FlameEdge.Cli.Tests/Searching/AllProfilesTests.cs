@@ -14,8 +14,11 @@ public sealed class AllProfilesTests : IDisposable
 
     private static readonly Dictionary<string, SensorProfile> s_profiles = Directory
         .EnumerateDirectories(Path.Combine(SharedData.RepositoryRoot, "firmware-profiles"))
-        .Where(static folder => !File.Exists(Path.Combine(folder, "publish.props")))
+        .Where(static folder => !File.Exists(Path.Combine(folder, "publish.props")) && File.Exists(Path.Combine(folder, "profile.json")))
         .ToDictionary(static folder => folder, static folder => SensorProfile.Read(Path.Combine(folder, "profile.json")));
+
+    // The measurements that simulators send beside the fields of their profiles.
+    private static readonly string[] s_further = ["""["pressure"]""", """["Supply/Voltage"]"""];
 
     private readonly TemporaryFolder _folder = new();
 
@@ -29,7 +32,10 @@ public sealed class AllProfilesTests : IDisposable
         var broker = $"mqtt://127.0.0.1:{mosquitto.Port}";
 
         // A busy machine may start a simulator too late for a search.
-        var settings = await Eventually.ValueAsync(() => ListAsync(broker), static one => DatasetsOf(one).Count >= s_profiles.Count);
+        var settings = await Eventually.ValueAsync(
+            () => ListAsync(broker),
+            static one => DatasetsOf(one).Count >= s_profiles.Count + s_further.Length
+        );
         await File.WriteAllTextAsync(_folder["agent.json"], settings.ToJsonString());
 
         await using var controller = RealProcess.Start("controller", "--broker", broker, "--state", _folder["controller"]);
@@ -41,7 +47,7 @@ public sealed class AllProfilesTests : IDisposable
         await using var sensors = Simulate(broker);
 
         Assert.Equal(
-            s_profiles.Values.Select(static one => FieldsOf(JsonNode.Parse($"{one.Settings}")?["telemetry"]?[0])).Order(),
+            s_profiles.Values.Select(static one => FieldsOf(JsonNode.Parse($"{one.Settings}")?["telemetry"]?[0])).Concat(s_further).Order(),
             DatasetsOf(settings).Select(FieldsOf).Order()
         );
         await Eventually.HoldsAsync(async () =>

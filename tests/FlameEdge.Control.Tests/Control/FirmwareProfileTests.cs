@@ -14,11 +14,12 @@ public sealed class FirmwareProfileTests : IDisposable
         .RootElement;
     private readonly TemporaryFolder _folder = new();
 
-    public static TheoryData<string> AgentClasses =>
-        [.. Directory.EnumerateDirectories(s_folder).Where(path => !IsSensor(path)).Select(path => Path.GetFileName(path))];
+    public static TheoryData<string> AgentClasses => [.. Folders.Where(path => !IsSensor(path)).Select(path => Path.GetFileName(path))];
 
-    public static TheoryData<string> SensorClasses =>
-        [.. Directory.EnumerateDirectories(s_folder).Where(IsSensor).Select(path => Path.GetFileName(path))];
+    public static TheoryData<string> SensorClasses => [.. Folders.Where(IsSensor).Select(path => Path.GetFileName(path))];
+
+    private static IEnumerable<string> Folders =>
+        Directory.EnumerateDirectories(s_folder).Where(static path => File.Exists(Path.Combine(path, "profile.json")));
 
     public void Dispose() => _folder.Dispose();
 

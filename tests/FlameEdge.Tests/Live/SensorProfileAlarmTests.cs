@@ -18,7 +18,13 @@ public sealed class SensorProfileAlarmTests
     private static readonly TimeSpan s_betweenBursts = TimeSpan.FromMinutes(5);
 
     public static TheoryData<string> Sensors =>
-        [.. Directory.EnumerateDirectories(s_profiles).Select(static folder => Path.GetFileName(folder)).Where(IsSensor)];
+        [
+            .. Directory
+                .EnumerateDirectories(s_profiles)
+                .Where(static folder => File.Exists(Path.Combine(folder, "profile.json")))
+                .Select(static folder => Path.GetFileName(folder))
+                .Where(IsSensor),
+        ];
 
     [Theory]
     [MemberData(nameof(Sensors))]

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Finding.Products;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -12,6 +13,9 @@ internal sealed class DatasetDraft(JsonObject json)
 {
     /// <summary>The sensor profile that the draft is based on; null for none.</summary>
     public KnownSender? Profile { get; init; }
+
+    /// <summary>The rule of the product whose devices it reads; null for none.</summary>
+    public ProductTopic? Product { get; init; }
 
     /// <summary>The raw signal that the draft reads; null for other values.</summary>
     public RawSignal? Signal { get; init; }
@@ -55,8 +59,19 @@ internal sealed class DatasetDraft(JsonObject json)
             }
         }
 
-        return new(changed) { Profile = Profile, Signal = Signal };
+        return new(changed)
+        {
+            Profile = Profile,
+            Signal = Signal,
+            Product = Product,
+        };
     }
+
+    /// <summary>Returns a copy whose wildcards do not read these topics.</summary>
+    public DatasetDraft Without(IEnumerable<string> topics) =>
+        topics.Except(Filters, StringComparer.Ordinal).Where(Matches).Select(Accepted).ToList() is [_, ..] matching
+            ? With(("except", ListOf([.. Settings.Except ?? [], .. matching])))
+            : this;
 
     /// <summary>Returns a copy with other fields. Plain values are expected on sibling topics.</summary>
     public DatasetDraft WithFields(IReadOnlyList<string> fields)
@@ -68,23 +83,21 @@ internal sealed class DatasetDraft(JsonObject json)
         }
 
         var (known, topic) = topics.First();
-        var levels = $"{topic}".Split('/');
-        var place = Array.LastIndexOf(levels, known);
+        var place = $"/{topic}/".LastIndexOf($"/{known}/", StringComparison.Ordinal);
         return draft.With(
             (
                 "topics",
                 new JsonObject(
-                    fields.Select(name =>
-                        KeyValuePair.Create(
-                            name,
-                            (JsonNode?)(
-                                topics[name]?.DeepClone() ?? string.Join('/', levels.Select((text, level) => level == place ? name : text))
-                            )
-                        )
-                    )
+                    fields
+                        .Concat(Settings.States ?? [])
+                        .Distinct(StringComparer.Ordinal)
+                        .Select(name => KeyValuePair.Create(name, TopicOf(name)))
                 )
             )
         );
+
+        JsonNode? TopicOf(string name) =>
+            topics[name]?.DeepClone() ?? (place < 0 ? $"{topic}" : $"{topic}".Remove(place, known.Length).Insert(place, name));
     }
 
     /// <summary>Why the agent would refuse these settings; null if it accepts them.</summary>
@@ -106,7 +119,13 @@ internal sealed class DatasetDraft(JsonObject json)
     private static IEnumerable<JsonNode> FilterNodes(JsonObject dataset) =>
         (dataset["topics"] as JsonObject ?? []).Select(static topic => topic.Value).Prepend(dataset["filter"]).OfType<JsonNode>();
 
-    private DatasetDraft WithFilters(Func<string, string> change) => new(Changed(change)) { Profile = Profile, Signal = Signal };
+    private DatasetDraft WithFilters(Func<string, string> change) =>
+        new(Changed(change))
+        {
+            Profile = Profile,
+            Signal = Signal,
+            Product = Product,
+        };
 
     private JsonObject Changed(Func<string, string> change)
     {

@@ -37,6 +37,7 @@ internal sealed class DatasetList(SurveyContext context)
         }
 
         var pace = SendingPace.Of(topics, context.Seconds);
+        var steady = draft.Product?.Rule.SendsChanges == true ? pace with { Pause = null, SteadyPause = null } : pace;
         var devices = topics
             .SelectMany(static topic => topic.Devices)
             .Distinct(StringComparer.Ordinal)
@@ -44,7 +45,7 @@ internal sealed class DatasetList(SurveyContext context)
             .ToList();
         if (!draft.Settings.HasOnlyStates)
         {
-            var window = draft.Signal is { } signal ? SignalSettings.Window(signal) : pace.Window();
+            var window = draft.Signal is { } signal ? SignalSettings.Window(signal) : steady.Window();
             draft = (draft.Profile is null ? draft.With(window) : draft).With(("classes", new JsonArray(HealthyClass)));
         }
 
@@ -62,7 +63,7 @@ internal sealed class DatasetList(SurveyContext context)
         var name = named.Settings.Name;
         _names.Add(name);
         var shown = devices.ConvertAll(static device => device.Length == 0 ? LiveTopic.All : device);
-        All.Add(new(name, named.ToJson(), MonitorOf(named, pace), shown, pace.Pause));
+        All.Add(new(name, named.ToJson(), MonitorOf(named, steady), shown, pace.Pause) { IsOfProduct = draft.Product is not null });
         Notes.AddRange(SignalSettings.NotesOf(named));
         if (source is not null)
         {

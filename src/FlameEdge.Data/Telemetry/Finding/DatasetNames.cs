@@ -23,14 +23,24 @@ internal static class DatasetNames
         if (settings is { HasOnlyStates: true, States: [var state, ..] })
         {
             var longer = $"{TopicWords.StemOf(devices) ?? devices[0]}-{state}";
-            return [StateNames.IsCondition(state) ? longer : state, longer, "states"];
+            return draft.Product is { } known && settings.States.Count > 1
+                ? [$"{known.Name}-states"]
+                : [StateNames.IsCondition(state) ? longer : state, longer, "states"];
         }
 
         var levels = draft.Filters[0].Split('/');
         var fixedLevels = levels
             .Where((level, at) => TopicWords.IsName(level) && !settings.DeviceLevels.Contains(at) && !settings.Topics.ContainsKey(level))
             .Reverse();
-        var ofProfile = draft.Profile is { } profile ? new[] { $"{profile.Telemetry["name"]}", profile.Name } : [];
+        var ofProfile =
+            draft.Profile is { } profile ? new[] { $"{profile.Telemetry["name"]}", profile.Name }
+            : draft.Product is { } product
+                ?
+                [
+                    product.Name,
+                    $"{product.Name}-{settings.DevicesIn ?? fixedLevels.FirstOrDefault(level => level != product.Name, "more")}",
+                ]
+            : [];
         var alone = devices.Count == 1 ? devices : [];
         if (TopicWords.StemOf(devices) is { } stem && SafeName.From(stem) is not null)
         {

@@ -17,6 +17,9 @@ internal static class FieldKinds
     /// <summary>The reason why a field with yes and no, or with a few texts, is no measurement.</summary>
     public const string State = "states";
 
+    /// <summary>The reason for leaving out a value that people choose.</summary>
+    public const string Settings = "settings";
+
     // Five values of a noisy quantity rise in a row once in 120 tries.
     private const int MinRises = 4;
 
@@ -25,7 +28,7 @@ internal static class FieldKinds
 
     private static readonly HashSet<string> s_quantities = Words.Set(
         "temp temperature heat humidity hum pressure bar power apower watts voltage volts current amps frequency freq load speed rpm "
-            + "flow level vibration vib rms torque force weight co pm voc illuminance lux moisture position factor rate"
+            + "flow level vibration vib rms torque force weight co pm voc illuminance lux moisture position factor rate percent percentage pct soc"
     );
 
     private static readonly HashSet<string> s_counters = Words.Set(
@@ -34,16 +37,20 @@ internal static class FieldKinds
 
     private static readonly HashSet<string> s_meters = Words.Set("energy aenergy kwh wh");
     private static readonly HashSet<string> s_radio = Words.Set("linkquality lqi rssi snr wifi rsrp rsrq rx tx dr airtime lora cnt");
-    private static readonly HashSet<string> s_battery = Words.Set("battery batt bat vbat");
-    private static readonly HashSet<string> s_uptime = Words.Set("uptime heap millis boot boots");
+    private static readonly HashSet<string> s_events = Words.Set("count counter restarts reboots outages reconnects");
+    private static readonly HashSet<string> s_names = Words.Set("order batch recipe operator pid datecode");
+    private static readonly HashSet<string> s_lastWords = Words.Set("no nr rev");
+    private static readonly string[] s_radioParts = ["txinfo", "rxinfo", "spreading", "linkquality"];
+    private static readonly HashSet<string> s_uptime = Words.Set("uptime heap millis boot boots elapsed");
     private static readonly HashSet<string> s_times = Words.Set("t ts time timestamp stamp date datetime epoch at seen updated utc");
-    private static readonly HashSet<string> s_clocks = Words.Set("ts time timestamp date datetime epoch");
+    private static readonly HashSet<string> s_clocks = Words.Set("ts time timestamp date datetime epoch unixtime");
     private static readonly HashSet<string> s_ids = Words.Set(
         "id uuid eui mac serial version firmware model channel port address addr seq sequence unit quality"
     );
 
     private static readonly HashSet<string> s_settings = Words.Set(
-        "brightness dimmer color colour setpoint target preset calibration sensitivity timeout threshold countdown update config led"
+        "brightness dimmer color colour setpoint target preset calibration sensitivity timeout threshold countdown update config led "
+            + "settings mireds comfort eco"
     );
 
     private static readonly HashSet<string> s_switches = Words.Set(
@@ -57,13 +64,13 @@ internal static class FieldKinds
     public static bool IsTime(FieldTrace field) => field.IsDate || (field.IsSince1970 && Words.Of(field.Name).Exists(s_times.Contains));
 
     /// <summary>The reason why a field is not a measurement; null for a measurement or a counter.</summary>
-    /// <param name="hasBattery">True if the device has a field <c>battery</c>. Its <c>voltage</c> is then that of the battery.</param>
-    public static string? WhyNot(FieldTrace field, bool hasBattery)
+    /// <param name="isOfBattery">True if the field describes the sender's own battery.</param>
+    public static string? WhyNot(FieldTrace field, bool isOfBattery)
     {
         var words = Words.Of(field.Name);
 
         // In values.id=7, the word id only names the item.
-        var last = Words.Of(field.Name[(field.Name.AsSpan().LastIndexOfAny('.', '=') + 1)..]);
+        var last = Words.Of(field.Name[(field.Name.AsSpan().LastIndexOfAny('.', '=', '/') + 1)..]);
         return field switch
         {
             _ when IsTime(field) || (last is [var only] && s_clocks.Contains(only)) => "times",
@@ -73,10 +80,11 @@ internal static class FieldKinds
             // A single channel number is an id, but the array channel1 holds samples.
             { Samples: >= WindowSpec.MinForSpectra } when last is ["channel" or "Channel"] => null,
             _ when words.Exists(s_radio.Contains) && !last.Exists(s_quantities.Contains) => "radio",
-            _ when last.Exists(s_battery.Contains) || (hasBattery && field.Name == "voltage") => "battery",
-            _ when words.Exists(s_uptime.Contains) => "uptime",
-            _ when last is [.., var end] && s_ids.Contains(end) && !words.Contains("air", StringComparer.OrdinalIgnoreCase) => Ids,
-            _ when words.Exists(s_settings.Contains) || (field.IsYesNo && last.Exists(s_switches.Contains)) => "settings",
+            _ when Array.Exists(s_radioParts, part => field.Name.Contains(part, StringComparison.OrdinalIgnoreCase)) => "radio",
+            _ when isOfBattery => "battery",
+            _ when words.Exists(s_uptime.Contains) || EndsWith(field, "uptime", "heap") => "uptime",
+            _ when IsId(field, last) && !words.Contains("air", StringComparer.OrdinalIgnoreCase) => Ids,
+            _ when words.Exists(s_settings.Contains) || (field.IsYesNo && last.Exists(s_switches.Contains)) => Settings,
             { IsYesNo: true } => State,
             _ => null,
         };
@@ -86,24 +94,52 @@ internal static class FieldKinds
     /// <remarks>A measurement may also rise during the whole survey, such as the temperature of a machine after its start.</remarks>
     public static bool IsCounter(string name, IReadOnlyList<FieldTrace> devices)
     {
-        if (IsQuantity(name[(name.LastIndexOf('.') + 1)..]) || devices.Any(static field => field.Falls > 0 || field.IsYesNo))
+        var countsEvents = Words.Of(name) is [.., var last] && s_events.Contains(last) && devices.All(static field => field.IsWhole);
+        var isMeasured = IsQuantity(name[(name.LastIndexOf('.') + 1)..]) || name.Contains('%', StringComparison.Ordinal);
+        if ((isMeasured && !countsEvents) || devices.Any(static field => field.Falls > 0 || field.IsYesNo))
         {
             return false;
         }
 
-        return Words.Of(name).Exists(s_counters.Contains)
+        return countsEvents
+            || Words.Of(name).Exists(s_counters.Contains)
             || (
                 !IsQuantity(name)
                 && devices.Any(static field => field.Rises >= MinRises || field is { IsWhole: true, Rises: > 0, Count: >= MinWholeValues })
             );
     }
 
+    /// <summary>True if a further field of a watched sender is surely no counter, which may stand still or start anew.</summary>
+    public static bool IsLaterMeasurement(FieldTrace field) =>
+        Words.Of(field.Name) is [.., var last] && !s_counters.Contains(last) && (field.Falls > 1 || IsQuantity(field.Name));
+
     /// <summary>True if a counter measures a quantity, as an energy meter does. Other counters count messages or parts.</summary>
     public static bool IsMeter(string name, IReadOnlyList<FieldTrace> devices) =>
         Words.Of(name).Exists(s_meters.Contains) || devices.Any(static field => !field.IsWhole);
 
+    // NO is a gas, but ORDER_NO and orderNo are numbers.
+    private static bool IsId(FieldTrace field, List<string> last) =>
+        last switch
+        {
+            _ when EndsWith(field, "version", "firmware") => true,
+            _ when !field.IsWhole => false,
+            [.., var before, "NO"] => !before.Any(char.IsLower) && EndsWith(field, "NO"),
+            [_, .., var end] when s_lastWords.Contains(end) => EndsWith(field, end),
+            [.., var end] => (s_ids.Contains(end) && EndsWith(field, end))
+                || s_names.Contains(string.Concat(last))
+                || EndsWith(field, "number", "instance"),
+            _ => false,
+        };
+
+    private static bool EndsWith(FieldTrace field, params string[] ends) =>
+        Array.Exists(ends, end => field.Name.EndsWith(end, StringComparison.OrdinalIgnoreCase));
+
     private static bool IsState(FieldTrace field, List<string> words) =>
         TelemetryChecks.IsName(field.Name)
         && !words.Exists(word => s_settings.Contains(word) || s_radio.Contains(word))
-        && (StateNames.HasStateTexts(field) || StateNames.RuleOf(field) is not null);
+        && (
+            StateNames.HasStateTexts(field)
+            || (field.IsZeroOrOne && words is [.., var last] && StateNames.IsEvent(last))
+            || StateNames.RuleOf(field) is not null
+        );
 }

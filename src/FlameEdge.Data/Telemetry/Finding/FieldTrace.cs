@@ -17,6 +17,9 @@ internal sealed class FieldTrace(string name)
 
     public string Name => name;
 
+    /// <summary>True if its product reports a fault with every value but 0.</summary>
+    public bool IsErrorCode { get; set; }
+
     /// <summary>The count of numbers and dates received, without missing values.</summary>
     public int Count { get; private set; }
 

@@ -46,7 +46,8 @@ internal sealed class FilterChoice(IReadOnlyList<string> allowed, int maxDevices
     private bool HasTooMany(IEnumerable<TopicTrial> topics) =>
         topics.SelectMany(static topic => topic.Devices).Distinct(StringComparer.Ordinal).Skip(maxDevices).Any();
 
-    private bool IsUsable(string filter) =>
+    /// <summary>True if the agent accepts a filter, and the user has named its topics.</summary>
+    public bool IsUsable(string filter) =>
         TopicFilter.Problem(DatasetDraft.Accepted(filter)) is null && allowed.Any(wide => TopicFilter.Covers(wide, filter));
 
     private DatasetDraft Completed(DatasetDraft draft)

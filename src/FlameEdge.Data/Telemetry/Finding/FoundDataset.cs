@@ -8,4 +8,8 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="Monitor">The item of <c>monitors</c>.</param>
 /// <param name="Devices">The devices that sent values during the survey.</param>
 /// <param name="Pause">The usual seconds between two readings of a device; null if too few readings arrived.</param>
-internal sealed record FoundDataset(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> Devices, double? Pause);
+internal sealed record FoundDataset(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> Devices, double? Pause)
+{
+    /// <summary>True if it holds all kinds of devices of a product.</summary>
+    public bool IsOfProduct { get; init; }
+}

@@ -20,11 +20,12 @@ internal static class GroupSettings
             traces.RemoveAll(SignalNames.IsLayout);
         }
 
-        if (FieldsOf(traces, leftOut) is ([_, ..] fields, var areCounters))
-        {
-            drafts.Add(new(MeasurementsOf(group, fields, areCounters)));
-        }
-
+        var (names, areCounters) = FieldsOf(traces, leftOut);
+        var product = group.Sources[0].Product;
+        var most = TelemetryChecks.MaximumFields;
+        var parts = names.Chunk(most).Take(product is null ? 1 : names.Count).ToList();
+        leftOut.AddRange(names.Skip(most * parts.Count).Select(name => new LeftOut(name, $"a dataset has at most {most} fields")));
+        drafts.AddRange(parts.Select(fields => new DatasetDraft(MeasurementsOf(group, [.. fields], areCounters)) { Product = product }));
         return drafts;
     }
 
@@ -33,7 +34,7 @@ internal static class GroupSettings
     {
         var json = SourceOf(group, states);
         Put(json, "states", [.. states], isList: true);
-        return new(json);
+        return new(json) { Product = group.Sources[0].Product };
     }
 
     private static JsonObject MeasurementsOf(SourceGroup group, List<string> fields, bool areCounters)
@@ -65,8 +66,14 @@ internal static class GroupSettings
 
         Put(json, "format", first.Form is "json" or SeenMessage.Plain ? [] : [first.Form], isList: false);
         Put(json, "columns", [.. first.Columns], isList: true);
-        Put(json, "deviceLevel", [.. group.DeviceLevels()], isList: false);
+        Put(json, "deviceLevel", [.. DeviceLevels.Of(group.Sources)], isList: false);
+        Put(json, "devicesIn", first.DevicesIn is { } holder ? [holder] : [], isList: false);
         Put(json, "deviceField", [.. first.DeviceFields], isList: false);
+        if (first.Product is { DeviceLevels.Count: > 1 } product)
+        {
+            Put(json, "except", [.. product.Rule.NotDevices.Select(last => DatasetDraft.Accepted(filter[..^1] + last))], isList: true);
+        }
+
         return json;
     }
 
@@ -102,8 +109,6 @@ internal static class GroupSettings
         leftOut.AddRange(uneven.Select(static one => new LeftOut(one.Name, "an array of another length")));
 
         var names = wanted.Except(uneven).OrderByDescending(static one => one.Traces.Count).Select(static one => one.Name).ToList();
-        var most = TelemetryChecks.MaximumFields;
-        leftOut.AddRange(names.Skip(most).Select(name => new LeftOut(name, $"a dataset has at most {most} fields")));
-        return ([.. names.Take(most)], areCounters);
+        return (names, areCounters);
     }
 }

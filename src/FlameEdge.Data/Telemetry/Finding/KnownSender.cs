@@ -6,8 +6,7 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="Name">The profile's name.</param>
 /// <param name="Telemetry">Its dataset.</param>
 /// <param name="Monitor">Its monitor.</param>
-/// <param name="OwnTopics">Filters for the topics of all its plain values, also those that the dataset does not read.</param>
-internal sealed record KnownSender(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> OwnTopics)
+internal sealed record KnownSender(string Name, JsonObject Telemetry, JsonObject Monitor)
 {
     /// <summary>Seconds between two reports of a device; null for a device that sends samples at a fixed rate.</summary>
     public double? IntervalSeconds { get; init; }
@@ -24,12 +23,6 @@ internal sealed record KnownSender(string Name, JsonObject Telemetry, JsonObject
             return null;
         }
 
-        var topic = $"{profile["telemetry"]?["topic"]}".Replace("{device}", "+", StringComparison.Ordinal);
-        var fields = topic.Contains("{field}", StringComparison.Ordinal) ? profile["telemetry"]?["fields"]?.AsArray() : null;
-        var topics = (fields ?? []).Select(item => topic.Replace("{field}", $"{item?["name"]}", StringComparison.Ordinal));
-        return new($"{profile["name"]}", dataset, monitor, [.. topics])
-        {
-            IntervalSeconds = (double?)profile["telemetry"]?["intervalSeconds"],
-        };
+        return new($"{profile["name"]}", dataset, monitor) { IntervalSeconds = (double?)profile["telemetry"]?["intervalSeconds"] };
     }
 }

@@ -1,7 +1,9 @@
+using FlameEdge.Telemetry.Finding.Products;
+
 namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>The messages of one sender: a topic, the sibling topics of plain values, or the topics of a Sparkplug sender.</summary>
-internal sealed class SensorSource
+internal sealed record SensorSource
 {
     /// <summary>A placeholder for the topic level that names a plain value's field. No real topic contains it.</summary>
     public const string FieldPlace = "#field";
@@ -13,6 +15,15 @@ internal sealed class SensorSource
     public required string[] Levels { get; init; }
 
     public required List<SurveyedTopic> Topics { get; init; }
+
+    /// <summary>The rule of its product; null for none.</summary>
+    public ProductTopic? Product { get; init; }
+
+    /// <summary>The value of <c>devicesIn</c>; null for none.</summary>
+    public string? DevicesIn { get; init; }
+
+    /// <summary>The levels in which all topics of this shape differ, whatever their fields.</summary>
+    public List<int> ShapeLevels { get; init; } = [];
 
     /// <summary>Its measurements and counters, in the order of the messages.</summary>
     public required List<FieldTrace> Fields { get; init; }
@@ -46,8 +57,13 @@ internal sealed class SensorSource
 
     /// <summary>A key that is equal for all sources that one dataset can read.</summary>
     public string Kind =>
-        field ??=
-            $"{Form} {Levels.Length} {Array.IndexOf(Levels, FieldPlace)} {string.Join(',', DeviceFields)} {string.Join(',', Columns)}";
+        $"{Form} {Levels.Length} {Array.IndexOf(Levels, FieldPlace)} {string.Join(',', DeviceFields)} {string.Join(',', Columns)} {DevicesIn}";
+
+    /// <summary>The levels of a filter for all such devices of its product; null if no rule names the device.</summary>
+    public string[]? ProductFilter =>
+        Product?.DeviceLevels is [_, ..] named
+            ? [.. Levels.Select((text, level) => named.Contains(level) && text != FieldPlace ? "+" : text)]
+            : null;
 
     /// <summary>The levels that may name a device.</summary>
     public IEnumerable<int> OpenLevels => Enumerable.Range(0, Levels.Length).Where(level => Levels[level] is not (FieldPlace or "+" or ""));
@@ -56,15 +72,5 @@ internal sealed class SensorSource
     public string Name => Topics.Count == 1 ? Topics[0].Name : string.Join('/', Levels).Replace(FieldPlace, "+", StringComparison.Ordinal);
 
     /// <summary>The same sender with other fields.</summary>
-    public SensorSource With(IEnumerable<FieldTrace> fields) =>
-        new()
-        {
-            Form = Form,
-            Levels = Levels,
-            Topics = Topics,
-            Fields = [.. fields],
-            DeviceFields = DeviceFields,
-            Devices = Devices,
-            Columns = Columns,
-        };
+    public SensorSource With(IEnumerable<FieldTrace> fields) => this with { Fields = [.. fields] };
 }

@@ -1,38 +1,77 @@
+using FlameEdge.Telemetry.Finding.Products;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
 
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>Finds the form and the fields of each topic.</summary>
-internal static class SensorSources
+/// <summary>Finds the senders of a broker: first their devices, then their fields, then which of these are junk.</summary>
+internal sealed class SensorSources
 {
     // Real clocks are sometimes set back, and some readings arrive late.
     private const int RisesForAFall = 4;
 
-    /// <summary>The sources of some topics. Topics that cannot be read are added to <paramref name="leftOut"/>.</summary>
-    public static List<SensorSource> Of(IEnumerable<SurveyedTopic> topics, List<LeftOut> leftOut)
+    private readonly List<SensorSource> _found = [];
+    private readonly PlainSources _plain;
+
+    public SensorSources(List<SurveyedTopic> topics)
     {
-        List<SensorSource> sources = [];
+        _plain = new(LeftOut, Unwanted);
+        var names = topics.Select(static topic => topic.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var sender in topics.GroupBy(static topic => SparkplugTopic.Of(topic.Name)?.Data ?? topic.Name, StringComparer.Ordinal))
         {
-            var levels = sender.Key.Split('/');
-            var sparkplug = SparkplugTopic.Of(sender.Key);
-            var seen = sparkplug is null ? UsualForm(levels, sender.First()) : SparkplugValues.Of(sparkplug, sender);
-            if (seen.Readings.Count == 0)
-            {
-                leftOut.Add(new(sender.Key, seen.Form));
-                continue;
-            }
-
-            if (sparkplug is not null)
-            {
-                levels[SparkplugValues.KindLevel] = "+";
-            }
-
-            var source = SourceOf(levels, [.. sender], seen);
-            sources.Add(IsOneValue(source, seen) ? AsPlain(source, seen) : source);
+            Add(sender, ProductTopic.Of(sender.Key.Split('/'), names.Contains));
         }
 
-        return [.. sources.Where(static source => source.Form != SeenMessage.Plain), .. Siblings(sources, leftOut)];
+        All = DeviceLevels.WithShapes([.. _found, .. _plain.Join()]);
+    }
+
+    public List<SensorSource> All { get; }
+
+    /// <summary>The topics that are in no source.</summary>
+    public List<LeftOut> LeftOut { get; } = [];
+
+    /// <summary>Those of them that look like a wanted topic, so that a dataset must name them under <c>except</c>.</summary>
+    public HashSet<string> Unwanted { get; } = new(StringComparer.Ordinal);
+
+    private void Add(IGrouping<string, SurveyedTopic> sender, ProductTopic? product)
+    {
+        if (product?.Rule.LeaveOut is { } why)
+        {
+            LeftOut.Add(new(sender.Key, why));
+            Unwanted.Add(sender.Key);
+            return;
+        }
+
+        var levels = sender.Key.Split('/');
+        var sparkplug = SparkplugTopic.Of(sender.Key);
+        var seen = sparkplug is null ? UsualForm(levels, sender.First()) : SparkplugValues.Of(sparkplug, sender);
+        if (seen.Readings.Count == 0)
+        {
+            LeftOut.Add(new(sender.Key, seen.Form));
+            return;
+        }
+
+        if (sparkplug is not null)
+        {
+            levels[SparkplugValues.KindLevel] = "+";
+        }
+
+        if (
+            product?.Rule is { DevicesIn: { } holder, DeviceField: { } key }
+            && DeviceKeys.TakeMembers(seen.Readings, holder, key) is [_, ..] members
+        )
+        {
+            _found.Add(SourceOf(levels, [.. sender], seen with { Readings = members }, product, [key]) with { DevicesIn = holder });
+        }
+
+        var source = SourceOf(levels, [.. sender], seen, product, DeviceKeys.Of(seen, levels, product));
+        if (IsOneValue(source, seen))
+        {
+            _plain.Add(source, seen);
+        }
+        else
+        {
+            _found.Add(source);
+        }
     }
 
     private static SeenMessage UsualForm(string[] levels, SurveyedTopic topic)
@@ -46,9 +85,14 @@ internal static class SensorSources
         return new(usual.Key.Form, readings) { FewestReadings = usual.Min(static message => message.Readings.Count) };
     }
 
-    private static SensorSource SourceOf(string[] levels, List<SurveyedTopic> topics, SeenMessage seen)
+    private static SensorSource SourceOf(
+        string[] levels,
+        List<SurveyedTopic> topics,
+        SeenMessage seen,
+        ProductTopic? product,
+        List<string> keys
+    )
     {
-        var keys = DeviceKeys.Of(seen.Form, levels, seen.Readings);
         var traces = new OrderedDictionary<string, FieldTrace>(StringComparer.Ordinal);
         var previous = new Dictionary<string, List<SeenValue>>(StringComparer.Ordinal);
         var repeats = 0;
@@ -63,15 +107,18 @@ internal static class SensorSources
             }
         }
 
+        var hasTags = seen.Readings[0].Exists(DeviceKeys.IsField);
+        var fields = new SenderFields([.. traces.Keys], product?.Rule);
         var kinds = traces
-            .Values.Where(trace => !keys.Contains(trace.Name))
-            .Select(trace => (Trace: trace, Why: FieldKinds.WhyNot(trace, traces.ContainsKey("battery"))))
+            .Values.Where(trace => !keys.Contains(trace.Name) && !(hasTags && trace.Name.StartsWith("tags.", StringComparison.Ordinal)))
+            .Select(trace => (Trace: trace, Why: fields.WhyNot(trace)))
             .ToList();
         return new()
         {
             Form = seen.Form,
             Levels = levels,
             Topics = topics,
+            Product = product,
             Fields = [.. kinds.Where(static kind => kind.Why is null).Select(static kind => kind.Trace)],
             States = [.. kinds.Where(static kind => kind.Why == FieldKinds.State).Select(static kind => kind.Trace)],
             Others =
@@ -102,70 +149,12 @@ internal static class SensorSources
     private static bool IsOneValue(SensorSource source, SeenMessage seen) =>
         seen.Form == SeenMessage.Plain
         || (
-            source is { Form: "json", DeviceFields: [], Levels.Length: > 1 }
+            source is { Form: "json", Product.FieldLevel: >= 0 } && seen.Readings[0].Exists(static value => JsonItem.IsValueKey(value.Name))
+        )
+        || (
+            source is { Form: "json", DeviceFields: [], Levels.Length: > 1, Product: null }
             && (source.Fields.Count > 0 ? source.Fields : source.States) is [{ Samples: 0 } only]
             && JsonItem.IsValueKey(only.Name)
             && seen.Readings.Count <= source.Topics[0].Messages.Length
         );
-
-    private static SensorSource AsPlain(SensorSource source, SeenMessage seen)
-    {
-        string[] levels = [.. source.Levels];
-        var isComponent = levels is [.., "sensor" or "binary_sensor" or "text_sensor" or "switch" or "select", _, "state"];
-        var hasWords =
-            seen.Form == SeenMessage.Plain
-            && 2 * seen.Readings.Count(static reading => reading[0].Number is not null) <= seen.Readings.Count;
-
-        // In plant/compressor/status, the words are the status of the compressor.
-        var level = hasWords && !isComponent && StateNames.IsCondition(levels[^1]) ? levels.Length - 1 : TopicWords.FieldLevel(levels);
-        var trace = new FieldTrace(levels[level]);
-        foreach (var value in seen.Readings.SelectMany(static reading => reading).Where(static value => JsonItem.IsValueKey(value.Name)))
-        {
-            trace.Add(string.Empty, value);
-        }
-
-        levels[level] = SensorSource.FieldPlace;
-        var why = FieldKinds.WhyNot(trace, hasBattery: false);
-        if (why == FieldKinds.State && IsSwitch(trace, source.Levels))
-        {
-            why = "settings";
-        }
-
-        return new()
-        {
-            Form = SeenMessage.Plain,
-            Levels = levels,
-            Topics = source.Topics,
-            Fields = why is null ? [trace] : [],
-            States = why == FieldKinds.State ? [trace] : [],
-            Others = why is null or FieldKinds.State ? [] : [new(source.Name, why)],
-        };
-    }
-
-    private static bool IsSwitch(FieldTrace trace, string[] levels) =>
-        levels switch
-        {
-            [.., "binary_sensor", _, _] => false,
-            [.., "switch" or "light" or "select", _, "state"] => true,
-            [.., "status" or "state"] => trace.IsYesNo && StateNames.RuleOf(trace) is null && !StateNames.IsEvent(trace.Name),
-            _ => false,
-        };
-
-    // A retained value next to live ones is usually a setting, or was left by an earlier firmware.
-    private static IEnumerable<SensorSource> Siblings(List<SensorSource> sources, List<LeftOut> leftOut)
-    {
-        var plain = sources.FindAll(static source => source.Form == SeenMessage.Plain);
-        leftOut.AddRange(plain.SelectMany(static source => source.Others));
-        return plain
-            .Where(static source => source.Fields.Count + source.States.Count > 0)
-            .GroupBy(static source => (string.Join('/', source.Levels), source.IsLive || source.States.Count > 0, source.States.Count))
-            .Select(static siblings => new SensorSource
-            {
-                Form = SeenMessage.Plain,
-                Levels = siblings.First().Levels,
-                Topics = [.. siblings.SelectMany(static source => source.Topics)],
-                Fields = [.. siblings.SelectMany(static source => source.Fields)],
-                States = [.. siblings.SelectMany(static source => source.States)],
-            });
-    }
 }

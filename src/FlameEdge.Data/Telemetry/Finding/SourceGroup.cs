@@ -4,13 +4,19 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="sources">At least one, all of one kind.</param>
 internal sealed class SourceGroup(List<SensorSource> sources)
 {
-    private const int MaxDeviceLevels = 4;
-
     public List<SensorSource> Sources => sources;
+
+    /// <summary>The devices of a known product form one group whatever their fields, because a house has more kinds than an agent has datasets.</summary>
+    public static IEnumerable<SourceGroup> Of(List<SensorSource> all) =>
+        all.Where(static source => source.ProductFilter is not null)
+            .GroupBy(static source => (source.Kind, string.Join('/', source.ProductFilter ?? [])))
+            .OrderByDescending(static known => known.Count())
+            .Select(static known => new SourceGroup([.. known]))
+            .Concat(ByFields(all.FindAll(static source => source.ProductFilter is null)));
 
     /// <summary>Groups sources that have the same fields, and whose topics have the same first level or differ only there.</summary>
     /// <remarks>The largest group comes first. A group also takes in other sources if its filter would read one of their fields.</remarks>
-    public static IEnumerable<SourceGroup> Of(List<SensorSource> all)
+    private static IEnumerable<SourceGroup> ByFields(List<SensorSource> all)
     {
         var alike = all.GroupBy(static source => (source.Kind, FieldsOf(source), source.Levels[0])).ToList();
         var alone = alike
@@ -29,35 +35,22 @@ internal sealed class SourceGroup(List<SensorSource> sources)
         }
     }
 
-    /// <summary>The levels that name the devices.</summary>
-    public List<int> DeviceLevels()
-    {
-        var first = sources[0];
-        var varying = VaryingLevels();
-        if (first.DeviceFields.Count > 0)
-        {
-            var devices = sources.SelectMany(static source => source.Devices).ToList();
-            return devices.Distinct(StringComparer.Ordinal).Count() == devices.Count ? [] : [.. varying.TakeLast(MaxDeviceLevels)];
-        }
-
-        if (first.Form == "sparkplug" && varying.Count == 0)
-        {
-            return [first.Levels.Length - 1];
-        }
-
-        var topics = sources.Select(static source => string.Join('/', source.Levels)).Distinct(StringComparer.Ordinal).Count();
-        var enough = varying.Count == 0 ? first.OpenLevels : varying.Where(level => CountAt(level) == topics);
-        return TopicWords.DeviceLevel(first.Levels, enough) is { } only ? [only] : [.. varying.TakeLast(MaxDeviceLevels)];
-    }
-
     /// <summary>
     /// The levels of a filter that matches all sources. It also matches further devices, unless it would then match too much.
     /// </summary>
     public string[] Pattern()
     {
+        if (sources[0].ProductFilter is { } known)
+        {
+            return known;
+        }
+
         string[] levels = [.. sources[0].Levels];
-        var further = DeviceLevels().Where(level => level > 0 || (levels.Length > 1 && TopicWords.IsNumbered(levels[0])));
-        foreach (var level in VaryingLevels().Concat(further).ToList())
+        var named = DeviceLevels.Of(sources);
+        var further = named.Where(level =>
+            (level > 0 && level == named[^1]) || (levels.Length > 1 && TopicWords.IsNumbered(levels[level]))
+        );
+        foreach (var level in DeviceLevels.Varying(sources).Concat(further).ToList())
         {
             levels[level] = "+";
         }
@@ -71,10 +64,11 @@ internal sealed class SourceGroup(List<SensorSource> sources)
     private void Adopt(List<SensorSource> all, HashSet<SensorSource> free)
     {
         var pattern = Pattern();
+        var kind = sources[0].Kind;
         var near = all.FindAll(source =>
-            source.Kind == sources[0].Kind
+            pattern.Zip(source.Levels).All(static level => level.First == "+" || level.First == level.Second)
             && free.Contains(source)
-            && pattern.Zip(source.Levels).All(static level => level.First == "+" || level.First == level.Second)
+            && source.Kind == kind
         );
         var fields = sources[0].Fields.Select(static field => field.Name).ToHashSet(StringComparer.Ordinal);
         for (var before = 0; before < sources.Count && fields.Count <= TelemetryChecks.MaximumFields; )
@@ -84,8 +78,4 @@ internal sealed class SourceGroup(List<SensorSource> sources)
             fields.UnionWith(sources.Skip(before).SelectMany(static source => source.Fields).Select(static field => field.Name));
         }
     }
-
-    private List<int> VaryingLevels() => [.. Enumerable.Range(0, sources[0].Levels.Length).Where(level => CountAt(level) > 1)];
-
-    private int CountAt(int level) => sources.Select(source => source.Levels[level]).Distinct(StringComparer.Ordinal).Count();
 }

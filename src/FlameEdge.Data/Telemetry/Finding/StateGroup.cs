@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Readings;
 using FlameEdge.Topology;
 
@@ -12,6 +13,8 @@ internal sealed class StateGroup(SourceGroup group)
         .Sources.SelectMany(static source => source.Fields)
         .OrderBy(static state => StateNames.RuleOf(state) is null)
         .ToLookup(static state => state.Name, StringComparer.Ordinal);
+
+    private TelemetrySettings? _own;
 
     /// <summary>The names of the states, those that can raise an alarm first.</summary>
     public List<string> Names => [.. _states.Select(static state => state.Key)];
@@ -28,6 +31,7 @@ internal sealed class StateGroup(SourceGroup group)
         string[] filters = [$"{device}/availability", $"{device}/status", $"{device}/LWT"];
         var offline = Array.Find(filters, filter =>
             device.Length > 0
+            && !device.Contains(SensorSource.FieldPlace, StringComparison.Ordinal)
             && !draft.Filters.Contains(filter)
             && all.Exists(topic => TopicFilter.Matches(filter, topic.Name) && IsAvailability(topic))
         );
@@ -38,7 +42,12 @@ internal sealed class StateGroup(SourceGroup group)
     public DatasetDraft? Beside(FoundDataset dataset)
     {
         var draft = new DatasetDraft(dataset.Telemetry);
-        if (group.Sources[0].Form != draft.Settings.Format || !Topics.Any(draft.Matches))
+        var own = _own ??= GroupSettings.OfStates(group, Names).Settings;
+        var isPlain = own.Topics.Count > 0;
+        var fits = isPlain
+            ? draft.Settings.Filter.Length == 0 && own.DeviceLevels.SequenceEqual(draft.Settings.DeviceLevels)
+            : own.Format == draft.Settings.Format && own.DevicesIn == draft.Settings.DevicesIn && Topics.Any(draft.Matches);
+        if (!fits)
         {
             return null;
         }
@@ -48,11 +57,13 @@ internal sealed class StateGroup(SourceGroup group)
         );
 
         // A profile may give each field the same topic in place of a filter.
-        if (draft is { Settings.Filter: "", Filters: [var filter] })
+        if (isPlain || draft is { Settings.Filter: "", Filters: [_] })
         {
-            draft = draft.With(
-                ("topics", new JsonObject(draft.Settings.ReadFields.Select(name => KeyValuePair.Create(name, (JsonNode?)filter))))
-            );
+            var topics =
+                from name in draft.Settings.ReadFields.Distinct(StringComparer.Ordinal)
+                let topic = draft.Settings.Topics.GetValueOrDefault(name) ?? own.Topics.GetValueOrDefault(name) ?? draft.Filters[0]
+                select KeyValuePair.Create(name, (JsonNode?)topic);
+            draft = draft.With(("topics", new JsonObject(topics)));
         }
 
         return draft.Refusal() is null ? draft : null;

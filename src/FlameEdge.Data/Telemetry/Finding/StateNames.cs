@@ -43,13 +43,17 @@ internal static class StateNames
     public static JsonNode? RuleOf(FieldTrace field)
     {
         var words = OwnWords(field.Name);
-        if (words.Exists(s_harmless.Contains) || field.Samples > 0)
+        if ((words.Exists(s_harmless.Contains) && !field.IsErrorCode) || field.Samples > 0)
         {
             return null;
         }
 
         var isCode = words.Exists(s_codes.Contains) && words[^1].Equals("code", StringComparison.OrdinalIgnoreCase);
-        if (isCode || words is [var one] && one.ToLowerInvariant() is "errorcode" or "faultcode" or "alarmcode" or "errcode")
+        if (
+            field.IsErrorCode
+            || isCode
+            || words is [var one] && one.ToLowerInvariant() is "errorcode" or "faultcode" or "alarmcode" or "errcode"
+        )
         {
             return new JsonObject { ["not"] = field.HasNumbers ? new JsonArray(0) : ListOf(s_normalCodes.Prepend("0")) };
         }

@@ -94,7 +94,7 @@ internal sealed class TopicSurvey(string prefix)
             select new TopicMessage(topic.Name, message.Payload) { IsRetained = message.IsRetained },
         ];
 
-    private static string? WhySkipped(TopicMessage message)
+    private string? WhySkipped(TopicMessage message)
     {
         if (message.Topic.Length > TopicFilter.MaxLength || !TopicFilter.IsTopic(message.Topic) || message.Topic.Any(char.IsControl))
         {
@@ -102,7 +102,8 @@ internal sealed class TopicSurvey(string prefix)
         }
 
         var largest = SparkplugTopic.Of(message.Topic) is null ? PayloadReader.LargestBytes : SparkplugMessage.LargestBytes;
-        return TopicWords.WhyNoSensor(message.Topic) ?? (message.Payload.Length > largest ? $"larger than {largest >> 10} KiB" : null);
+        var why = _topics.ContainsKey(message.Topic) ? null : TopicWords.WhyNoSensor(message.Topic);
+        return why ?? (message.Payload.Length > largest ? $"larger than {largest >> 10} KiB" : null);
     }
 
     private void Skip(string topic, string why)

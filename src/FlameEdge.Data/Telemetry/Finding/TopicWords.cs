@@ -1,11 +1,15 @@
+using FlameEdge.Telemetry.Finding.Products;
+
 namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>Guesses what the levels of a topic mean.</summary>
 internal static class TopicWords
 {
     private const int ShortestStem = 2;
+    private const string OwnState = "a program's own state";
     private static readonly char[] s_separators = ['-', '_', ' ', '.', ':', '/'];
     private static readonly HashSet<string> s_commands = Words.Set("set get cmd cmnd command commands rpc ncmd dcmd");
+    private static readonly HashSet<string> s_internals = Words.Set("heap wifi firmware ota");
 
     // These words name neither a device nor a quantity.
     private static readonly HashSet<string> s_common = Words.Set(
@@ -13,19 +17,20 @@ internal static class TopicWords
             + "reading readings measurement measurements metrics raw out pub v eui spbv1.0 binary_sensor"
     );
 
+    private static readonly HashSet<string> s_channels = Words.Set("ch channel phase l");
     private static readonly HashSet<string> s_places = Words.Set("hall line site floor building area plant zone cell factory v");
 
     /// <summary>The reason why this is not a sensor's topic; null if it may be one.</summary>
     public static string? WhyNoSensor(string topic) =>
         topic.Split('/') switch
         {
-            [.., "config"] or ["tasmota" or "esphome", "discovery" or "discover", ..] or ["homeassistant", "status"] => "discovery",
-            [_, "bridge", ..] and [var first, ..] when first.Contains("2mqtt", StringComparison.Ordinal) => "a program's own state",
-            ["spBv1.0", "STATE", ..] or ["tele", _, "STATE" or "INFO1" or "INFO2" or "INFO3"] => "a program's own state",
-            var levels when Array.Exists(levels, static level => level.StartsWith('$')) => "a program's own state",
-            var levels when Array.Exists(levels, s_commands.Contains) => "commands",
-            ["stat", _, _] => "commands",
-            _ => null,
+            [.., "config"] => "discovery",
+            ["spBv1.0", "STATE", ..] => OwnState,
+            var levels when Array.Exists(levels, static level => level.StartsWith('$')) => OwnState,
+            var levels and not [.., "events", "rpc"] when Array.Exists(levels, s_commands.Contains) => "commands",
+            var levels when levels.Contains(FieldKinds.Settings, StringComparer.OrdinalIgnoreCase) => FieldKinds.Settings,
+            var levels when levels.Skip(1).Any(s_internals.Contains) && !FieldKinds.IsQuantity(levels[^1]) => OwnState,
+            var levels => ProductTopic.Of(levels, static _ => false)?.Rule.LeaveOut,
         };
 
     /// <summary>True for a level that can name a device or a quantity.</summary>
@@ -35,19 +40,16 @@ internal static class TopicWords
     public static bool IsNumbered(string level) =>
         IsName(level)
         && level.Any(char.IsAsciiDigit)
-        && !level.EndsWith("2mqtt", StringComparison.OrdinalIgnoreCase)
-        && level != "z2m"
+        && !IsPart(level)
         && !s_places.Contains(Words.Of(level).FirstOrDefault(string.Empty))
         && !FieldKinds.IsQuantity(level);
 
-    /// <summary>Chooses, among the given levels of a topic, the one that most likely names the device; null for none.</summary>
-    public static int? DeviceLevel(string[] levels, IEnumerable<int> among) =>
-        among
-            .OrderBy(level => IsNumbered(levels[level]))
-            .ThenBy(level => IsName(levels[level]) || IsNumberOfName(levels, level))
-            .ThenBy(static level => level)
-            .Select(static level => (int?)level)
-            .LastOrDefault();
+    /// <summary>True for a number, a component such as <c>em:0</c>, a channel or a program. None of these is a whole name.</summary>
+    public static bool IsPart(string level) =>
+        level.All(char.IsAsciiDigit)
+        || level.EndsWith("2mqtt", StringComparison.OrdinalIgnoreCase)
+        || (level.Split(':') is [_, var number] && number.All(char.IsAsciiDigit))
+        || (Words.Of(level) is [var only] && s_channels.Contains(only));
 
     /// <summary>The level that names the quantity, in the topic of a plain value.</summary>
     public static int FieldLevel(string[] levels)
@@ -73,10 +75,6 @@ internal static class TopicWords
         var isCut = devices.Count > 1 || devices[0].Any(char.IsAsciiDigit);
         return isCut && stem.Length >= ShortestStem && IsName(stem) ? stem : null;
     }
-
-    // Such as the 7 in pump/7/data.
-    private static bool IsNumberOfName(string[] levels, int level) =>
-        level > 0 && levels[level].Length > 0 && levels[level].All(char.IsAsciiDigit) && IsName(levels[level - 1]);
 
     private static List<string> WordsBeforeNumber(string device)
     {

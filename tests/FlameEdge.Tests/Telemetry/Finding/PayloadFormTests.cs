@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Control.Profiles;
 using FlameEdge.Telemetry.Finding;
@@ -13,7 +14,9 @@ public sealed class PayloadFormTests
         [
             .. Directory
                 .EnumerateDirectories(PlayedSurvey.Profiles)
-                .Where(static folder => !File.Exists(Path.Combine(folder, "publish.props")))
+                .Where(static folder =>
+                    !File.Exists(Path.Combine(folder, "publish.props")) && File.Exists(Path.Combine(folder, "profile.json"))
+                )
                 .Select(static folder => Path.GetFileName(folder)),
         ];
 
@@ -70,7 +73,7 @@ public sealed class PayloadFormTests
         var proposal = survey.Propose();
 
         var settings = ProfileOf(name).Settings?.GetProperty("telemetry")[0];
-        var measuring = proposal.Datasets.Where(static dataset => dataset.Telemetry["fields"] is not null).ToList();
+        var measuring = proposal.Datasets.Take(Profiles.Count).ToList();
         var dataset = Assert.Single(measuring, dataset => dataset.Devices.Contains(DeviceOf(name, "left")));
         Assert.Equal([DeviceOf(name, "left"), DeviceOf(name, "right")], dataset.Devices);
         Assert.All(["fields", "window"], key =>
@@ -79,8 +82,14 @@ public sealed class PayloadFormTests
                 dataset.Telemetry[key]?.ToJsonString()
             )
         );
-        Assert.Equal(Profiles.Count, measuring.Count);
-        Assert.Equal("['overtemperature']", PlayedSurvey.Text(Assert.Single(proposal.Datasets.Except(measuring)).Telemetry["states"]));
+        Assert.Equal(
+            ["['pressure']", "['Supply/Voltage']"],
+            proposal.Datasets.Except(measuring).Select(static one => PlayedSurvey.Text(one.Telemetry["fields"]))
+        );
+        Assert.Equal(
+            "['overtemperature']",
+            PlayedSurvey.Text(Assert.Single(measuring.Select(static one => one.Telemetry["states"]).OfType<JsonNode>()))
+        );
     }
 
     [Fact]

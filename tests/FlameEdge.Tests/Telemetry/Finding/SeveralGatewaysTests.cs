@@ -25,8 +25,8 @@ public sealed class SeveralGatewaysTests
     }
 
     [Theory]
-    [InlineData("pump/7/data", "pump pump/7/data 7")]
-    [InlineData("plant/pump/12", "pump plant/pump/12 12")]
+    [InlineData("pump/7/data", "pump pump/7/data pump/7")]
+    [InlineData("plant/pump/12", "pump plant/pump/12 pump/12")]
     [InlineData("line/1/oven", "line line/1/oven oven")]
     public void A_number_on_a_level_of_its_own_names_the_device(string topic, string described)
     {

@@ -44,15 +44,15 @@ internal sealed class RecordingFile
         var all = new CsvColumns(first.Names, first.Names, [], FindNumbers: false);
         (var sample, _form) = CsvTable.Sample(DataFolder.Everywhere, path, all, options.Csv, step);
         Notes = [.. sample.Notes.Select(static note => note.Whole)];
-        Device = Required(sample, options.Device);
         Label = Required(sample, options.Label);
         Times = new(sample, options.Time);
+        Device = Required(sample, options.Device) ?? FindDevice(sample);
         States = options.States is { } named
             ? [.. named.Select(name => sample.Has(name) ? new FieldTrace(name) : throw CsvFaults.NoColumn(sample, name))]
             : [.. Free(sample).Where(_ => options.Fields.Count == 0).Select(name => StateOf(sample, name)).OfType<FieldTrace>()];
         Fields = options.Fields.Count > 0 ? [.. options.Fields.Select(field => NumbersOf(sample, field))] : FindFields(sample);
         YesNo = [.. Fields.Where(field => sample.Numbers(field)?.IsYesNo == true)];
-        DeviceGuess = Device is null ? GuessDevice(sample) : null;
+        DeviceGuess = Device is null ? DeviceColumns(sample).FirstOrDefault() : null;
         if (
             options.Fields.Count == 0
             && Label is null
@@ -161,7 +161,7 @@ internal sealed class RecordingFile
         }
 
         return
-            FieldKinds.WhyNot(trace, hasBattery: false) == FieldKinds.State && !trace.Texts.Any(static text => char.IsAsciiDigit(text[0]))
+            FieldKinds.WhyNot(trace, isOfBattery: false) == FieldKinds.State && !trace.Texts.Any(static text => char.IsAsciiDigit(text[0]))
             ? trace
             : null;
     }
@@ -171,11 +171,10 @@ internal sealed class RecordingFile
 
     private string[] FindFields(CsvTable sample)
     {
-        var columns = Free(sample)
-            .Except(StateNames)
-            .Select(sample.Numbers)
-            .OfType<NumberColumn>()
-            .ToLookup(static column => ColumnUse.WhyNot(column) is { } why && why != ColumnUse.Empty ? why : null);
+        var columns = JunkColumns.Sort(
+            [.. Free(sample).Except(StateNames).Select(sample.Numbers).OfType<NumberColumn>()],
+            Device is null ? null : sample.Texts(Device)
+        );
         var left = columns
             .Where(static group => group.Key is not null)
             .SelectMany(static group => group.Select(column => $"'{FaultText.Short(column.Name)}' ({group.Key})"))
@@ -188,12 +187,27 @@ internal sealed class RecordingFile
         return [.. columns[null].Select(column => NumbersOf(sample, column.Name))];
     }
 
-    private string? GuessDevice(CsvTable sample) =>
+    private string? FindDevice(CsvTable sample)
+    {
+        var found = DeviceColumns(sample)
+            .Except(_options.Fields, StringComparer.Ordinal)
+            .FirstOrDefault(name =>
+                DeviceKeys.IsKey(name)
+                && (sample.Numbers(name) is not { IsNumeric: true } || name.EndsWith("id", StringComparison.OrdinalIgnoreCase))
+            );
+        if (found is not null)
+        {
+            Notes.Add($"{Name}: column '{found}' names the devices.");
+        }
+
+        return found;
+    }
+
+    private IEnumerable<string> DeviceColumns(CsvTable sample) =>
         sample
             .Columns.Where(name =>
                 name != Label && !Times.Columns.Contains(name) && sample.Texts(name)?.Distinct.Count is > 1 and <= MaxDevices
             )
             .Where(name => sample.Numbers(name) is not { IsNumeric: true } numbers || (HasWord(name, s_deviceWords) && AreWhole(numbers)))
-            .OrderByDescending(static name => HasWord(name, s_deviceWords))
-            .FirstOrDefault();
+            .OrderByDescending(static name => HasWord(name, s_deviceWords));
 }
