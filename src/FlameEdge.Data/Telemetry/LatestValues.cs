@@ -43,6 +43,18 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
         }
     }
 
+    /// <summary>Which of the first fields have a value from the shared topics. Bit n represents field n.</summary>
+    public ulong Held(int fieldCount)
+    {
+        var held = 0UL;
+        for (var field = 0; field < fieldCount; field++)
+        {
+            held |= isOwn[field] || double.IsNaN(_latest[field]) ? 0 : 1UL << field;
+        }
+
+        return held;
+    }
+
     /// <summary>Makes fields missing until their next value.</summary>
     /// <param name="fields">Bit n represents field n.</param>
     public void Forget(ulong fields)

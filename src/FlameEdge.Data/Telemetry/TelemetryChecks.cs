@@ -124,6 +124,7 @@ internal static class TelemetryChecks
             settings.TimeUnitSeconds is > 0 and <= 86_400,
             "it must be above 0, such as 0.001 for milliseconds"
         );
+        yield return ("rebirth", settings.Format == "sparkplug" || !settings.Rebirth, "it needs the format sparkplug; remove this key");
         yield return ("rateHz", settings.RateHz is null or (>= 0.0001 and <= 1e6), "it must be from 0.0001 to 1000000");
         yield return ("maximumRate", settings.MaximumRate is > 0 and <= 10_000, "it must be above 0 and at most 10000 messages a second");
         yield return (

@@ -12,6 +12,9 @@ internal sealed record TelemetrySamples(double? TimeSeconds, double[][] Fields, 
     /// <summary>The fields that were not in the message, and are NaN for that reason: [fields]. Null if it had all.</summary>
     public bool[]? Absent { get; init; }
 
+    /// <summary>True if the sender marks them as past values. They can give rows, but no monitor receives them.</summary>
+    public bool IsHistorical { get; init; }
+
     /// <summary>The number of samples per field.</summary>
     public int Count => Fields[0].Length;
 }

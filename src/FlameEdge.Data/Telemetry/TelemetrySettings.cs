@@ -144,6 +144,13 @@ public sealed class TelemetrySettings
     /// <summary>Topics on which devices report <c>offline</c>, such as <c>+/status</c>. A monitor then raises its alarm at once.</summary>
     public string? OfflineTopic { get; set; }
 
+    /// <summary>
+    /// <c>true</c> lets the agent send the command <c>Node Control/Rebirth</c> to a Sparkplug node whose birth it may have missed, at
+    /// most once a minute.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Rebirth { get; set; }
+
     /// <summary>How many rows the agent keeps.</summary>
     public TelemetryReservoirSettings Reservoir { get; set; } = new();
 

@@ -120,7 +120,7 @@ internal sealed class DeviceReadings(
     private void AddToWindow(TelemetryDevice device, TimedReading reading)
     {
         _complete.Clear();
-        var isBacklog = reading.Behind > 0 && !device.Windows.TryInsert(reading, _complete);
+        var isBacklog = reading.Samples.IsHistorical || (reading.Behind > 0 && !device.Windows.TryInsert(reading, _complete));
         if (isBacklog)
         {
             AddToBacklog(device, reading);

@@ -8,6 +8,7 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
     private readonly string _full = DeviceLimit.Exceeded(places.Capacity);
     private string? _dropping;
     private long _foreignMessages;
+    private string _foreign = "all messages are dropped, since none has any of the fields";
 
     /// <summary>The counts of recent readings that were used or lost.</summary>
     public RecentLosses Recent { get; } = new();
@@ -28,7 +29,14 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
     private bool HasOnlyForeignMessages => _foreignMessages > 0 && !places.HasAny;
 
     /// <summary>Counts a message of a sender that has never had any of the fields.</summary>
-    public void CountForeignMessage() => _foreignMessages++;
+    public void CountForeignMessage(DropReason reason)
+    {
+        _foreignMessages++;
+        if (reason == DropReason.UnknownAlias)
+        {
+            _foreign = "all messages are dropped, since the agent has missed the Sparkplug births";
+        }
+    }
 
     /// <summary>Evaluates the current counts. True if <see cref="Impairment"/> has changed.</summary>
     public bool Update()
@@ -46,8 +54,7 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
 
         var why =
             places.HasRefused ? _full
-            : _foreignMessages >= RecentLosses.Enough && HasOnlyForeignMessages
-                ? "all messages are dropped, since none has any of the fields"
+            : _foreignMessages >= RecentLosses.Enough && HasOnlyForeignMessages ? _foreign
             : _dropping;
         if (why == Impairment)
         {

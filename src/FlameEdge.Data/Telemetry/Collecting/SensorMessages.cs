@@ -107,6 +107,14 @@ internal sealed class SensorMessages(
         for (var at = 0; at < samples.Count; at++)
         {
             var reading = new TimedReading(samples[at], message.Topic, message.Arrival);
+            if (samples[at].IsHistorical)
+            {
+                reading.Behind = 1;
+                health.Recent.Use(1);
+                readings.Take(device, reading);
+                continue;
+            }
+
             if (device.Order is null)
             {
                 _due.Add(reading);
@@ -171,6 +179,11 @@ internal sealed class SensorMessages(
     // After a restart the monitor may be full of devices that have not sent yet.
     private bool NoteMessage(TelemetryDevice device, FieldSigns signs, ArrivedMessage message)
     {
+        if (message.HoldsValues)
+        {
+            signs = signs with { Valued = signs.Valued | (device.Latest.Held(settings.Fields.Count) & ~signs.Missing) };
+        }
+
         device.WithoutFields = signs == default ? device.WithoutFields + 1 : 0;
         if (places.Observer is { } observer)
         {

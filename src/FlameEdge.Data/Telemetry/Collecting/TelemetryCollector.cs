@@ -8,6 +8,7 @@ using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Telemetry.Payloads.Sparkplug;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
@@ -30,6 +31,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromMilliseconds(250);
     private readonly AsyncLock _gate = new();
+    private readonly RebirthRequests? _rebirths = feed is ICommandSender sender ? new(sender, time) : null;
     private readonly DatasetLoader _loader = new();
     private readonly Dictionary<string, IWindowLearner> _learners = new(StringComparer.Ordinal);
 
@@ -78,7 +80,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
                 if (Found is null)
                 {
-                    source.Start(feed);
+                    source.Start(feed, _rebirths);
                 }
 
                 kept.Add(new(text, source) { IsWaiting = Found is not null });
@@ -94,7 +96,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         foreach (var one in _running.Where(static one => one.IsWaiting))
         {
             await one.Source.BeginWithAsync(Found?.Invoke() ?? [], cancellationToken);
-            one.Source.Start(feed);
+            one.Source.Start(feed, _rebirths);
             one.IsWaiting = false;
         }
     }

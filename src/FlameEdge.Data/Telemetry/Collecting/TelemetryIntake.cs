@@ -275,6 +275,7 @@ internal sealed class TelemetryIntake
 
         var faults = new PayloadFaults();
         var samples = route.IsShared ? _reader.Read(message.Topic, payload, faults) : [];
+        message = message with { HoldsValues = faults.HoldsValues };
         var hasStates = _states.Take(message, route, payload, faults, isNews: true);
         var isUsed = hasStates || samples.Count > 0;
         Health.Recent.Use(hasStates && samples.Count == 0 ? 1 : 0);
@@ -344,7 +345,14 @@ internal sealed class TelemetryIntake
         faults.Offline.ForEach(device => _offline.Take(device, isOffline: true, message, maySleep: false));
         if (!isOfDataset)
         {
-            Health.CountForeignMessage();
+            Health.CountForeignMessage(faults.Reason);
+        }
+
+        // Without its birth, the kind of device is unknown. A warning has named the node.
+        if (faults.Reason == DropReason.UnknownAlias)
+        {
+            Drops.Count(faults.Reason);
+            return;
         }
 
         if (!isOfDataset && _places.HasAny)

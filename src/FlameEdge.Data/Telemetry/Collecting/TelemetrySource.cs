@@ -4,6 +4,7 @@ using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.State;
+using FlameEdge.Telemetry.Payloads.Sparkplug;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Telemetry.Collecting;
@@ -138,17 +139,31 @@ internal sealed class TelemetrySource : IAsyncDisposable
     public async Task BeginWithAsync(IReadOnlyList<TopicMessage> found, CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
-        foreach (var message in _intake.Taken.IsEmpty ? _intake.FirstOf(found) : [])
+        var first = _intake.Taken.IsEmpty ? _intake.FirstOf(found) : [];
+        foreach (var message in _intake.Reader.Senders is { } senders ? FoundMessages.For(senders, first) : first)
         {
             Keep(_intake.Take(message));
         }
     }
 
     /// <summary>Collects until it is disposed. A refused subscription may be allowed later, so it is tried again.</summary>
-    public void Start(ITopicFeed feed) =>
+    /// <param name="rebirths">Asks Sparkplug nodes for births; null if the feed cannot send.</param>
+    public void Start(ITopicFeed feed, RebirthRequests? rebirths = null)
+    {
+        var allowed = _settings.Rebirth ? rebirths : null;
+        if (allowed is not null)
+        {
+            _tasks.StartAndRestart(s_restartAfter, _time, token => AskForBirthsAsync(allowed, token));
+        }
+        else if (_settings.Rebirth)
+        {
+            _intake.Drops.Report("'rebirth' has no effect, because this program's feed cannot send commands");
+        }
+
         _tasks.StartAndRestart(s_restartAfter, _time, token =>
-            TaskGroup.RunAsync(token, all => CollectAsync(feed, all), SaveAsync, ReleaseAsync)
+            TaskGroup.RunAsync(token, all => CollectAsync(feed, allowed, all), SaveAsync, ReleaseAsync)
         );
+    }
 
     /// <summary>Stops, and writes what is not on disk yet. A job may still be loading, and a failed write can be tried again.</summary>
     public async ValueTask DisposeAsync()
@@ -230,11 +245,12 @@ internal sealed class TelemetrySource : IAsyncDisposable
             };
         }
 
+        var births = _intake.Reader.Senders is { } senders ? MissedBirths.FaultOf(senders, _settings.Rebirth) : null;
         return new(_settings.Name, byClass.Values.Sum(), byClass, _intake.Windows, _intake.Messages, _intake.Drops.ByReason, _intake.Gaps)
         {
             DroppedByField = _intake.Drops.ByField,
             IsLearnable = _settings.Label.IsGiven || byClass.Count > 0,
-            Fault = _faults.Text ?? _intake.Health.Impairment,
+            Fault = _faults.Text ?? _intake.Health.Overflow ?? births ?? _intake.Health.Impairment,
             Overflow = _intake.Health.Overflow,
             DroppedPercent = _intake.Health.DroppedPercent,
             Waiting = _intake.Waiting,
@@ -242,12 +258,13 @@ internal sealed class TelemetrySource : IAsyncDisposable
     }
 
     // Labels and readings share one stream, because a label applies to the readings after it.
-    private async Task CollectAsync(ITopicFeed feed, CancellationToken cancellationToken)
+    private async Task CollectAsync(ITopicFeed feed, RebirthRequests? rebirths, CancellationToken cancellationToken)
     {
         await foreach (var message in feed.WatchAsync(_intake.Filters, cancellationToken))
         {
             using var held = await _gate.EnterAsync(cancellationToken);
             _faults.ReadingWorks();
+            rebirths?.NoteMessage(message.Topic);
             var wasHolding = _intake.IsHolding;
             Keep(_intake.Take(message));
             if (_intake.IsHolding && !wasHolding)
@@ -259,6 +276,21 @@ internal sealed class TelemetrySource : IAsyncDisposable
             {
                 await WriteAsync(cancellationToken);
             }
+        }
+    }
+
+    private async Task AskForBirthsAsync(RebirthRequests rebirths, CancellationToken cancellationToken)
+    {
+        while (_intake.Reader.Senders is { } senders)
+        {
+            await Task.Delay(RebirthRequests.Interval, _time, cancellationToken);
+            List<SparkplugTopic> nodes;
+            using (await _gate.EnterAsync(cancellationToken))
+            {
+                nodes = [.. senders.InNeed.Select(static sender => sender.Topic)];
+            }
+
+            await rebirths.AskAsync(nodes, cancellationToken);
         }
     }
 

@@ -13,6 +13,9 @@ internal sealed class PayloadFaults
     /// <summary>The reason under which the faults are counted.</summary>
     public DropReason Reason { get; set; } = DropReason.Malformed;
 
+    /// <summary>True if the message reports only changes, so that the fields which it lacks still have their last values.</summary>
+    public bool HoldsValues { get; set; }
+
     /// <summary>True if at least one fault was counted.</summary>
     public bool HasAny => _found.Count > 0;
 

@@ -98,6 +98,9 @@ internal sealed class SparkplugMessage
             case (4, Wire.Varint):
                 metric.Type = (SparkplugMetric.Types)reader.Bits;
                 break;
+            case (5, Wire.Varint):
+                metric.IsHistorical = reader.Bits != 0;
+                break;
             case (7, Wire.Varint):
                 metric.IsMissing |= reader.Bits != 0;
                 break;

@@ -51,6 +51,9 @@ internal sealed class SparkplugMetric
     /// <summary>True if it is null, or its quality is not good.</summary>
     public bool IsMissing { get; set; }
 
+    /// <summary>True for a stored value that the node sends late. It is not the present value.</summary>
+    public bool IsHistorical { get; set; }
+
     public Holders Holder { get; set; }
 
     public ulong Bits { get; set; }

@@ -10,7 +10,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
     private readonly SampleMaker _maker;
     private readonly string?[] _fields;
     private readonly string? _label;
-    private bool _hasWarnedOfMissed;
+    private readonly BirthCheck _births;
 
     public SparkplugPayload(TelemetrySettings settings, SampleMaker maker)
     {
@@ -18,6 +18,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
         _fields = [.. maker.Fields.Select(static field => field is null ? null : ComposedText.Of(field))];
         _label = settings.ClassField is { } label ? ComposedText.Of(label) : null;
         Senders = new(_fields.OfType<string>(), _label);
+        _births = new(settings, Senders);
     }
 
     /// <summary>The nodes and devices that have sent messages, with their births.</summary>
@@ -42,7 +43,9 @@ internal sealed class SparkplugPayload : IPayloadFormat
             case "NBIRTH" or "DBIRTH":
                 return ReadBirth(parts, payload, faults);
             case "NDATA" or "DDATA":
-                return MessageOf(payload, faults) is { } data ? ReadData(parts, data, faults) : [];
+                return MessageOf(payload, faults) is { } data
+                    ? ReadMetrics(_births.SenderOf(parts, data, faults), data, isBirth: false, faults)
+                    : [];
             default:
                 faults.Add(string.Empty, static () =>
                     $"the topic is not a Sparkplug B topic; set 'filter' to {WholeFilter} with your group"
@@ -69,24 +72,20 @@ internal sealed class SparkplugPayload : IPayloadFormat
         return message is { IsCompressed: false } ? message : null;
     }
 
-    private static string UnknownAlias(SparkplugSender sender, SparkplugMetric metric) =>
-        $"{ReceivedText.QuoteWhole(sender.Topic.Name)} sends the alias {metric.Alias}, "
-        + "and the agent has seen no birth message with its name. "
-        + $"Set 'filter' to {WholeFilter}, so that births arrive. Then restart the node, or send it the command 'Node Control/Rebirth'. "
-        + "Or switch aliases off at the node";
-
     private void NoteDeath(SparkplugTopic topic, SparkplugMessage? death, PayloadFaults faults)
     {
-        var session = Senders.SessionOf(topic);
         if (topic.Device is not null)
         {
-            session.Count(death);
-            faults.Offline.Add(_maker.Devices.Of(topic.Data));
+            _births.Count(topic, death);
         }
-        else if (session.TryEnd(death))
+        else if (!Senders.SessionOf(topic).TryEnd(death))
         {
-            faults.Offline.AddRange(Senders.OfNode(topic).Select(one => _maker.Devices.Of(one.Topic.Data)).Distinct());
+            return;
         }
+
+        List<SparkplugSender> ended = topic.Device is null ? [.. Senders.OfNode(topic)] : [Senders.Of(topic)];
+        ended.ForEach(static sender => sender.Need = BirthNeed.None);
+        faults.Offline.AddRange(ended.Select(one => _maker.Devices.Of(one.Topic.Data)).Distinct(StringComparer.Ordinal));
     }
 
     private List<TelemetrySamples> ReadBirth(SparkplugTopic topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
@@ -96,6 +95,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
         foreach (var ended in topic.Device is null ? Senders.OfNode(topic) : [sender])
         {
             ended.Forget();
+            ended.Need = BirthNeed.None;
         }
 
         if (MessageOf(payload, faults) is not { } birth)
@@ -109,11 +109,12 @@ internal sealed class SparkplugPayload : IPayloadFormat
         }
         else
         {
-            Senders.SessionOf(topic).Count(birth);
+            _births.Count(topic, birth);
         }
 
         // A node has a birth even if only its devices have metrics.
         sender.Learn(birth);
+        sender.BreaksAtBirth = Senders.SessionOf(topic).Breaks;
         if (topic.Device is null && birth.Metrics.TrueForAll(IsOfProtocol) && !sender.HasWanted)
         {
             faults.Reason = DropReason.OtherMetrics;
@@ -123,77 +124,82 @@ internal sealed class SparkplugPayload : IPayloadFormat
         return ReadMetrics(sender, birth, isBirth: true, faults);
     }
 
-    // A data message names neither its birth nor its session. A missed birth shows only if the data does not fit the known birth.
-    private List<TelemetrySamples> ReadData(SparkplugTopic topic, SparkplugMessage data, PayloadFaults faults)
-    {
-        var session = Senders.SessionOf(topic);
-        var sender = Senders.Of(topic);
-        session.Count(data);
-        if (session.IsInDoubt && sender.Misfit(data.Metrics) is { } alias)
-        {
-            faults.Warn(
-                $"aliases of {topic.NodeName}",
-                $"the alias {alias} of {ReceivedText.QuoteWhole(topic.Name)} does not fit its last known birth, so the agent has missed "
-                    + "a newer one. It forgets all aliases of this node. Send the node the command 'Node Control/Rebirth'"
-            );
-            foreach (var ended in Senders.OfNode(topic))
-            {
-                ended.Forget();
-            }
-        }
-        else if (session.HasMissed && sender.HasAliases && !_hasWarnedOfMissed)
-        {
-            _hasWarnedOfMissed = true;
-            faults.Warn(
-                "missed messages",
-                $"the agent may have missed messages of {ReceivedText.QuoteWhole(topic.NodeName)}, and uses the aliases of the last birth "
-                    + "that it has seen. If the node's metrics have changed since, send it the command 'Node Control/Rebirth'"
-            );
-        }
-
-        return ReadMetrics(sender, data, isBirth: false, faults);
-    }
-
     private static bool IsOfProtocol(SparkplugMetric metric) => metric.Name?.Split('/')[0] is "bdSeq" or "Node Control" or "Properties";
 
     private List<TelemetrySamples> ReadMetrics(SparkplugSender sender, SparkplugMessage message, bool isBirth, PayloadFaults faults)
     {
         var metrics = sender.Named(message.Metrics).ToList();
-        var parts = PartsOf(sender, metrics, faults);
-        foreach (var (part, metric) in parts)
+        var parts = PartsOf(sender, metrics.Where(static named => !named.Metric.IsHistorical), TimeOf, faults);
+        var history = HistoryOf(sender, metrics.FindAll(static named => named.Metric.IsHistorical), TimeOf, faults);
+        sender.HasSentWanted |= parts.Count + history.Count > 0;
+        var unknown = metrics.Select(static named => named.Metric).FirstOrDefault(sender.IsUnknown);
+        if (unknown is not null && NoteUnread(sender, unknown, faults) is var why && parts.Count + history.Count == 0)
         {
-            // In a birth, a metric's own time is that of its last change, which may be days ago.
-            var time = isBirth || metric.Time == 0 ? message.Time : metric.Time;
-            part.Time = time == 0 ? null : ReadingValue.TimeOf(time);
-            part.Label = sender.Label;
-        }
-
-        if (metrics.Select(static named => named.Metric).FirstOrDefault(sender.IsUnknown) is { } unknown)
-        {
-            if (parts.Count == 0)
-            {
-                faults.Reason = DropReason.UnknownAlias;
-                faults.Add(string.Empty, () => UnknownAlias(sender, unknown));
-                return [];
-            }
-
-            faults.Warn("some aliases unknown", UnknownAlias(sender, unknown));
-        }
-
-        // A data message has only the metrics that changed. If the birth lacked the fields, the fault was reported for the birth.
-        if (parts.Count == 0 && !isBirth && sender.IsBorn)
-        {
-            if (sender.HasWanted)
-            {
-                faults.Reason = DropReason.OtherMetrics;
-            }
-
-            faults.WithoutSamples.Add((_maker.Devices.Of(sender.Topic.Data), default));
+            faults.Reason = DropReason.UnknownAlias;
+            faults.Add(string.Empty, () => why);
             return [];
         }
 
-        List<Reading> readings = parts.Count > 0 ? parts.ConvertAll(static one => one.Part) : [new(_fields.Length)];
-        return _maker.MakeOfParts(sender.Topic.Data, readings, () => NumbersIn(sender, metrics), faults);
+        var breaks = Senders.SessionOf(sender.Topic).Breaks;
+        sender.BreaksAtValue = parts.Count > 0 ? breaks : sender.BreaksAtValue;
+        faults.HoldsValues = !isBirth && unknown is null && sender.BreaksAtValue == breaks;
+
+        // A data message has only the metrics that changed. If the birth lacked the fields, the fault was reported for the birth.
+        var isUnchanged = parts.Count == 0 && (history.Count > 0 || (!isBirth && (sender.IsBorn || sender.HasSentWanted)));
+        if (isUnchanged && (sender.HasWanted || sender.HasSentWanted))
+        {
+            faults.Reason = DropReason.OtherMetrics;
+        }
+
+        List<Reading> readings = parts.Count > 0 ? parts : [new(_fields.Length)];
+        var samples = isUnchanged ? [] : _maker.MakeOfParts(sender.Topic.Data, readings, () => NumbersIn(sender, metrics), faults);
+        if (!isBirth && samples.Count + faults.WithoutSamples.Count == 0)
+        {
+            faults.WithoutSamples.Add((_maker.Devices.Of(sender.Topic.Data), default));
+        }
+
+        samples.AddRange(history);
+        return samples;
+
+        // In a birth, a metric's own time is that of its last change, which may be days ago.
+        ulong TimeOf(SparkplugMetric metric) => (isBirth && !metric.IsHistorical) || metric.Time == 0 ? message.Time : metric.Time;
+    }
+
+    private string NoteUnread(SparkplugSender sender, SparkplugMetric metric, PayloadFaults faults)
+    {
+        var why =
+            $"{ReceivedText.QuoteWhole(sender.Topic.Name)} sends the alias {metric.Alias}, and is unread until its next birth. "
+            + $"{_births.Remedy}. 'filter' must include births, as {WholeFilter} does";
+        sender.Raise(BirthNeed.Unread);
+        faults.Warn($"unread {sender.Topic.NodeName}", why);
+        return why;
+    }
+
+    // Historical metrics change neither the sender's class nor its states, and one without a value is no gap of the present.
+    private List<TelemetrySamples> HistoryOf(
+        SparkplugSender sender,
+        List<(string? Name, SparkplugMetric Metric)> metrics,
+        Func<SparkplugMetric, ulong> timeOf,
+        PayloadFaults faults
+    )
+    {
+        if (metrics.Count == 0)
+        {
+            return [];
+        }
+
+        var own = new PayloadFaults();
+        var present = sender.Label;
+        var parts = PartsOf(sender, metrics.Where(named => !_maker.States.Has(Array.IndexOf(_fields, named.Name))), timeOf, own);
+        sender.Label = present;
+        var samples = _maker.MakeOfParts(sender.Topic.Data, parts, () => NumbersIn(sender, metrics), own);
+        faults.Warnings.AddRange(own.Warnings);
+        foreach (var (_, _, why) in own.All.Where(static fault => fault.Field.Length == 0))
+        {
+            faults.Warn("long history", why);
+        }
+
+        return samples.ConvertAll(static one => one with { IsHistorical = true });
     }
 
     private static IEnumerable<string> NumbersIn(SparkplugSender sender, List<(string? Name, SparkplugMetric Metric)> metrics) =>
@@ -201,13 +207,14 @@ internal sealed class SparkplugPayload : IPayloadFormat
         where named.Name is not null && named.Metric.ValuesOf(sender.TypeOf(named.Name, named.Metric)) is not null
         select named.Name;
 
-    private List<(Reading Part, SparkplugMetric Metric)> PartsOf(
+    private List<Reading> PartsOf(
         SparkplugSender sender,
-        List<(string? Name, SparkplugMetric Metric)> metrics,
+        IEnumerable<(string? Name, SparkplugMetric Metric)> metrics,
+        Func<SparkplugMetric, ulong> timeOf,
         PayloadFaults faults
     )
     {
-        var parts = new List<(Reading, SparkplugMetric)>();
+        var parts = new List<Reading>();
         foreach (var (name, metric) in metrics)
         {
             if (name is not null && name == _label)
@@ -217,10 +224,13 @@ internal sealed class SparkplugPayload : IPayloadFormat
 
             if (name is not null && Array.IndexOf(_fields, name) is >= 0 and var field)
             {
-                parts.Add((PartOf(field, metric, sender.TypeOf(name, metric), faults), metric));
+                var part = PartOf(field, metric, sender.TypeOf(name, metric), faults);
+                part.Time = timeOf(metric) is > 0 and var time ? ReadingValue.TimeOf(time) : null;
+                parts.Add(part);
             }
         }
 
+        parts.ForEach(part => part.Label = sender.Label);
         return parts;
     }
 

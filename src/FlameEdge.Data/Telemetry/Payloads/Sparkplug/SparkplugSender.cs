@@ -27,6 +27,21 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
     /// <summary>True if its birth had an alias for a metric that the dataset reads.</summary>
     public bool HasAliases => _names.Count > 0;
 
+    /// <summary>True if it has sent a metric that the dataset reads, with or without a birth.</summary>
+    public bool HasSentWanted { get; set; }
+
+    /// <summary>The <see cref="SparkplugSession.Breaks"/> of its node at its birth; null if this run has not received the birth.</summary>
+    public long? BreaksAtBirth { get; set; }
+
+    /// <summary>The breaks at its last present value of a field. After a later break, the agent may have missed a change.</summary>
+    public long BreaksAtValue { get; set; }
+
+    /// <summary>Why its data needs a new birth. A birth or a death ends the need.</summary>
+    public BirthNeed Need { get; set; }
+
+    /// <summary>Sets the need, unless it has a more serious one.</summary>
+    public void Raise(BirthNeed need) => Need = need > Need ? need : Need;
+
     /// <summary>Stores the aliases and types of a birth message.</summary>
     public void Learn(SparkplugMessage birth)
     {
@@ -50,6 +65,7 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
         _born.Clear();
         _aliases = (ulong.MaxValue, 0);
         IsBorn = false;
+        BreaksAtBirth = null;
         Label = null;
     }
 
@@ -130,6 +146,7 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
                     member.Metric.Time = metric.Time;
                 }
 
+                member.Metric.IsHistorical |= metric.IsHistorical;
                 yield return member;
             }
         }

@@ -15,6 +15,9 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label
     private readonly Dictionary<string, LinkedListNode<SparkplugSender>> _byName = new(StringComparer.Ordinal);
     private readonly LinkedList<SparkplugSender> _byAge = [];
 
+    /// <summary>The senders that need a new birth.</summary>
+    public IEnumerable<SparkplugSender> InNeed => _byAge.Where(static sender => sender.Need != BirthNeed.None);
+
     /// <summary>Returns the sender of a topic, and creates it if it is unknown.</summary>
     public SparkplugSender Of(SparkplugTopic topic)
     {

@@ -22,6 +22,13 @@ internal sealed record SparkplugTopic(string Group, string Kind, string Node, st
     /// <summary>The topic of this sender's data.</summary>
     public string Data => Device is null ? $"{Start}{Group}/NDATA/{Node}" : $"{Start}{Group}/DDATA/{Node}/{Device}";
 
+    /// <summary>The topic of commands to the node.</summary>
+    public string Commands => $"{Start}{Group}/NCMD/{Node}";
+
+    public bool IsBirth => Kind is "NBIRTH" or "DBIRTH";
+
+    public bool IsData => Kind is "NDATA" or "DDATA";
+
     /// <summary>Parses a topic; null if it is not the topic of a Sparkplug B node or device.</summary>
     public static SparkplugTopic? Of(string topic) =>
         !topic.StartsWith(Start, StringComparison.Ordinal)
