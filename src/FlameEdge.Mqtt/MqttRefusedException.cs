@@ -16,9 +16,13 @@ internal sealed class MqttRefusedException(string message) : Exception(message)
     /// <summary>True if the broker gave no reason, so that missing rights are possible too.</summary>
     public bool HasNoReason { get; init; }
 
+    /// <summary>True if the refused filter has a dot.</summary>
+    public bool HasDot { get; init; }
+
     /// <summary>What a person can do about a refused request.</summary>
     public string Remedy =>
         IsTooLarge ? "raise the broker's limit for the size of a message"
+        : HasNoReason && HasDot ? "check its access rights; NATS needs 2.10 for a dot"
         : HasNoReason ? "check its access rights, and the broker's log"
         : IsTemporary ? "check the broker's log and its quotas, and try again"
         : "check its access rights";

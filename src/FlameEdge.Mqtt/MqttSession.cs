@@ -118,10 +118,10 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         _watch = new CredentialsWatch(connects.Credentials, options, RenewAsync, time, logger);
         _signer = new NoticeSigner(connects.Credentials, time, logger);
         Board = new MqttBulletin(this, _signer, time);
-        _feed = new MqttTopicFeed(Bulk);
+        _feed = new MqttTopicFeed(Bulk, Short);
         Bulk.OnRefusal(_feed.Fail);
         _obstacles = new(Control, Bulk, _channels);
-        Own = new MqttTopicFeed(Bulk, "notices");
+        Own = new MqttTopicFeed(Bulk, Short, "notices");
         _live = new MqttLiveBoard(this);
         _former = new FormerRuns(Control, Topics, _aliveTopic, _originals, options, time);
         _router = new MessageRouter(agent, Topics, _channels, _presence, runs, _former, Board, _live, Own, _feed);

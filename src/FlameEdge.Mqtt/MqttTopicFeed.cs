@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
+using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Topology;
 using MQTTnet;
 
@@ -10,8 +11,9 @@ namespace FlameEdge.Mqtt;
 /// Receives sensors' messages over the bulk connection, so that control messages never wait behind telemetry. That connection starts with a
 /// clean session, so the broker stores no telemetry for an offline agent.
 /// </summary>
+/// <param name="commands">Sends commands, because a broker may end the connection that sends a forbidden one.</param>
 /// <param name="queueName">The name under which dropped messages are counted; null if the readers count them for their datasets.</param>
-internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : ITopicFeed
+internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, string? queueName = null) : ITopicFeed, ICommandSender
 {
     private readonly Lock _gate = new();
     private (string[] Filters, FeedQueue Queue)[] _readers = [];
@@ -54,16 +56,26 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
         }
     }
 
+    /// <inheritdoc/>
+    public Task SendAsync(string topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken) =>
+        commands.SendAsync(topic, payload, cancellationToken);
+
     /// <summary>Passes a message to the readers of its topic.</summary>
     public void Take(MqttApplicationMessage message)
     {
-        ReadOnlyMemory<byte>? payload = null;
-        foreach (var (filters, queue) in _readers)
+        if (TryPass(DottedTopics.OfSparkplug(message.Topic), message))
         {
-            if (MatchesAny(filters, message.Topic))
+            return;
+        }
+
+        foreach (var (filters, _) in _readers)
+        {
+            foreach (var filter in filters)
             {
-                // Copy the payload, because the client reuses its buffer.
-                queue.Add(new(message.Topic, payload ??= message.Payload.ToArray()) { IsRetained = message.Retain });
+                if (DottedTopics.Restore(filter, message.Topic) is { } topic && TryPass(topic, message))
+                {
+                    return;
+                }
             }
         }
     }
@@ -77,6 +89,21 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
         {
             queue.Fail(error);
         }
+    }
+
+    private bool TryPass(string topic, MqttApplicationMessage message)
+    {
+        ReadOnlyMemory<byte>? payload = null;
+        foreach (var (filters, queue) in _readers)
+        {
+            if (MatchesAny(filters, topic))
+            {
+                // Copy the payload, because the client reuses its buffer.
+                queue.Add(new(topic, payload ??= message.Payload.ToArray()) { IsRetained = message.Retain });
+            }
+        }
+
+        return payload is not null;
     }
 
     private static bool MatchesAny(string[] filters, string topic)

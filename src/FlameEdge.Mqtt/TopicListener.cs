@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
+using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
 using MQTTnet;
@@ -31,8 +32,9 @@ internal sealed class TopicListener : IAsyncDisposable
             time,
             NullLogger.Instance
         );
-        Own = new(_link);
-        Others = new(_link);
+        var commands = new ShortConnections(options, connects, login, () => _link.Version);
+        Own = new(_link, commands);
+        Others = new(_link, commands);
     }
 
     /// <summary>FlameEdge's topics.</summary>

@@ -31,6 +31,7 @@ public sealed class BrokerProbeTests
                     ResumesSessions: true,
                     SpeaksWills: true,
                     SharesSubscriptions: true,
+                    CarriesDots: true,
                     ExactRetained: false,
                     FewSubscriptions: false
                 },

@@ -33,6 +33,13 @@ internal sealed record FleetMembers
         init => field = value ?? [];
     } = [];
 
+    /// <summary>The Sparkplug command topics that the agents may write; null for none, since older tools refuse the key.</summary>
+    public IReadOnlyList<string>? Rebirth
+    {
+        get;
+        init => field = value is [] ? null : value;
+    }
+
     /// <summary>The address at which sensors log in; null before the first sensor is added.</summary>
     public Uri? SensorBroker { get; init; }
 
@@ -71,6 +78,7 @@ internal sealed record FleetMembers
                     StringComparer.Ordinal
                 ),
             Telemetry = [.. Telemetry.Union(named.Telemetry, StringComparer.Ordinal)],
+            Rebirth = [.. (Rebirth ?? []).Union(named.Rebirth ?? [], StringComparer.Ordinal)],
             SensorBroker = named.SensorBroker ?? SensorBroker,
             Discovery = named.Discovery ?? Discovery,
         };
@@ -82,10 +90,11 @@ internal sealed record FleetMembers
             People = [.. People.Except(items, StringComparer.Ordinal)],
             Sensors = Sensors.Where(sensor => !items.Contains(sensor.Key)).ToDictionary(StringComparer.Ordinal),
             Telemetry = [.. Telemetry.Except(items, StringComparer.Ordinal)],
+            Rebirth = [.. (Rebirth ?? []).Except(items, StringComparer.Ordinal)],
         };
 
     /// <summary>All sensors, people and filters.</summary>
-    public IReadOnlyList<string> Items() => [.. Sensors.Keys, .. People, .. Telemetry];
+    public IReadOnlyList<string> Items() => [.. Sensors.Keys, .. People, .. Telemetry, .. Rebirth ?? []];
 
     /// <summary>The rights of a request's programs and of these members.</summary>
     /// <exception cref="TopologyException">A name or a filter is not valid.</exception>
@@ -96,6 +105,7 @@ internal sealed record FleetMembers
                 People = [.. People.Select(static name => new AgentId(name))],
                 Sensors = Sensors,
                 Telemetry = Telemetry,
+                Rebirth = Rebirth ?? [],
                 Discovery = Discovery ?? programs.Discovery,
             }
         );

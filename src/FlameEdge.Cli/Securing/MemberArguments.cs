@@ -21,6 +21,12 @@ internal sealed class MemberArguments
         HelpName = "FILTER",
     };
 
+    private readonly Option<string[]> _rebirth = new("--rebirth")
+    {
+        Description = "command topics of the Sparkplug nodes that the agents may ask for a rebirth, such as spBv1.0/plant/NCMD/+",
+        HelpName = "FILTER",
+    };
+
     private readonly Option<string?> _discovery = new("--discovery")
     {
         Description = "discovery prefix of Home Assistant, if it is not homeassistant",
@@ -29,7 +35,7 @@ internal sealed class MemberArguments
 
     public void AddTo(Command verb)
     {
-        foreach (var option in new Option[] { _people, _sensors, _sensorTopics, _telemetry, _discovery })
+        foreach (var option in new Option[] { _people, _sensors, _sensorTopics, _telemetry, _rebirth, _discovery })
         {
             verb.Add(option);
         }
@@ -63,6 +69,7 @@ internal sealed class MemberArguments
             People = Split(parsed.GetValue(_people)),
             Sensors = sensors.ToDictionary(static name => name, _ => topics, StringComparer.Ordinal),
             Telemetry = parsed.GetValue(_telemetry) ?? [],
+            Rebirth = parsed.GetValue(_rebirth),
             Discovery = parsed.GetValue(_discovery),
         };
     }

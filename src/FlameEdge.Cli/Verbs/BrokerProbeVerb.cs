@@ -10,6 +10,10 @@ namespace FlameEdge.Cli.Verbs;
 /// <summary><c>broker probe</c>: measures a broker's behaviour and writes a profile that sessions adapt to.</summary>
 internal static class BrokerProbeVerb
 {
+    private const string WithoutDots =
+        "the broker refuses or changes topics with a dot, as Sparkplug has. NATS needs version 2.10 for them. "
+        + "RabbitMQ makes a slash of each dot; agents restore those in spBv1.0 and in their filters, but + matches no name with a dot";
+
     public static Command Create()
     {
         var url = new Argument<BrokerList?>("URL")
@@ -41,6 +45,11 @@ internal static class BrokerProbeVerb
                 if (options.IsCluster)
                 {
                     await parsed.InvocationConfiguration.Error.WriteLineAsync($"note: {ClusterFindings.KeepsNothing}");
+                }
+
+                if (!findings.CarriesDots)
+                {
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync($"note: {WithoutDots}");
                 }
 
                 foreach (var need in findings.UnmetNeeds)

@@ -58,7 +58,7 @@ internal static class FleetInitVerb
         };
         var remove = new Option<string[]>("--remove")
         {
-            Description = "a sensor, a person or a filter of --telemetry to remove",
+            Description = "a sensor, a person or a filter of --telemetry or --rebirth to remove",
             HelpName = "NAME",
         };
         members.AddTo(verb);

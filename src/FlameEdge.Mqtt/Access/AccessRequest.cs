@@ -38,6 +38,9 @@ public sealed record AccessRequest
     /// <summary>The discovery prefix of Home Assistant, under which agents announce their devices.</summary>
     public string Discovery { get; init; } = "homeassistant";
 
+    /// <summary>The command topics of the Sparkplug nodes that agents may ask for a rebirth.</summary>
+    internal IReadOnlyList<string> Rebirth { get; init; } = [];
+
     /// <summary>Sensors with the filters of the topics that each may write and read, with <c>%u</c> for its own name.</summary>
     internal IReadOnlyDictionary<string, string[]> Sensors { get; init; } = ReadOnlyDictionary<string, string[]>.Empty;
 }

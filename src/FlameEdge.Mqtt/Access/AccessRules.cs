@@ -57,6 +57,7 @@ public static class AccessRules
                 .. s_jobNotices.Select(notice => $"{prefix}/job/+/{name}/{notice}"),
                 $"{prefix}/live/{name}/#",
                 announcements,
+                .. request.Rebirth.Select(filter => CommandFilter(prefix, filter, name)),
             ],
             [
                 $"{prefix}/fleet/{name}/task",
@@ -175,6 +176,11 @@ public static class AccessRules
             );
         }
     }
+
+    private static string CommandFilter(string prefix, string written, string name) =>
+        written.Split('/') is [DottedTopics.Sparkplug, _, "NCMD", _]
+            ? SensorFilter(prefix, written, name)
+            : throw new TopologyException($"--rebirth '{written}' names no commands of Sparkplug nodes: write spBv1.0/GROUP/NCMD/+");
 
     // The check comes after %u is replaced, because a member may be named like the prefix.
     private static string SensorFilter(string prefix, string written, string name)

@@ -12,6 +12,9 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
     /// <summary>The exchange to which the MQTT plugin publishes.</summary>
     internal const string Exchange = "amq.topic";
 
+    // With mqtt.sparkplug, the routing key has three underscores in place of the dot.
+    private const string SparkplugKeys = "spBv1[._]{1,3}0";
+
     public string Product => "rabbitmq";
 
     public string Advice =>
@@ -76,6 +79,7 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
                     {
                         "[^.#]+" => "+",
                         ".*" => "#",
+                        SparkplugKeys => DottedTopics.Sparkplug,
                         _ => Unescaped().Replace(level, "${character}"),
                     }
                 )
@@ -98,6 +102,7 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
                     {
                         "+" => "[^.#]+",
                         "#" => ".*",
+                        DottedTopics.Sparkplug => SparkplugKeys,
                         _ => Regex.Escape(level),
                     }
                 )

@@ -22,6 +22,7 @@ internal sealed record RefusedFilter(string Filter, MqttClientSubscribeResultCod
         new($"a subscription to {Filter} ({Code})")
         {
             IsTemporary = IsTemporary,
+            HasDot = Filter.Contains('.', StringComparison.Ordinal),
             HasNoReason = Code == MqttClientSubscribeResultCode.UnspecifiedError,
         };
 }

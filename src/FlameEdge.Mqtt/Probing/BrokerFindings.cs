@@ -58,6 +58,9 @@ public sealed record BrokerFindings
     /// <summary><c>true</c> if messages arrive on the longest topics of FlameEdge: 8 levels, 256 bytes.</summary>
     public bool CarriesLongTopics { get; init; }
 
+    /// <summary><c>true</c> if a topic with a dot, as Sparkplug has, arrives unchanged.</summary>
+    public bool CarriesDots { get; init; }
+
     /// <summary>The needs of FlameEdge that the broker does not meet, one sentence each; empty if it meets all.</summary>
     [JsonIgnore]
     public IReadOnlyList<string> UnmetNeeds => [.. ClusterFaults, .. BrokerNeeds.UnmetBy(this)];

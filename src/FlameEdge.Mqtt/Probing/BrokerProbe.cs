@@ -104,6 +104,7 @@ public sealed class BrokerProbe
             SpeaksWills = await sessions.SpeaksWillsAsync(cancellationToken),
             DelaysWills = await sessions.DelaysWillsAsync(cancellationToken),
             CarriesLongTopics = await subscriptions.CarriesLongTopicsAsync(cancellationToken),
+            CarriesDots = await subscriptions.CarriesAsync($"{_clients.Root}/v1.0", cancellationToken),
             SharesSubscriptions = await subscriptions.SharesAsync(cancellationToken),
             RoundTripMilliseconds = Math.Round((await flow.RoundTripAsync(cancellationToken)).TotalMilliseconds, 2),
             MegabytesPerSecond = Math.Round(throughput / 1e6, 1),

@@ -37,21 +37,26 @@ internal sealed class SubscriptionProbe(ProbeClients clients, ProbeClient sender
     }
 
     /// <summary>True if a message arrives on a topic as long as FlameEdge's longest.</summary>
-    public async Task<bool> CarriesLongTopicsAsync(CancellationToken cancellationToken)
+    public Task<bool> CarriesLongTopicsAsync(CancellationToken cancellationToken)
     {
         var missing = BrokerNeeds.TopicLevels - clients.Root.Split('/').Length;
         var levels = string.Concat(Enumerable.Repeat("/long", missing));
-        var topic = (clients.Root + levels).PadRight(BrokerNeeds.TopicBytes, 'g');
+        return CarriesAsync((clients.Root + levels).PadRight(BrokerNeeds.TopicBytes, 'g'), cancellationToken);
+    }
+
+    /// <summary>True if a message arrives with its topic unchanged.</summary>
+    public async Task<bool> CarriesAsync(string topic, CancellationToken cancellationToken)
+    {
         var hasCome = false;
         await TryAsync(
             async () =>
             {
-                // Use a separate client, because some brokers disconnect after a long topic.
+                // Use a separate client, because some brokers disconnect after a topic that they refuse.
                 await using var client = await clients.NextAsync(cancellationToken);
                 await client
                     .SubscribeAsync(topic, cancellationToken)
                     .WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
-                await client.PublishAsync(topic, "long").WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
+                await client.PublishAsync(topic, "echo").WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
                 hasCome = await client.HasAsync(topic, 1, ProbeClients.Patience, cancellationToken);
             },
             cancellationToken

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Security.Cryptography;
 using FlameEdge.Channels;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Waiting;
@@ -24,6 +25,8 @@ internal sealed class ShortConnections(
     Func<MqttProtocolVersion> version
 )
 {
+    private const int IdDigits = 8;
+
     // A broker sends its stored messages together. A pause of this length marks their end.
     private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
 
@@ -88,6 +91,16 @@ internal sealed class ShortConnections(
             }
         }
     }
+
+    /// <inheritdoc cref="ICommandSender.SendAsync"/>
+    public Task SendAsync(string topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken) =>
+        UseAsync(
+            () => connects.Passing($"{controlId}_{RandomNumberGenerator.GetHexString(IdDigits, lowercase: true)}", version()),
+            static _ => { },
+            (connection, _) => connection.PublishAsync(new() { Topic = topic, Payload = new(payload) }),
+            s_longest,
+            cancellationToken
+        );
 
     /// <summary>Reads the messages that an MQTT 3.1.1 broker has stored for the former run, then removes that run's session.</summary>
     /// <remarks>Sessions do not expire in MQTT 3.1.1, so old subscriptions would add up forever.</remarks>

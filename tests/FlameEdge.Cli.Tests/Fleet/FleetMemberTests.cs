@@ -63,6 +63,21 @@ public sealed class FleetMemberTests : IDisposable
     }
 
     [Fact]
+    public async Task The_right_to_ask_for_rebirths_stays_until_it_is_removed()
+    {
+        const string Commands = "spBv1.0/dairy/NCMD/+";
+        await InitAsync(s_whole);
+
+        await AclAsync("--agents", "mill-1", "--rebirth", Commands);
+        await InitAsync("--agents", "mill-2");
+        Assert.All(["mill-1", "mill-2"], agent => Assert.Contains($"topic write {Commands}", RulesOf(agent)));
+
+        await InitAsync("--remove", Commands);
+        Assert.DoesNotContain("NCMD", Read("broker", "acl"), StringComparison.Ordinal);
+        Assert.DoesNotContain("rebirth", Read(".", "members.json"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Rights_for_another_broker_have_the_members_of_the_policys_folder()
     {
         await InitAsync(s_whole);
@@ -130,6 +145,7 @@ public sealed class FleetMemberTests : IDisposable
     [InlineData("belongs to sensors", "--sensor-topics", "a/#")]
     [InlineData("own topics", "--sensors", "plug-3", "--sensor-topics", "flameedge/live/#")]
     [InlineData("whole level", "--telemetry", "tele/plug-+/SENSOR")]
+    [InlineData("spBv1.0/GROUP/NCMD/+", "--rebirth", "spBv1.0/#")]
     [InlineData("drops a space", "--telemetry", "tele/plug ")]
     [InlineData("is named twice", "--sensors", "mill-1", "--sensor-topics", "a/#")]
     [InlineData("cannot be a user", "--sensors", "../x", "--sensor-topics", "a/#")]

@@ -106,6 +106,13 @@ public class AccessGoldenTests
         );
 
     [Theory]
+    [InlineData("spBv1.0.dairy.#")]
+    [InlineData("spBv1___0.dairy.#")]
+    public void On_RabbitMQ_rights_for_Sparkplug_hold_with_and_without_its_option(string key) =>
+        Assert.Matches(RabbitMqAccess.Expression(["spBv1.0/dairy/#"]), key);
+
+    [Theory]
+    [InlineData("spBv1.0/dairy/#")]
     [InlineData("a/+/c|a/#|b-1/c")]
     [InlineData("a")]
     [InlineData("")]
