@@ -24,6 +24,11 @@ internal sealed class SearchArguments
         DefaultValueFactory = _ => "30s",
     };
 
+    private readonly Option<bool?> _rebirth = new("--rebirth")
+    {
+        Description = "send Sparkplug nodes the command to repeat their birth, which names their values; 'false' turns it off again",
+    };
+
     private readonly Option<bool> _list = new("--list") { Description = "print the sensors and their settings, and start nothing" };
 
     /// <summary>Adds the options to a verb.</summary>
@@ -31,6 +36,7 @@ internal sealed class SearchArguments
     {
         verb.Add(_filters);
         verb.Add(_listen);
+        verb.Add(_rebirth);
         if (!isOfService)
         {
             verb.Add(_list);
@@ -44,6 +50,9 @@ internal sealed class SearchArguments
 
     /// <summary>True with <c>--list</c>.</summary>
     public bool IsList(ParseResult parsed) => parsed.GetValue(_list);
+
+    /// <summary>The value of <c>--rebirth</c>; null without it.</summary>
+    public bool? Rebirth(ParseResult parsed) => parsed.GetValue(_rebirth);
 
     /// <summary>The filters; empty for all topics.</summary>
     /// <exception cref="TopologyException">A filter is invalid.</exception>

@@ -21,6 +21,8 @@ internal sealed class SensorSearch : IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly TaskGroup _tasks;
     private readonly ConcurrentQueue<string> _faults = new();
+    private readonly UnbornNodes _unborn;
+    private bool _asksForRebirths;
     private bool _isDisposed;
 
     private SensorSearch(TopicListener listener, CollectedSensors collected, TimeSpan timeout, TimeProvider time)
@@ -29,6 +31,7 @@ internal sealed class SensorSearch : IAsyncDisposable
         _collected = collected;
         _timeout = timeout;
         _time = time;
+        _unborn = new(listener.Others, time);
         _tasks = new(error => _faults.Enqueue($"The search has stopped listening: {error.Message.TrimEnd('.')}."));
     }
 
@@ -76,7 +79,19 @@ internal sealed class SensorSearch : IAsyncDisposable
     {
         var proposal = _collected.Propose(settings, earlier);
         string[] loss = _listener.WasInterrupted ? ["The connection to the broker was interrupted, so a sensor may be missing."] : [];
-        return proposal with { Notes = [.. proposal.Notes, .. _faults, .. loss] };
+        RebirthKey.Set(proposal.Datasets.Select(static dataset => dataset.Telemetry), _asksForRebirths);
+        return proposal with { Notes = [.. proposal.Notes, .. _unborn.Notes(settings, _asksForRebirths), .. _faults, .. loss] };
+    }
+
+    /// <summary>If the owner allows it, asks Sparkplug nodes for their births from now on, and proposes datasets that do so too.</summary>
+    /// <param name="isAllowed">The value of <c>--rebirth</c>.</param>
+    public void AllowRebirths(bool? isAllowed)
+    {
+        if (isAllowed == true)
+        {
+            _asksForRebirths = true;
+            _tasks.Add(_unborn.AskAsync);
+        }
     }
 
     /// <inheritdoc/>
@@ -107,15 +122,22 @@ internal sealed class SensorSearch : IAsyncDisposable
 
     private async Task ListenToSensorsAsync(string[] filters, CancellationToken cancellationToken)
     {
-        if (await TryListenAsync(_listener.Others, filters, _collected.Add, cancellationToken) is { } refusal)
+        if (await TryListenAsync(_listener.Others, filters, TakeOfSensor, cancellationToken) is { } refusal)
         {
             var what = filters is [Everything] ? "all topics (#)" : string.Join(" and ", filters);
             throw new ChannelException(
                 $"the broker does not let this login read {what}; name your sensors' topics with a filter that it allows, "
-                    + "such as: flame-edge watch 'plant/#'",
+                    + "such as: flame-edge watch 'plant/#'"
+                    + (what.Contains('.', StringComparison.Ordinal) ? ". NATS needs version 2.10 for topics with a dot" : string.Empty),
                 refusal
             );
         }
+    }
+
+    private void TakeOfSensor(TopicMessage message)
+    {
+        _unborn.Add(message);
+        _collected.Add(message);
     }
 
     private void TakeOfAgent(TopicMessage message)

@@ -13,6 +13,9 @@ internal sealed class ServiceInstall(ServiceMachine machine, HostParts parts, Wa
     private static readonly TimeSpan s_startTimeout = TimeSpan.FromMinutes(5);
     private readonly Stack<string[]> _undo = new();
 
+    /// <summary>The value of <c>--rebirth</c>; null without it.</summary>
+    public bool? Rebirth { get; init; }
+
     private string Former => $"{machine.Settings}.old";
 
     /// <param name="takesOver">True to copy the request's folder.</param>
@@ -85,6 +88,7 @@ internal sealed class ServiceInstall(ServiceMachine machine, HostParts parts, Wa
         await machine.DoAsync("rm", "-rf", next, Former);
         await machine.DoAsync("mkdir", "-m", "700", next);
         _undo.Push(["rm", "-rf", next]);
+        stored.SetRebirth(Rebirth);
         var open = stored.Write(request, next);
         await machine.DoAsync("chown", "-R", $"root:{User}", next);
         await machine.DoAsync(["chmod", "640", .. Directory.GetFiles(next)]);

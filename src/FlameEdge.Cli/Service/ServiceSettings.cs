@@ -47,6 +47,9 @@ internal sealed class ServiceSettings(string folder)
                 KeyFile = page.KeyFile ?? ValueOf("--page-key-file"),
             };
 
+    /// <summary>Sets <c>--rebirth</c> for the next <see cref="Write"/>. Null keeps the stored choice.</summary>
+    public void SetRebirth(bool? isAllowed) => Set("--rebirth", isAllowed?.ToString() ?? ValueOf("--rebirth"));
+
     /// <summary>Writes the next content of the folder to another one, which only its owner can enter so far.</summary>
     /// <returns>The files without secrets.</returns>
     public string[] Write(WatchRequest request, string next)

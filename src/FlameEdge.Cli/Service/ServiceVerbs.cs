@@ -40,11 +40,11 @@ internal static class ServiceVerbs
                 {
                     Folder = machine.Current,
                 };
-                return new ServiceInstall(machine, parts, new(parsed.InvocationConfiguration, parts.Time)).RunAsync(
-                    request,
-                    parsed.GetValue(takeOver),
-                    token
-                );
+                var install = new ServiceInstall(machine, parts, new(parsed.InvocationConfiguration, parts.Time))
+                {
+                    Rebirth = search.Rebirth(parsed),
+                };
+                return install.RunAsync(request, parsed.GetValue(takeOver), token);
             }
         );
         return verb;

@@ -31,7 +31,16 @@ public sealed class ServiceVerbTests : IAsyncLifetime
     [Fact]
     public async Task Watch_can_read_the_options_and_a_second_call_changes_only_what_it_names()
     {
-        var first = await _played.CallAsync([.. Install, "--port", "0", "--notify", "http://127.0.0.1:1/secret", "#", "hall 2/+"]);
+        var first = await _played.CallAsync([
+            .. Install,
+            "--port",
+            "0",
+            "--notify",
+            "http://127.0.0.1:1/secret",
+            "--rebirth",
+            "#",
+            "hall 2/+",
+        ]);
         var port = new ServiceSettings(_played.Machine.Settings).Port;
         await _played.CallAsync([.. Install, "--notify-repeat", "1h"]);
 
@@ -40,6 +49,7 @@ public sealed class ServiceVerbTests : IAsyncLifetime
         var hook = watch.GetRequiredValue<string>("--notify-file");
         Assert.EndsWith($"Page: {PlayedMachine.Page}\n", first.Output, StringComparison.Ordinal);
         Assert.Empty(watch.Errors);
+        Assert.True(watch.GetValue<bool?>("--rebirth"));
         Assert.Equal(["#", "hall 2/+"], watch.GetRequiredValue<string[]>("FILTER"));
         Assert.Equal((port, "1h"), (watch.GetValue<int?>("--port"), watch.GetValue<string>("--notify-repeat")));
         Assert.Equal("http://127.0.0.1:1/secret\n", await File.ReadAllTextAsync(hook));

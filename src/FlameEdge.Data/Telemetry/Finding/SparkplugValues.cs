@@ -35,7 +35,7 @@ internal static class SparkplugValues
 
             if (message.Metrics.Exists(known.IsUnknown))
             {
-                why = "Sparkplug aliases without a birth; request a rebirth of the node";
+                why = "Sparkplug aliases without a birth";
             }
 
             if (ValuesOf(known, message).Take(SeenValue.MaxCount).ToList() is [_, ..] values)
