@@ -72,7 +72,10 @@ internal sealed class WatchVerb
 
     private async Task WatchAsync(ParseResult parsed, IReadOnlyList<string> filters, CancellationToken cancellationToken)
     {
-        var request = _running.Read(parsed, _search.Broker.Read(parsed), filters, _search.Listening(parsed));
+        var request = _running.Read(parsed, _search.Broker.Read(parsed), filters, _search.Listening(parsed)) with
+        {
+            Rebirth = _search.Rebirth(parsed),
+        };
         if (!_search.Broker.IsGiven(parsed))
         {
             throw new TopologyException(

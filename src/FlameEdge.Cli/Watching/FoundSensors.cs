@@ -34,6 +34,7 @@ internal sealed class FoundSensors(
     public async Task ListenAsync(CancellationToken cancellationToken)
     {
         _search = await SensorSearch.StartAsync(request.Mqtt, kept.Filters, agent, time, cancellationToken);
+        _search.AllowRebirths(request.Rebirth);
         screen.Line($"Listening for sensors for {request.Listen.TotalSeconds:0.#} s.");
         await Task.Delay(request.Listen, time, cancellationToken);
         var proposal = _search.Propose(file.Exists ? file.ReadJson() : null);
@@ -60,6 +61,7 @@ internal sealed class FoundSensors(
                 if (_search is null)
                 {
                     _search = await SensorSearch.StartAsync(request.Mqtt, kept.Filters, agent, time, cancellationToken);
+                    _search.AllowRebirths(request.Rebirth);
                     kept.Write(request.Folder.SearchFile);
                     await Task.Delay(request.Listen, time, cancellationToken);
                 }

@@ -80,6 +80,11 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             await status.DuringAsync(waiting.ExecuteAsync(ChooseNameAsync, cancellationToken).AsTask());
         }
 
+        if (known is not null && request.Rebirth is { } isAllowed)
+        {
+            file.Change(settings => RebirthKey.Set(RebirthKey.DatasetsOf(settings), isAllowed));
+        }
+
         var mqtt = WithUser(_name);
         var isSearching = request.SearchesAgain || known is not { Telemetry.Sources.Count: > 0 };
         await using var finds = SearchOf(isSearching) is { } search

@@ -11,7 +11,7 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
 {
     private const string Filter = "a filter";
 
-    private static readonly string[] s_search = [Filter, "--listen", "--name"];
+    private static readonly string[] s_search = [Filter, "--listen", "--rebirth", "--name"];
     private static readonly string[] s_page =
     [
         "--port",

@@ -18,6 +18,9 @@ internal sealed record WatchRequest(MqttOptions Mqtt, IReadOnlyList<string> Filt
     /// <summary>The options about the webhook and the heartbeat.</summary>
     public NotifyRequest Notify { get; init; } = new();
 
+    /// <summary>The value of <c>--rebirth</c>; null without it.</summary>
+    public bool? Rebirth { get; init; }
+
     /// <summary>True to wait for a missing broker at the first start too.</summary>
     public bool Waits { get; init; }
 

@@ -78,11 +78,6 @@ internal sealed class DatasetList(SurveyContext context)
             );
         }
 
-        if (named.Settings.Format == "sparkplug")
-        {
-            Notes.Add("If Sparkplug nodes send aliases, the agent needs their next birth: request a rebirth after its start.");
-        }
-
         return null;
     }
 
