@@ -5,7 +5,7 @@ export DEBIAN_FRONTEND=noninteractive
 work=/test
 unit=flame-edge-watch
 broker=mqtt://127.0.0.1
-login=(--broker "$broker" --user plant --password-file /root/password)
+login=(--broker "$broker" --user plant --password-file /test/password)
 cd "$work" || exit 1
 # shellcheck source=tests/long/service-checks.sh
 . ./service-checks.sh
@@ -54,7 +54,7 @@ shows() {
 }
 
 install_tool() {
-  echo secret-word >/root/password
+  echo secret-word >/test/password
   must mosquitto_passwd -c -b /etc/mosquitto/passwords plant secret-word
   printf '%s\n' 'listener 1883 127.0.0.1' 'password_file /etc/mosquitto/passwords' >/etc/mosquitto/conf.d/plant.conf
   printf 'HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n' >reply
@@ -73,7 +73,7 @@ install_tool() {
 
 install_agent() {
   must apt-get install -y ./released/agent.deb
-  cp /root/password /etc/flameedge/credentials
+  cp /test/password /etc/flameedge/credentials
   cat >/etc/flameedge/agent.json <<JSON
 { "name": "press", "broker": { "url": "$broker", "user": "plant",
   "passwordFile": "/run/credentials/flame-edge-agent.service/credentials_password" } }
