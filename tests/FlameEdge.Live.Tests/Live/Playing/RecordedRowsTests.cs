@@ -130,6 +130,26 @@ public sealed class RecordedRowsTests : IDisposable
     public void A_file_that_cannot_be_played_is_refused(string text, string why) =>
         Assert.Contains(why, Assert.Throws<DatasetException>(() => Open(Options([text]))).Message, StringComparison.Ordinal);
 
+    [Fact]
+    public void A_file_has_the_rules_of_a_search_for_devices_and_junk()
+    {
+        var lines = Enumerable
+            .Range(0, 200)
+            .Select(static row =>
+                $"{TimeOf(row):O},oven-{row % 2},{row % 7},{(row % 2 * 900) + (row / 9)},{row % 5},{99 - (row / 50)},{row % 3}"
+            );
+
+        using var rows = Open(Options(lines.Prepend("time,entity_id,heat,energy_kwh,linkquality,battery,orderNo")));
+
+        Assert.Equal(["heat"], rows.Fields);
+        Assert.Equal(2, rows.Devices.Count);
+        Assert.EndsWith(
+            "'energy_kwh' (counters), 'linkquality' (radio), 'battery' (battery), 'orderNo' (ids).",
+            rows.Files[0].Notes[^1],
+            StringComparison.Ordinal
+        );
+    }
+
     private static DateTimeOffset TimeOf(int row) => s_start.AddMinutes(5 * row);
 
     private static string TextOf(DateTimeOffset time, string form) =>
