@@ -163,6 +163,11 @@ internal static class TelemetryChecks
                 ? problem ?? string.Empty
                 : $"name the topic that brings {string.Join(", ", Read(settings).DefaultIfEmpty("the fields"))}, or give each field one under 'topics'"
         );
+        yield return (
+            "only",
+            settings.Only is not { } only || (only.Count is > 0 and <= TopicScope.MaxFilters && only.TrueForAll(IsFilter)),
+            $"name 1 to {TopicScope.MaxFilters} topic filters, such as plant/hall-1/#"
+        );
         foreach (var (field, topic) in settings.Topics)
         {
             yield return (
@@ -195,6 +200,9 @@ internal static class TelemetryChecks
             "a value on one of 'topics' does not name its device; remove 'topics', or use only 'deviceLevel'"
         );
     }
+
+    private static bool IsFilter(string? text) =>
+        text is { Length: > 0 and <= TopicFilter.MaxLength } && !text.Any(char.IsControl) && TopicFilter.WildcardProblem(text) is null;
 
     private static bool AreFew<T>(List<T> parts) => parts.Count <= MaxNameParts && parts.Distinct().Count() == parts.Count;
 

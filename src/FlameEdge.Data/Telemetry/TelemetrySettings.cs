@@ -21,6 +21,13 @@ public sealed class TelemetrySettings
     /// </summary>
     public string Filter { get; set; } = string.Empty;
 
+    /// <summary>
+    /// Filters that limit the dataset to some of its topics, such as <c>["plant/hall-1/#"]</c>. Other devices are not watched, and keep
+    /// their stored state. <c>flame-edge watch</c> writes its filters here.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public List<string>? Only { get; set; }
+
     /// <summary>Form of the messages: <c>json</c>, <c>csv</c> with one sample a line, <c>influx</c> for Influx line protocol,
     /// or <c>sparkplug</c> for Sparkplug B.</summary>
     public string Format { get; set; } = "json";

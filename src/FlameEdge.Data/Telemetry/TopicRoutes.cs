@@ -12,9 +12,8 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
     /// <summary>The filters to subscribe to. Labels arrive in the same stream, and each applies to the readings after it.</summary>
     public IReadOnlyList<string> Filters { get; } =
     [
-        .. new[] { settings.Filter }
-            .Concat(settings.Topics.Values)
-            .Append(settings.Label.Topic)
+        .. new TopicScope(settings)
+            .Filters.Append(settings.Label.Topic)
             .Append(settings.OfflineTopic)
             .OfType<string>()
             .Where(static filter => filter.Length > 0)

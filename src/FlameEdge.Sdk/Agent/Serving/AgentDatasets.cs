@@ -121,12 +121,18 @@ internal sealed class AgentDatasets : IAsyncDisposable
     {
         TelemetrySettings[] sources =
         [
-            .. settings.Telemetry.Sources.Select(one => one.WithMaxDevices(one.MaxDevices ?? DeviceLimit.Within(limits.MemoryBytes, one))),
+            .. settings
+                .Telemetry.Sources.Where(static one => !new TopicScope(one).IsEmpty)
+                .Select(one => one.WithMaxDevices(one.MaxDevices ?? DeviceLimit.Within(limits.MemoryBytes, one))),
         ];
         await _collector.ApplyAsync(sources, cancellationToken);
         await _monitors.ApplyAsync(settings.Watched.Monitors, sources, limits.IsMetered is true, cancellationToken);
         await _collector.StartFoundAsync(cancellationToken);
-        _notifier?.KeepOnly([.. settings.Watched.Monitors.Select(static monitor => monitor.Dataset)]);
+        _notifier?.KeepOnly([
+            .. settings
+                .Watched.Monitors.Select(static monitor => monitor.Dataset)
+                .Intersect(sources.Select(static one => one.Name), StringComparer.Ordinal),
+        ]);
         _reporter.Announce(await CountAsync(cancellationToken));
     }
 
