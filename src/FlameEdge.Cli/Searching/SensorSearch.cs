@@ -35,6 +35,9 @@ internal sealed class SensorSearch : IAsyncDisposable
     /// <inheritdoc cref="CollectedSensors.Survey"/>
     public TopicSurvey Survey => _collected.Survey;
 
+    /// <summary>All that the search has received.</summary>
+    public CollectedSensors Collected => _collected;
+
     /// <summary>Connects, and returns when the broker has confirmed the subscriptions.</summary>
     /// <param name="options">The broker's options, which are not changed.</param>
     /// <param name="filters">The topics to read; all if it is empty.</param>

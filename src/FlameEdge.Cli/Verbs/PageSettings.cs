@@ -19,6 +19,9 @@ internal sealed record PageSettings(int? Port)
     /// <summary>The file that keeps the page's key over restarts; null for a key that ends with the page.</summary>
     public string? SecretFile { get; init; }
 
+    /// <summary>The folder through which the page reaches the search of <c>watch</c>; null without a search.</summary>
+    public string? WatchFolder { get; init; }
+
     /// <summary>True to replace the page's key.</summary>
     public bool HasNewKey { get; init; }
 
@@ -44,6 +47,7 @@ internal sealed record PageSettings(int? Port)
             ("View:CertificateFile", CertificateFile),
             ("View:KeyFile", KeyFile),
             ("View:SecretFile", SecretFile),
+            ("View:WatchFolder", WatchFolder),
             ("View:NewKey", HasNewKey ? "true" : null),
         ];
 }
