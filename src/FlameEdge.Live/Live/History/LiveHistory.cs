@@ -1,8 +1,6 @@
 using System.Buffers.Binary;
-using System.IO.Hashing;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.State;
@@ -12,7 +10,7 @@ namespace FlameEdge.Live.History;
 
 /// <summary>Stores one window per minute of the last seven days for each device of a dataset, within 64 MB. Not thread-safe.</summary>
 /// <remarks>The limit grows by 64 MB for each further 256 devices. Rows are stored in parts of ten minutes.</remarks>
-/// <param name="values">The names of a window's values. Stored rows with other values are ignored.</param>
+/// <param name="values">The names of a window's values. Stored rows with other values are read by these names.</param>
 internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyList<string> values) : IWindowHistory
 {
     /// <summary>How far back the history reaches.</summary>
@@ -29,11 +27,12 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
 
     // The bytes of a stored row besides its values.
     private const int RowHead = 5;
-    private readonly string _form = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(string.Join('\n', values))));
+    private readonly HistoryForms _forms = new(state, dataset, values);
     private readonly Dictionary<string, (long Number, List<HistoryRow> Rows)> _open = new(StringComparer.Ordinal);
 
     // For each device, the number of expired parts that may still be on disk.
     private readonly Dictionary<string, long> _outdated = new(StringComparer.Ordinal);
+    private bool _isFormStored;
 
     /// <summary>The start of a device's history. The part with the newest row has replaced the part from seven days earlier.</summary>
     public static DateTimeOffset OldestKept(DateTimeOffset now, DateTimeOffset newest, int devices, int valueCount) =>
@@ -62,7 +61,8 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         changes.AddRange(changed.Select(part => new StateChange(Collection, part.Key, Write(part.Value.Rows, part.Value.Number))));
         if (changes.Count > 0)
         {
-            await state.CommitAsync(changes, cancellationToken);
+            await state.CommitAsync(_isFormStored ? changes : [.. changes, _forms.Change()], cancellationToken);
+            _isFormStored = true;
         }
     }
 
@@ -187,21 +187,37 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         if (
             await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken) is not { } json
             || JsonSerializer.Deserialize(json, HistoryJson.Default.HistoryPart) is not { } part
-            || part.Form != _form
             || part.Number != number
         )
         {
             return [];
         }
 
-        var size = RowHead + (values.Count * sizeof(float));
+        return part.Form == _forms.Key
+            ? RowsOf(part, values.Count)
+            : Converted(part, await _forms.ReadAsync(part.Form, cancellationToken) ?? []);
+    }
+
+    // A value that the part lacks is missing.
+    private List<HistoryRow> Converted(HistoryPart part, string[] names)
+    {
+        int[] places = [.. values.Select(name => Array.IndexOf(names, name))];
+        return Array.TrueForAll(places, static at => at < 0)
+            ? []
+            : RowsOf(part, names.Length)
+                .ConvertAll(row => row with { Values = Array.ConvertAll(places, at => at < 0 ? float.NaN : row.Values[at]) });
+    }
+
+    private static List<HistoryRow> RowsOf(HistoryPart part, int valueCount)
+    {
+        var size = RowHead + (valueCount * sizeof(float));
         var rows = new List<HistoryRow>(part.Rows.Length / size);
         for (var at = 0; at + size <= part.Rows.Length; at += size)
         {
             var row = part.Rows.AsSpan(at, size);
             rows.Add(
                 new(
-                    StartOf(number).AddMilliseconds(BinaryPrimitives.ReadInt32LittleEndian(row)),
+                    StartOf(part.Number).AddMilliseconds(BinaryPrimitives.ReadInt32LittleEndian(row)),
                     MemoryMarshal.Cast<byte, float>(row[RowHead..]).ToArray(),
                     row[RowHead - 1] != 0
                 )
@@ -223,7 +239,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
             MemoryMarshal.AsBytes(row.Values.AsSpan()).CopyTo(place[RowHead..]);
         }
 
-        return JsonSerializer.SerializeToUtf8Bytes(new HistoryPart(_form, number, bytes), HistoryJson.Default.HistoryPart);
+        return JsonSerializer.SerializeToUtf8Bytes(new HistoryPart(_forms.Key, number, bytes), HistoryJson.Default.HistoryPart);
     }
 }
 
@@ -236,4 +252,5 @@ internal sealed record HistoryPart(string Form, long Number, byte[] Rows);
 /// <summary>JSON of the history, source-generated.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(HistoryPart))]
+[JsonSerializable(typeof(string[]))]
 internal sealed partial class HistoryJson : JsonSerializerContext;
