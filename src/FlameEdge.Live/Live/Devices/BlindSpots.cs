@@ -78,8 +78,10 @@ internal sealed class BlindSpots(MonitorRules terms, WatchedDevices devices, Dev
             _refusedAt = null;
         }
 
-        _emptySince = devices.All.Count > 0 ? now : _emptySince;
-        IsEmpty = devices.All.Count == 0 && _emptyAfter != TimeSpan.MaxValue && (IsEmpty || now - _emptySince > _emptyAfter);
+        // A filter may exclude all devices of a dataset on purpose.
+        var hasDevices = terms.Scope is null ? devices.All.Count > 0 : devices.KnowsAny;
+        _emptySince = hasDevices ? now : _emptySince;
+        IsEmpty = !hasDevices && _emptyAfter != TimeSpan.MaxValue && (IsEmpty || now - _emptySince > _emptyAfter);
         Post();
     }
 

@@ -63,7 +63,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         {
             lock (_gate)
             {
-                return _devices.All.Count > 0;
+                return _devices.KnowsAny;
             }
         }
     }

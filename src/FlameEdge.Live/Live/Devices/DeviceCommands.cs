@@ -15,7 +15,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private const int MaxHistoryRequests = 16;
     private const string Usage =
-        "write pause 8h, resume, acknowledge, note TEXT, undo, test, forget, limit FIELD above 80, history 8h a1 or journal 7d a1";
+        "write pause 8h, resume, acknowledge, note TEXT, name TEXT, undo, test, forget, limit FIELD above 80, history 8h a1 or journal 7d a1";
 
     /// <summary>The pending requests for a device's history.</summary>
     public RequestQueue<HistoryRequest> HistoryRequests { get; } = new(MaxHistoryRequests);
@@ -49,6 +49,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             ["resume"] => ForEach(meant, device => Resume(device, now)),
             ["test"] => ForEach(meant, device => device.Test(now)),
             ["limit", .. var limit] => Limit(level, meant, limit),
+            ["name", ..] => Rename(level, meant[0], CommandText.RestOf(text)),
             ["forget"] => Forget(meant),
             _ => Usage,
         };
@@ -115,6 +116,26 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
         devices.HasLimits = true;
         JournalOf(level, meant).Limit(string.Join(' ', words));
         return null;
+    }
+
+    private string? Rename(string level, WatchedDevice device, string name)
+    {
+        var why = name switch
+        {
+            _ when level == LiveTopic.All && terms.HasDevices => "give a name to one device, not to all",
+            _ when name.Length > ShownName.Longest || name.Any(char.IsControl) =>
+                $"write one line of at most {ShownName.Longest} characters",
+            _ when name == LiveTopic.All || devices.All.Any(other => other != device && (other.Shown == name || other.Name == name)) =>
+                "this name is in use; choose another one",
+            _ => null,
+        };
+        if (why is null)
+        {
+            device.Causes.Rename(name.Length == 0 ? null : name);
+            posts.Announce(device);
+        }
+
+        return why;
     }
 
     private string? Forget(List<WatchedDevice> meant)

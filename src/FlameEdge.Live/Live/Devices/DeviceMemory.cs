@@ -20,6 +20,16 @@ internal sealed record DeviceMemory
     /// <summary>The topic level if it does not follow from the name; otherwise null.</summary>
     public string? OwnLevel { get; init; }
 
+    /// <summary>The name that people have given the device; null for none.</summary>
+    public string? GivenName { get; init; }
+
+    /// <summary>The filters that its dataset was limited to; null without a limit.</summary>
+    public IReadOnlyList<string>? Scope { get; init; }
+
+    /// <summary>True if a filter has excluded the device. It is watched again from its next value on.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsFreed { get; init; }
+
     /// <summary>The monitor's dataset.</summary>
     public required string Dataset { get; init; }
 
@@ -133,6 +143,9 @@ internal sealed record DeviceMemory
         var most = PausedSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : until - Since;
         return until - utc < most ? until - utc : most;
     }
+
+    /// <summary>A copy for a device whose retained messages are deleted.</summary>
+    public DeviceMemory Unposted() => this with { IsPosted = false, IsAnnounced = false, Alarm = null, Question = null };
 
     /// <summary>A copy without the device's present state, which is out of date when an ended monitor starts again.</summary>
     public DeviceMemory WithoutPresent() =>

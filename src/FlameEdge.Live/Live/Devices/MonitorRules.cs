@@ -45,6 +45,9 @@ internal sealed record MonitorRules
     /// <summary>The first of the dataset's topic filters.</summary>
     public string Filter { get; init; } = string.Empty;
 
+    /// <summary>The topics that the dataset is limited to; null without a limit.</summary>
+    public TopicScope? Scope { get; init; }
+
     /// <summary>The dataset's states.</summary>
     public IReadOnlyList<string> States { get; init; } = [];
 
@@ -133,6 +136,7 @@ internal sealed record MonitorRules
             MaxDevices = dataset.Places,
             Fields = [.. dataset.Fields],
             Filter = dataset.Filter.Length > 0 ? dataset.Filter : dataset.Topics.Values.FirstOrDefault(string.Empty),
+            Scope = dataset.Only is null ? null : new(dataset),
             States = [.. dataset.States ?? []],
             When = [.. FixedRules.StatesOf(settings)],
             Limits = [.. (settings.Limits ?? []).Select(FieldLimit.Of)],
@@ -195,6 +199,7 @@ internal sealed record MonitorRules
     public bool IsSame(MonitorRules other) =>
         WithoutLists() == other.WithoutLists()
         && Form.Key() == other.Form.Key()
+        && (Scope?.Filters ?? []).SequenceEqual(other.Scope?.Filters ?? [])
         && States.SequenceEqual(other.States)
         && Limits.SequenceEqual(other.Limits)
         && When.Select(static rule => rule.Text).SequenceEqual(other.When.Select(static rule => rule.Text))
@@ -206,6 +211,7 @@ internal sealed record MonitorRules
         {
             Form = s_nothing,
             Fields = [],
+            Scope = null,
             States = [],
             When = [],
             Limits = [],

@@ -15,6 +15,7 @@ internal sealed class WatchedDevice
     private const int LongestShown = 100;
     private static readonly TimeSpan s_day = TimeSpan.FromDays(1);
     private readonly MonitorRules _terms;
+    private readonly ShownName _shown;
     private readonly SilenceWatch _silence;
     private readonly AlarmSources _sources;
     private readonly UncheckedFields _unchecked;
@@ -54,24 +55,27 @@ internal sealed class WatchedDevice
         Name = name;
         Level = level;
         _terms = terms;
+        _shown = new(ShownOf(name, terms.Dataset)) { Given = memory?.GivenName };
         Journal = journal.Of(level, Shown);
         Journal.LastNote = memory?.Note;
         _clock = new(now, TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0));
         _silence = new(terms, memory, now);
         _usual = new(terms, memory, now);
         _classes = new(terms, memory, now);
-        _sources = new(terms, Shown, _silence, _classes, _usual, memory, new(now, now, utc), AskAbout, Journal);
+        _sources = new(terms, _shown, _silence, _classes, _usual, memory, new(now, now, utc), AskAbout, Journal);
         _unchecked = new(terms, _silence, States);
 
+        // The values of a stored window have other places after a change of the fields.
+        var hasSameValues = memory?.Usual?.Values?.SequenceEqual(terms.Values) != false;
         _changes = new(terms, memory?.Change);
         _first = new(terms.Fields);
         _targets = new(level, _sources.Periods, _changes, _sources.Acceptance)
         {
-            Question = terms.QuestionsPerDay > 0 ? memory?.Question : null,
+            Question = terms.QuestionsPerDay > 0 && hasSameValues ? memory?.Question : null,
         };
         _savedQuestion = Question;
         _receivedBefore = memory?.Heard ?? memory?.Unusual?.Time;
-        if (memory?.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
+        if (hasSameValues && memory?.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
         {
             _targets.Restore(new(time, window[..terms.Values.Count], IsUnusual: false));
         }
@@ -162,7 +166,7 @@ internal sealed class WatchedDevice
     }
 
     /// <summary>The name in messages. It is shortened, because a topic level may be longer than a retained message allows.</summary>
-    public string Shown => ShownOf(Name, _terms.Dataset);
+    public string Shown => _shown.Text;
 
     /// <summary>The usual range of each value, in the device's last mode.</summary>
     public IReadOnlyList<UsualRange> Usual => _usual.Ranges();
@@ -465,7 +469,7 @@ internal sealed class WatchedDevice
     public LiveState State(TimeSpan now, DateTimeOffset utc) =>
         new()
         {
-            Device = Name.Length == 0 ? Channels.LiveTopic.All : Shown,
+            Device = Name.Length == 0 && _shown.Given is null ? Channels.LiveTopic.All : Shown,
             Class = _classes.Class,
             Confidence = _classes.Confidence is { } sure ? Math.Round(sure, 2) : null,
             From = _classes.From,
@@ -498,6 +502,8 @@ internal sealed class WatchedDevice
         var memory = new DeviceMemory
         {
             Name = Name,
+            GivenName = _shown.Given,
+            Scope = _terms.Scope?.Only,
             OwnLevel = Level == DeviceName.LevelOf(Name) ? null : Level,
             Dataset = _terms.Dataset,
             IsAnnounced = _terms.IsAnnounced,

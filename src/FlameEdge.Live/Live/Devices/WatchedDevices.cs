@@ -17,6 +17,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     private readonly HashSet<string> _unsaved = new(StringComparer.Ordinal);
     private readonly HashSet<string> _forgotten = new(StringComparer.Ordinal);
     private readonly HashSet<string> _known = new(StringComparer.Ordinal);
+    private readonly FreedDevices _freed = new(terms, posts, journal);
     private readonly PeerMeans? _peers = terms.Detector.HasPeers ? new(terms.Values) : null;
 
     /// <summary>True once any device has had a fixed limit. It may be read without the monitor's lock.</summary>
@@ -26,6 +27,9 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     public DatasetJournal Journal => journal;
 
     public IReadOnlyCollection<WatchedDevice> All => _byName.Values;
+
+    /// <summary>True if the dataset has devices, even if a filter has excluded them all.</summary>
+    public bool KnowsAny => _byName.Count + _freed.Count > 0;
 
     /// <summary>True if the monitor has reached its limit of devices.</summary>
     public bool IsFull => _byName.Count >= terms.MaxDevices;
@@ -38,7 +42,8 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
         _byName.GetValueOrDefault(name) ?? (Ascii.IsValid(name) ? null : _byName.GetValueOrDefault(ComposedText.Of(name)));
 
     /// <summary>The level that a new device of this name gets: the usual one, or a longer one if another device has that.</summary>
-    public string FreeLevel(string name) => DeviceName.LevelsOf(name).First(level => !_byLevel.ContainsKey(level));
+    public string FreeLevel(string name) =>
+        _freed.LevelOf(name) ?? DeviceName.LevelsOf(name).First(level => !_byLevel.ContainsKey(level) && !_freed.Has(level));
 
     /// <summary>The devices that a topic level refers to. <c>all</c> refers to every device.</summary>
     public List<WatchedDevice> MeantBy(string level) =>
@@ -67,7 +72,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
             {
                 TakeDown(memory.Level);
             }
-            else if (!IsFull)
+            else if (!_freed.TryAdd(memory) && !IsFull)
             {
                 var level = _byLevel.ContainsKey(memory.Level) ? FreeLevel(name) : memory.Level;
                 var device = Add(
@@ -91,7 +96,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
             }
         }
 
-        if (terms.HasDevices && _byName.Count > 0)
+        if (terms.HasDevices && KnowsAny)
         {
             posts.ClearShared();
         }
@@ -104,7 +109,9 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
         if (device is null && !IsFull)
         {
             var composed = ComposedText.Of(name);
-            device = Add(new(composed, FreeLevel(composed), terms, journal, now, utc) { Peers = _peers, Known = _known });
+            device = Add(
+                new(composed, FreeLevel(composed), terms, journal, now, utc, _freed.Take(composed)) { Peers = _peers, Known = _known }
+            );
             Note(device);
             posts.Announce(device);
         }
@@ -137,6 +144,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     {
         (string, DeviceMemory?)[] memories =
         [
+            .. _freed.TakeUnsaved(),
             .. _forgotten.Select(static level => (level, (DeviceMemory?)null)),
             .. (isAll ? _byName.Values : _unsaved.Select(Named).OfType<WatchedDevice>()).Select(device =>
                 (device.Level, (DeviceMemory?)device.Save(now, utc, isLast))

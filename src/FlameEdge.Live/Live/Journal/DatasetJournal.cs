@@ -16,14 +16,14 @@ internal sealed class DatasetJournal(string dataset, TimeProvider time)
     /// <param name="level">The device's topic level.</param>
     /// <param name="name">Its name in messages.</param>
     public DeviceJournal Of(string level, string name) =>
-        new(name, entry =>
+        new(name, (shown, entry) =>
             _entries.Add(
                 entry with
                 {
                     Time = entry.Time == default ? time.GetUtcNow() : entry.Time,
                     Dataset = dataset,
                     Device = level,
-                    Name = name == level ? null : name,
+                    Name = shown == level ? null : shown,
                     Text = RetainedForm.Cut(entry.Text, LongestText) ?? string.Empty,
                 }
             )

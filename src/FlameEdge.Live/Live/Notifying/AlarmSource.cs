@@ -27,5 +27,5 @@ internal sealed record AlarmSource(string Agent, string? Dataset = null, string?
 
     /// <summary>The source's name in messages.</summary>
     [JsonIgnore]
-    public string Name => (Level == LiveTopic.All ? Dataset : Device) ?? Agent;
+    public string Name => (Level == LiveTopic.All && Device is null or LiveTopic.All ? Dataset : Device) ?? Agent;
 }

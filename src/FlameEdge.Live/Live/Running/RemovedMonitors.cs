@@ -30,15 +30,7 @@ internal sealed class RemovedMonitors(MonitorHost host, MonitorStore store, Agen
             }
 
             Record(dataset, devices, datasets.GetValueOrDefault(dataset)?.Alarm);
-            var cleared = devices.Select(static memory =>
-                memory with
-                {
-                    IsPosted = false,
-                    IsAnnounced = false,
-                    Alarm = null,
-                    Question = null,
-                }
-            );
+            var cleared = devices.Select(static memory => memory.Unposted());
             store.Add(dataset, DatasetMemory.Empty);
             await store.SaveAsync(dataset, [.. cleared.Select(static memory => (memory.Level, (DeviceMemory?)memory))], cancellationToken);
             await store.CopyAsync(int.MaxValue, cancellationToken);
@@ -52,7 +44,9 @@ internal sealed class RemovedMonitors(MonitorHost host, MonitorStore store, Agen
         {
             foreach (var cause in device.Alarm?.Causes ?? [])
             {
-                entries.Of(device.Level, WatchedDevice.ShownOf(device.Name, dataset)).End(cause, LiveAlarmEnd.Unwatched);
+                entries
+                    .Of(device.Level, WatchedDevice.ShownOf(device.GivenName ?? device.Name, dataset))
+                    .End(cause, LiveAlarmEnd.Unwatched);
             }
         }
 

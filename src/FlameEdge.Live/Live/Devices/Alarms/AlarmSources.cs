@@ -15,7 +15,7 @@ internal sealed class AlarmSources
     /// <param name="ask">Receives the question that remains after an acceptance.</param>
     public AlarmSources(
         MonitorRules terms,
-        string shown,
+        ShownName shown,
         SilenceWatch silence,
         ClassWatch classes,
         UsualWatch usual,

@@ -2,7 +2,7 @@ namespace FlameEdge.Live.Devices.Alarms;
 
 /// <summary>The cause for unusual behaviour.</summary>
 /// <param name="shown">The device's name in messages.</param>
-internal sealed class BehaviourCause(string shown, UsualWatch usual, ClassWatch classes, LevelAcceptance acceptance) : ICauseSource
+internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWatch classes, LevelAcceptance acceptance) : ICauseSource
 {
     // A further check publishes the alarm again only if the last message is at least this old.
     private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);
@@ -31,14 +31,14 @@ internal sealed class BehaviourCause(string shown, UsualWatch usual, ClassWatch 
             _hinted = hasOtherHint ? hint?.Class : _hinted;
             var lasted = usual.Lasted(time.Seen);
             return acceptance.WithNotice(
-                hasOtherHint ? cause with { Text = $"{shown}: {AlarmWords.Unusual(lasted, cause.Because, hint).Text}" } : cause
+                hasOtherHint ? cause with { Text = $"{shown.Text}: {AlarmWords.Unusual(lasted, cause.Because, hint).Text}" } : cause
             );
         }
 
         _hinted = hint?.Class;
         var because = usual.Reasons();
         var (text, severity) = AlarmWords.Unusual(usual.Lasted(time.Seen), because, hint);
-        var next = LiveAlarm.Of(CauseKind.Behaviour, $"{shown}: {text}", severity, cause?.Time ?? time.Utc) with
+        var next = LiveAlarm.Of(CauseKind.Behaviour, $"{shown.Text}: {text}", severity, cause?.Time ?? time.Utc) with
         {
             Because = because,
             Renewed = cause is null ? null : time.Utc,

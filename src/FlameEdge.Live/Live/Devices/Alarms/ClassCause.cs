@@ -2,7 +2,7 @@ namespace FlameEdge.Live.Devices.Alarms;
 
 /// <summary>The cause for faults that a model names.</summary>
 /// <param name="shown">The device's name in messages.</param>
-internal sealed class ClassCause(string shown, ClassWatch classes, UsualWatch usual) : ICauseSource
+internal sealed class ClassCause(ShownName shown, ClassWatch classes, UsualWatch usual) : ICauseSource
 {
     private IReadOnlyList<string> _named = classes.Alarmed;
 
@@ -30,13 +30,13 @@ internal sealed class ClassCause(string shown, ClassWatch classes, UsualWatch us
         var (text, severity) = AlarmWords.Class(AlarmWords.Either(names), classes.Lasted(time.Seen), classes.Resemblance);
         _named = names;
         return cause is null || isNew
-            ? LiveAlarm.Of(CauseKind.Class, $"{shown}: {text}", severity, time.Utc) with
+            ? LiveAlarm.Of(CauseKind.Class, $"{shown.Text}: {text}", severity, time.Utc) with
             {
                 Because = usual.Reasons(),
             }
             : cause with
             {
-                Text = $"{shown}: {text}",
+                Text = $"{shown.Text}: {text}",
                 Severity = severity,
             };
     }

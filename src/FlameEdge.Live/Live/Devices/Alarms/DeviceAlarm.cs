@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Devices.Alarms;
 /// <summary>The causes of a device's alarm, and their life cycle. No cause replaces another, and each end has its reason.</summary>
 /// <param name="shown">The device's name in messages.</param>
 /// <param name="sources">One source for each <see cref="CauseKind"/>, in that order.</param>
-internal sealed class DeviceAlarm(string shown, ICauseSource[] sources, DeviceJournal journal)
+internal sealed class DeviceAlarm(ShownName shown, ICauseSource[] sources, DeviceJournal journal)
 {
     // The texts of all causes must fit one retained message.
     private const int LongestOther = 200;
@@ -109,6 +109,20 @@ internal sealed class DeviceAlarm(string shown, ICauseSource[] sources, DeviceJo
         return true;
     }
 
+    /// <summary>Changes the device's name, also in the causes that are on. Null restores its own name.</summary>
+    public void Rename(string? name)
+    {
+        var before = shown.Text;
+        shown.Given = name;
+        journal.Rename(shown.Text);
+        for (var kind = 0; kind < _causes.Length; kind++)
+        {
+            _causes[kind] = _causes[kind] is { } cause ? cause with { Text = $"{shown.Text}: {cause.TextWithout(before)}" } : null;
+        }
+
+        Join();
+    }
+
     /// <summary>Ends all causes for a pause.</summary>
     public void Pause()
     {
@@ -172,6 +186,6 @@ internal sealed class DeviceAlarm(string shown, ICauseSource[] sources, DeviceJo
     {
         var isUnchecked =
             (cause.Is(CauseKind.Class) && !IsFound(CauseKind.Class)) || (cause.Is(CauseKind.Behaviour) && !IsFound(CauseKind.Behaviour));
-        return cause.TextWithout(shown) + (isUnchecked ? " (cannot be checked at present)" : string.Empty);
+        return cause.TextWithout(shown.Text) + (isUnchecked ? " (cannot be checked at present)" : string.Empty);
     }
 }

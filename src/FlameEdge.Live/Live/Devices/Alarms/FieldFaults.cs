@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Devices.Alarms;
 /// <remarks>A fault is shown for one turn at least, also if the next message has already ended it.</remarks>
 /// <param name="shown">The device's name in messages.</param>
 /// <param name="stored">The text of each fault of an earlier run, by field; null for none.</param>
-internal sealed class FieldFaults(CauseKind kind, string shown, IReadOnlyDictionary<string, string>? stored) : ICauseSource
+internal sealed class FieldFaults(CauseKind kind, ShownName shown, IReadOnlyDictionary<string, string>? stored) : ICauseSource
 {
     private readonly List<Fault> _faults = [.. stored?.Select(static one => new Fault(one.Key, one.Value)) ?? []];
     private bool _isRemoved;
@@ -84,7 +84,7 @@ internal sealed class FieldFaults(CauseKind kind, string shown, IReadOnlyDiction
             return cause;
         }
 
-        var text = $"{shown}: {AlarmWords.Some(_faults.ConvertAll(static fault => fault.Text))}";
+        var text = $"{shown.Text}: {AlarmWords.Some(_faults.ConvertAll(static fault => fault.Text))}";
         var renewed = _faults.Exists(static fault => fault.IsNew) ? time.Utc : cause?.Renewed;
         _faults.ForEach(static fault => fault.IsNew = false);
         IsChanged = _faults.Exists(static fault => fault.IsOver);

@@ -15,7 +15,7 @@ internal sealed class LimitWatch
 
     /// <param name="shown">The device's name in messages.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
-    public LimitWatch(MonitorRules terms, string shown, DeviceMemory? memory)
+    public LimitWatch(MonitorRules terms, ShownName shown, DeviceMemory? memory)
     {
         _terms = terms;
         Commanded = memory?.Limits;

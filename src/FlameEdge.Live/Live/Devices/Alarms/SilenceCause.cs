@@ -2,7 +2,7 @@ namespace FlameEdge.Live.Devices.Alarms;
 
 /// <summary>The cause for missing values.</summary>
 /// <param name="shown">The device's name in messages.</param>
-internal sealed class SilenceCause(string shown, SilenceWatch silence) : ICauseSource
+internal sealed class SilenceCause(ShownName shown, SilenceWatch silence) : ICauseSource
 {
     private Blindness? _named = silence.Cause;
 
@@ -25,7 +25,7 @@ internal sealed class SilenceCause(string shown, SilenceWatch silence) : ICauseS
 
         var isWorse =
             _named is { Kind: BlindnessKind.Fields, Fields: var before } && (silence.IsSilent || (silence.BlindFields & ~before) != 0);
-        var text = $"{shown}: {silence.Words(time.Now)}";
+        var text = $"{shown.Text}: {silence.Words(time.Now)}";
         _named = silence.Cause;
         return cause is null
             ? LiveAlarm.Of(CauseKind.Silence, text, AlarmWords.Major, time.Utc)

@@ -10,7 +10,7 @@ internal sealed class StateWatch
 
     /// <param name="shown">The device's name in messages.</param>
     /// <param name="memory">The stored state of an earlier run, whose rules may have been others; null for a new device.</param>
-    public StateWatch(MonitorRules terms, string shown, DeviceMemory? memory)
+    public StateWatch(MonitorRules terms, ShownName shown, DeviceMemory? memory)
     {
         _terms = terms;
         Faults = new(CauseKind.State, shown, memory?.StateFaults);

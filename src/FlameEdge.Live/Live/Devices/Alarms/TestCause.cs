@@ -2,7 +2,7 @@ namespace FlameEdge.Live.Devices.Alarms;
 
 /// <summary>The cause that the command <c>test</c> raises for a moment.</summary>
 /// <param name="shown">The device's name in messages.</param>
-internal sealed class TestCause(string shown, UsualWatch usual) : ICauseSource
+internal sealed class TestCause(ShownName shown, UsualWatch usual) : ICauseSource
 {
     /// <summary>The end of the test on the monitor's clock.</summary>
     public TimeSpan? Until { get; set; }
@@ -13,7 +13,7 @@ internal sealed class TestCause(string shown, UsualWatch usual) : ICauseSource
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time) =>
         cause
-        ?? LiveAlarm.Of(CauseKind.Test, $"{shown}: test alarm", AlarmWords.Warning, time.Utc) with
+        ?? LiveAlarm.Of(CauseKind.Test, $"{shown.Text}: test alarm", AlarmWords.Warning, time.Utc) with
         {
             Because = usual.Limits(),
             Checks = usual.ReadyChecks,
