@@ -26,6 +26,9 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
     /// <summary>The messages of the sensors.</summary>
     public TopicSurvey Survey => _survey;
 
+    /// <summary>Grows whenever a new sender may have appeared, or another agent has freed a device.</summary>
+    public int Changes => _survey.Senders + _others.Freed;
+
     private double Seconds => time.GetElapsedTime(_start).TotalSeconds;
 
     /// <summary>Adds a message that may come from a sensor.</summary>
@@ -38,12 +41,27 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
     /// Proposes datasets for the topics that an agent with these settings does not read yet. The settings are not changed.
     /// </summary>
     /// <param name="earlier">Datasets that were proposed before. What they read is not proposed again.</param>
-    public Proposal Propose(JsonObject? settings, IEnumerable<JsonObject>? earlier = null)
+    public Proposal Propose(JsonObject? settings, IEnumerable<JsonObject>? earlier = null) =>
+        Propose(settings, earlier, isOfAll: Interlocked.Increment(ref _proposals) == 1);
+
+    /// <summary>The proposal for an agent without datasets. It lists all that the search leaves out.</summary>
+    public Proposal ProposeAll() => Propose(null, null, isOfAll: true);
+
+    /// <summary>A sentence for each other agent that watches devices of these datasets too.</summary>
+    public IEnumerable<string> WatchedTwice(IEnumerable<TelemetrySettings> datasets) =>
+        from dataset in datasets
+        where _others.HasDevices
+        from topic in new DatasetTrial(dataset, _survey.Read().Topics).Topics
+        from device in topic.Devices
+        group device.Length == 0 ? dataset.Name : device by _others.WatcherOf(device, topic.Fields) into same
+        where same.Key is not null
+        select $"{same.Key} also watches devices of this gateway, such as {same.First()}. Give each gateway a filter of its own.";
+
+    private Proposal Propose(JsonObject? settings, IEnumerable<JsonObject>? earlier, bool isOfAll)
     {
         var (topics, skipped, limits) = _survey.Read();
         var now = Seconds;
-        var isFirst = Interlocked.Increment(ref _proposals) == 1;
-        var settled = topics.FindAll(topic => isFirst || topic.FirstSeconds <= now - SettlingSeconds);
+        var settled = topics.FindAll(topic => isOfAll || topic.FirstSeconds <= now - SettlingSeconds);
         var existing = settings?["telemetry"] as JsonArray ?? [];
         var removed = (earlier ?? []).Where(item => !existing.Any(other => JsonNode.DeepEquals(item, other)));
         var found = new DatasetProposal(

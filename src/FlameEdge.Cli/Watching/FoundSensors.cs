@@ -1,7 +1,9 @@
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Searching;
+using FlameEdge.Cli.Watching.Fields;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Fields;
 using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Cli.Watching;
@@ -23,8 +25,11 @@ internal sealed class FoundSensors(
     private const int ChecksApart = 30;
     private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(10);
 
+    // The search and the page both change the settings.
+    private readonly Lock _gate = new();
     private readonly HashSet<string> _shown = new(StringComparer.Ordinal);
     private volatile SensorSearch? _search;
+    private volatile Action<AgentConfiguration>? _changed;
 
     /// <summary>The last messages of the search.</summary>
     public IReadOnlyList<TopicMessage> Latest() => _search?.Survey.Latest() ?? [];
@@ -36,7 +41,7 @@ internal sealed class FoundSensors(
         _search = await SensorSearch.StartAsync(request.Mqtt, kept.Filters, agent, time, cancellationToken);
         screen.Line($"Listening for sensors for {request.Listen.TotalSeconds:0.#} s.");
         await Task.Delay(request.Listen, time, cancellationToken);
-        var proposal = _search.Propose(file.Exists ? file.ReadJson() : null);
+        var proposal = _search.Propose(file.Exists ? kept.Reserve(file.ReadJson()) : null, kept.Earlier);
         screen.Write(output => ProposalText.Write(proposal, request.Listen, output));
         _shown.UnionWith(proposal.Notes);
         if (!file.Exists)
@@ -52,6 +57,7 @@ internal sealed class FoundSensors(
     /// <param name="changed">Receives the configuration after each addition.</param>
     public async Task AddNewSendersAsync(Action<AgentConfiguration> changed, CancellationToken cancellationToken)
     {
+        _changed = changed;
         var senders = -1;
         for (var quiet = 0; ; quiet++)
         {
@@ -60,15 +66,14 @@ internal sealed class FoundSensors(
                 if (_search is null)
                 {
                     _search = await SensorSearch.StartAsync(request.Mqtt, kept.Filters, agent, time, cancellationToken);
-                    kept.Write(request.Folder.SearchFile);
                     await Task.Delay(request.Listen, time, cancellationToken);
                 }
 
-                quiet = _search.Survey.Senders == senders ? quiet : 0;
-                senders = _search.Survey.Senders;
+                quiet = _search.Collected.Changes == senders ? quiet : 0;
+                senders = _search.Collected.Changes;
                 if (quiet < ChecksAfterNews || quiet % ChecksApart == 0)
                 {
-                    AddNew(_search.Propose(file.ReadJson(), kept.Added), changed);
+                    Search(_search, changed);
                 }
             }
             catch (Exception error) when (error is TopologyException or StateException or IOException or ChannelException)
@@ -80,11 +85,47 @@ internal sealed class FoundSensors(
         }
     }
 
+    /// <summary>Makes the change that a person has asked for, and lists the fields.</summary>
+    /// <exception cref="TopologyException">The change is not possible.</exception>
+    public FieldList Correct(FieldRequest asked)
+    {
+        if (_search is not { } search || _changed is not { } changed)
+        {
+            throw new TopologyException("the search for sensors is not ready; try again in a moment, or read the output of watch");
+        }
+
+        lock (_gate)
+        {
+            // A person may have left a mistake in the file.
+            _ = file.Read();
+            var choice = new FieldChoice(file, kept, search.Collected);
+            if (asked is { Dataset: { } dataset, Field: { } name })
+            {
+                Action<string, string> change = asked.IsWatched ? choice.Add : choice.LeaveOut;
+                change(dataset, name);
+                kept.Write(request.Folder.SearchFile);
+                changed(file.Read());
+                screen.News($"{dataset}: a person has {(asked.IsWatched ? "added" : "left out")} {name}");
+            }
+
+            return choice.List(agent);
+        }
+    }
+
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _search?.DisposeAsync() ?? default;
 
     private static string NamesOf(ProposedDataset dataset) =>
         dataset.Devices.Count > 1 ? $"{dataset.Devices[0]} and {dataset.Devices.Count - 1} more" : string.Concat(dataset.Devices);
+
+    private void Search(SensorSearch search, Action<AgentConfiguration> changed)
+    {
+        lock (_gate)
+        {
+            AddNew(search.Propose(kept.Reserve(file.ReadJson()), kept.Earlier), changed);
+            search.Collected.WatchedTwice(file.Read().Settings.Telemetry.Sources).Where(_shown.Add).ToList().ForEach(screen.News);
+        }
+    }
 
     private void AddNew(Proposal proposal, Action<AgentConfiguration> changed)
     {

@@ -133,6 +133,23 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
         Write(settings);
     }
 
+    /// <summary>Makes a change, and restores the file if the agent would refuse the result.</summary>
+    /// <exception cref="TopologyException">The changed configuration has mistakes.</exception>
+    public void Try(Action change)
+    {
+        var before = File.ReadAllBytes(Path);
+        try
+        {
+            change();
+            _ = Read();
+        }
+        catch (TopologyException)
+        {
+            DurableFile.Write(Path, new(before));
+            throw;
+        }
+    }
+
     // One line for each key, and for each item of a list.
     private static string TextOf(JsonObject settings) =>
         $"{{\n{string.Join(",\n", settings.Select(static key => $"  {LineOf(key.Key)}: {LinesOf(key.Value)}"))}\n}}\n";

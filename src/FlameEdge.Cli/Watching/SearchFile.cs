@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using FlameEdge.Cli.Watching.Fields;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 
@@ -12,6 +13,12 @@ namespace FlameEdge.Cli.Watching;
 /// <param name="Added">The datasets that the search has added. What a person removes from the settings is not added again.</param>
 internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject> Added)
 {
+    /// <summary>The fields that people have left out on the page.</summary>
+    public List<UnreadField> LeftOut { get; init; } = [];
+
+    /// <summary>The datasets whose fields the search must not add again.</summary>
+    public IEnumerable<JsonObject> Earlier => Added.Concat(LeftOut.Select(static one => one.Source.Telemetry));
+
     /// <summary>Reads the file; null if there is none.</summary>
     /// <exception cref="TopologyException">The file is damaged.</exception>
     public static SearchFile? Read(string path)
@@ -23,6 +30,9 @@ internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject
                     [.. (json["filters"]?.AsArray() ?? []).Select(static filter => $"{filter}")],
                     [.. (json["added"]?.AsArray() ?? []).OfType<JsonObject>()]
                 )
+                {
+                    LeftOut = [.. (json["leftOut"]?.AsArray() ?? []).Select(FieldOf)],
+                }
                 : null;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or ArgumentException)
@@ -31,13 +41,48 @@ internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject
         }
     }
 
+    /// <summary>The file for a new search. It keeps only what people have chosen, unless that is damaged.</summary>
+    public static SearchFile Anew(string path)
+    {
+        try
+        {
+            return Read(path) is { } kept ? kept with { Added = [] } : new([], []);
+        }
+        catch (TopologyException)
+        {
+            return new([], []);
+        }
+    }
+
+    /// <summary>Adds the datasets that people have left out wholly, so that the search gives their names and places to no others.</summary>
+    public JsonObject Reserve(JsonObject settings)
+    {
+        var all = DatasetItem.AllIn(settings).Concat(LeftOut.Select(static one => one.Source));
+        settings["telemetry"] = new JsonArray([
+            .. all.DistinctBy(static one => one.Name, StringComparer.Ordinal).Select(static one => one.Telemetry.DeepClone()),
+        ]);
+        return settings;
+    }
+
     public void Write(string path)
     {
         var json = new JsonObject
         {
             ["filters"] = new JsonArray([.. Filters.Select(static filter => (JsonNode?)filter)]),
             ["added"] = new JsonArray([.. Added.Select(static dataset => dataset.DeepClone())]),
+            ["leftOut"] = new JsonArray([.. LeftOut.Select(JsonOf)]),
         };
         DurableFile.Write(path, new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes($"{json}\n")));
     }
+
+    private static UnreadField FieldOf(JsonNode? json) =>
+        new($"{json?["field"]}", new(json?["telemetry"]?.AsObject() ?? [], json?["monitor"]?.AsObject()));
+
+    private static JsonObject JsonOf(UnreadField one) =>
+        new()
+        {
+            ["field"] = one.Name,
+            ["telemetry"] = one.Source.Telemetry.DeepClone(),
+            ["monitor"] = one.Source.Monitor?.DeepClone(),
+        };
 }

@@ -2,10 +2,12 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Files;
 using FlameEdge.Agent.Systemd;
 using FlameEdge.Cli.Searching;
+using FlameEdge.Cli.Watching.Fields;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.Running;
+using FlameEdge.Telemetry;
 using FlameEdge.Waiting;
 using Polly;
 
@@ -17,6 +19,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
 {
     private readonly string _machine = GatewayName.OfThisMachine();
     private readonly TaskCompletionSource _pageDue = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly FieldReplies _fields = new(request.Folder, screen, time);
     private string _name = string.Empty;
 
     /// <summary>Runs until cancelled.</summary>
@@ -48,7 +51,8 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             await TaskGroup.RunAsync(
                 cancellationToken,
                 token => WatchAsync(file, known, status, token),
-                token => ServeAsync(status, token)
+                token => ServeAsync(status, token),
+                _fields.RunAsync
             );
         }
         finally
@@ -64,6 +68,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             request.Page with
             {
                 SecretFile = request.Folder.PageSecret,
+                WatchFolder = Path.GetFullPath(request.Folder.Root),
             },
             WithUser(_name),
             screen,
@@ -82,9 +87,21 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
 
         var mqtt = WithUser(_name);
         var isSearching = request.SearchesAgain || known is not { Telemetry.Sources.Count: > 0 };
-        await using var finds = SearchOf(isSearching) is { } search
+        var search = SearchOf(isSearching, file.Exists);
+        if (file.Exists)
+        {
+            WatchFilters.Apply(file, request.Filters).ForEach(screen.Line);
+        }
+
+        if (!isSearching && request.Filters.Count > 0)
+        {
+            search?.Write(request.Folder.SearchFile);
+        }
+
+        await using var finds = search is not null
             ? new FoundSensors(request with { Mqtt = mqtt }, search, file, _name, screen, time)
             : null;
+        _fields.Search = finds;
         if (isSearching && finds is not null)
         {
             status.Status("listening for sensors");
@@ -113,8 +130,13 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
     }
 
     // A start without a filter keeps the last ones.
-    private SearchFile? SearchOf(bool isSearching) =>
-        (isSearching ? new(request.Filters, []) : SearchFile.Read(request.Folder.SearchFile)) is { } kept
+    private SearchFile? SearchOf(bool isSearching, bool isKnown) =>
+        (
+            !isKnown ? new([], [])
+            : isSearching ? SearchFile.Anew(request.Folder.SearchFile)
+            : SearchFile.Read(request.Folder.SearchFile)
+        )
+            is { } kept
             ? kept with
             {
                 Filters = request.Filters.Count > 0 ? request.Filters : kept.Filters,
@@ -122,8 +144,11 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             : null;
 
     private static string GoesOn(AgentSettings settings, GatewayFile file, bool isAdding) =>
-        $"{settings.Name} goes on with {string.Join(", ", settings.Telemetry.Sources.Select(static source => source.Name))}. "
+        $"{settings.Name} goes on with {string.Join(", ", WatchedIn(settings).DefaultIfEmpty("no dataset"))}. "
         + $"Settings: {file.Path}. {(isAdding ? "New devices are added." : "--again looks for new devices.")}";
+
+    private static IEnumerable<string> WatchedIn(AgentSettings settings) =>
+        settings.Telemetry.Sources.Where(static source => !new TopicScope(source).IsEmpty).Select(static source => source.Name);
 
     private string SameName(AgentSettings known, GatewayFile file) =>
         request.Name is null || request.Name == known.Name

@@ -19,6 +19,11 @@ internal sealed class OtherAgents(string self)
     private readonly Dictionary<(string Agent, string Dataset), DatasetForm> _forms = [];
     private int _count;
 
+    public bool HasDevices => _count > 0;
+
+    /// <summary>Grows whenever another agent stops watching a device.</summary>
+    public int Freed { get; private set; }
+
     /// <summary>
     /// Adds a device's state, a list of devices or a dataset's <c>model</c> message. An empty payload removes the earlier entry.
     /// </summary>
@@ -90,7 +95,7 @@ internal sealed class OtherAgents(string self)
         }
         else if (topic.Kind == LiveKind.State && payload.IsEmpty)
         {
-            _watchers.GetValueOrDefault(topic.Device)?.Remove(key);
+            Free(key, topic.Device);
         }
         else if (topic.Kind == LiveKind.State)
         {
@@ -101,6 +106,19 @@ internal sealed class OtherAgents(string self)
             foreach (var (dataset, devices) in JsonNode.Parse(payload.Span)?["datasets"]?.AsObject() ?? [])
             {
                 devices?.AsArray().ToList().ForEach(device => Note((key.Agent, dataset), $"{device}"));
+            }
+        }
+    }
+
+    private void Free((string Agent, string Dataset) watcher, string device)
+    {
+        if (_watchers.TryGetValue(device, out var watchers) && watchers.Remove(watcher))
+        {
+            _count--;
+            Freed++;
+            if (watchers.Count == 0)
+            {
+                _watchers.Remove(device);
             }
         }
     }

@@ -1,0 +1,105 @@
+using System.Text.Json.Nodes;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Finding;
+
+namespace FlameEdge.Cli.Watching.Fields;
+
+/// <summary>A dataset and its monitor in the JSON of an agent's settings. Changes are made in place.</summary>
+internal sealed record DatasetItem(JsonObject Telemetry, JsonObject? Monitor)
+{
+    private static readonly string[] s_lists = ["fields", "states", "counters"];
+
+    public string Name => $"{Telemetry["name"]}";
+
+    public TelemetrySettings Settings => new DatasetDraft(Telemetry).Settings;
+
+    /// <summary>The measurements, and then the states.</summary>
+    public List<string> Fields => [.. NamesIn("fields"), .. NamesIn("states")];
+
+    public static List<DatasetItem> AllIn(JsonObject settings) =>
+        [
+            .. ItemsOf(settings["telemetry"])
+                .Select(item => new DatasetItem(item, ItemsOf(settings["monitors"]).Find(one => $"{one["dataset"]}" == $"{item["name"]}"))),
+        ];
+
+    public DatasetItem Copy() => new(Telemetry.DeepClone().AsObject(), Monitor?.DeepClone().AsObject());
+
+    /// <summary>Removes the dataset and its monitor from the settings.</summary>
+    public void Remove()
+    {
+        Detach(Telemetry);
+        Detach(Monitor);
+    }
+
+    /// <summary>Removes a field with its topic, its rule and its limits.</summary>
+    public void Remove(string name)
+    {
+        foreach (var list in s_lists)
+        {
+            Detach((Telemetry[list] as JsonArray)?.FirstOrDefault(item => $"{item}" == name));
+        }
+
+        Detach(Telemetry["topics"]?[name]);
+        Detach(RuleOf(name));
+        LimitsOf(name).ForEach(Detach);
+        if (NamesIn("fields").Count == 0)
+        {
+            Monitor?.Remove("model");
+        }
+    }
+
+    /// <summary>Adds a field in the way in which <paramref name="source"/> reads and checks it.</summary>
+    public void Add(string name, DatasetItem source)
+    {
+        foreach (var key in s_lists.Where(key => source.NamesIn(key).Contains(name)))
+        {
+            var list = (Telemetry[key] ??= new JsonArray()).AsArray();
+            list.Insert(Math.Min(list.Count, source.NamesIn(key).IndexOf(name)), name);
+        }
+
+        if (source.Telemetry["topics"]?[name] is { } topic)
+        {
+            (Telemetry["topics"] ??= new JsonObject())[name] = topic.DeepClone();
+        }
+
+        if (Monitor is not { } monitor)
+        {
+            return;
+        }
+
+        source.LimitsOf(name).ForEach(limit => (monitor["limits"] ??= new JsonArray()).AsArray().Add(limit.DeepClone()));
+        if (source.RuleOf(name) is { } rule)
+        {
+            ((monitor["alarm"] ??= new JsonObject())["when"] ??= new JsonObject())[name] = rule.DeepClone();
+        }
+
+        if (NamesIn("fields").SequenceEqual([name]) && source.Monitor?["model"] is { } model)
+        {
+            monitor.TryAdd("model", model.DeepClone());
+        }
+    }
+
+    private static List<JsonObject> ItemsOf(JsonNode? node) =>
+        node is JsonObject lone ? [lone] : [.. (node as JsonArray ?? []).OfType<JsonObject>()];
+
+    // A list or an object that becomes empty is removed too.
+    private static void Detach(JsonNode? node)
+    {
+        if (node?.Parent is not { } parent)
+        {
+            return;
+        }
+
+        _ = parent is JsonArray list ? list.Remove(node) : parent.AsObject().Remove(node.GetPropertyName());
+        if (parent is JsonArray { Count: 0 } or JsonObject { Count: 0 })
+        {
+            Detach(parent);
+        }
+    }
+
+    private List<string> NamesIn(string key) => [.. (Telemetry[key] as JsonArray ?? []).Select(static name => $"{name}")];
+
+    private JsonNode? RuleOf(string name) => Monitor?["alarm"]?["when"]?[name];
+
+    private List<JsonObject> LimitsOf(string name) => ItemsOf(Monitor?["limits"]).FindAll(limit => $"{limit["field"]}" == name);
+}
