@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.View.Agents;
 using FlameEdge.View.Devices;
+using FlameEdge.View.Fields;
 using FlameEdge.View.Jobs;
 using FlameEdge.View.Journal;
 using FlameEdge.View.Serving;
@@ -103,6 +104,7 @@ internal sealed class ViewServer : IAsyncDisposable
             );
             app.MapGet("/api/curve", new DeviceCurves(board, client, requests, time).SendAsync);
             app.MapGet("/api/agents", new AgentStreams(app.Services.GetRequiredService<AgentBoard>(), beat, new(app.Lifetime)).SendAsync);
+            app.MapPost("/api/fields", new FieldRequests(settings["View:WatchFolder"], requests, time).SendAsync);
             JobEndpoints.Map(app, requests, beat, time);
             app.MapGet("/{**path}", new PageFiles().SendAsync);
             await app.StartAsync();

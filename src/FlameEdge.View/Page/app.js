@@ -8,6 +8,7 @@ import { Fleet } from "./devices/fleet.js";
 import { News } from "./devices/news.js";
 import { DeviceView } from "./device/view.js";
 import { DevicesView } from "./devices/view.js";
+import { FieldsView } from "./fields/view.js";
 import { JobsView } from "./jobs/list.js";
 import { Together } from "./jobs/together.js";
 import { JobView } from "./jobs/view.js";
@@ -28,6 +29,7 @@ const views = {
   devices: new DevicesView(fleet),
   device: new DeviceView(fleet),
   journal: new JournalView(fleet),
+  fields: new FieldsView(),
   agents: new AgentsView(fleet),
   jobs: new JobsView(),
   job: new JobView(),

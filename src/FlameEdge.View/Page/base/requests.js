@@ -23,6 +23,9 @@ export const submitJob = (file, text) => post("/api/job/submit", { file, text },
 /** Submits the job of a dataset. Returns the job's name as `answer.name`, or a `problem` text. */
 export const learnTogether = (dataset, isShared) => post("/api/job/learn", { dataset, isShared }, reply => reply.json());
 
+/** Lists the gateway's fields, after a change if one is given. Returns the list as `answer`, or a `problem` text. */
+export const fields = (change = {}) => post("/api/fields", change, reply => reply.json());
+
 /** Fetches a job's model. Returns its file as `answer`, or a `problem` text. */
 export const fetchModel = name => request(`/api/job/model?name=${encodeURIComponent(name)}`, {}, null, reply => reply.blob());
 

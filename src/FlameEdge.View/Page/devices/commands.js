@@ -3,8 +3,9 @@ import { element, randomId, write } from "../base/dom.js";
 import { command } from "../base/requests.js";
 import { nameOf } from "../base/words.js";
 
-// Agents refuse longer notes.
+// Agents refuse longer notes and names.
 const longestNote = 500;
+const longestName = 60;
 
 const choice = (label, options) => element("select", { "aria-label": label },
   ...Object.entries(options).map(([value, text]) => element("option", { value }, text)));
@@ -25,11 +26,14 @@ export class Commands {
   #whom = element("p", { class: "whom" });
   #buttons = element("div", { class: "buttons" });
   #noting = this.#form("noting", event => this.#write(event.submitter), this.#note, submit("Add note"));
+  #name = element("input", { type: "text", maxlength: longestName, "aria-label": "Name to show", placeholder: "A name to show…" });
+  #naming = this.#form("naming", () => this.#send(`name ${this.#name.value}`.trim()), this.#name, submit("Set name"));
 
   element = element("div", { class: "commands" }, this.#whom, element("div", { class: "forms" },
     this.#noting,
     this.#form("pausing", () => this.#pause(), this.#length, this.#unit, submit("Pause")),
-    this.#form("limiting", () => this.#limit(), this.#field, this.#fields, this.#side, this.#bound, submit("Set limit"))), this.#buttons);
+    this.#form("limiting", () => this.#limit(), this.#field, this.#fields, this.#side, this.#bound, submit("Set limit")),
+    this.#naming), this.#buttons);
 
   /** @param hasPage Whether to lead to the device's own page. */
   constructor(actions, hasPage) {
@@ -55,6 +59,7 @@ export class Commands {
 
     this.#key = key;
     write(this.#whom, row.isGroup ? `These commands apply to all devices of ${row.dataset} on ${row.agent}.` : "");
+    this.#naming.hidden = Boolean(row.isGroup);
     this.#acknowledge.remove();
     this.#note.after(...needsPerson ? [this.#acknowledge] : []);
     this.#showButtons();

@@ -1,0 +1,32 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Live.Fields;
+using FlameEdge.View.Serving;
+using Microsoft.AspNetCore.Http;
+
+namespace FlameEdge.View.Fields;
+
+/// <summary>Forwards the page's requests about fields to <c>watch</c>.</summary>
+/// <param name="folder">The folder of <c>watch</c>; null if the page runs without its search.</param>
+internal sealed class FieldRequests(string? folder, PageRequests requests, TimeProvider time)
+{
+    private const string NoSearch = "This page has no search for sensors. Open the page of 'flame-edge watch' on the gateway.";
+
+    private readonly FieldExchange? _exchange = folder is [_, ..] ? new(folder, time) : null;
+
+    /// <summary>Sends the list of fields, after the change that the request may name.</summary>
+    public async Task SendAsync(HttpContext context)
+    {
+        if (await PageRequests.ReadAsync(context, FieldJson.Default.FieldRequest) is { } request)
+        {
+            await requests.DoAsync(context, token => ForwardAsync(context.Response, request, token));
+        }
+    }
+
+    private async Task ForwardAsync(HttpResponse response, FieldRequest request, CancellationToken cancellationToken)
+    {
+        var reply = await (_exchange ?? throw new TopologyException(NoSearch)).AskAsync(request, cancellationToken);
+        var list = reply.List ?? throw new TopologyException($"{reply.Problem}");
+        response.StatusCode = StatusCodes.Status200OK;
+        await response.WriteAsJsonAsync(list, FieldJson.Default.FieldList, cancellationToken: cancellationToken);
+    }
+}

@@ -1,0 +1,76 @@
+import { Actions } from "../base/actions.js";
+import { element } from "../base/dom.js";
+import { fields } from "../base/requests.js";
+
+const effects = "A change applies at once to all devices of the dataset. Labels and the history of the other fields stay. "
+  + "Open questions close. After you add a field, the devices learn again what is usual. "
+  + "Gateways that learn together need the same fields.";
+
+/** The fields that this gateway watches or leaves out. People correct the search here. */
+export class FieldsView {
+  #actions = new Actions();
+  #list = element("div");
+  #buttons = new Map();
+
+  element = document.getElementById("fields-view");
+
+  constructor() {
+    this.element.append(this.#list, this.#actions.report);
+  }
+
+  async open() {
+    this.#actions.tell("Reading the fields…", false);
+    const problem = await this.#send();
+    this.#actions.tell(problem ?? "", problem !== null);
+  }
+
+  close() {
+    this.#list.replaceChildren();
+  }
+
+  changed() {
+    // The list does not depend on the devices' states.
+  }
+
+  async #send(change) {
+    const { answer, problem } = await fields(change);
+    if (answer) {
+      this.#show(answer);
+      this.#buttons.get(`${change?.dataset}/${change?.field}`)?.focus();
+    }
+
+    return problem;
+  }
+
+  #show({ agent, datasets, leftOut, notes }) {
+    this.#buttons.clear();
+    this.#list.replaceChildren(
+      element("h2", {}, `Fields of ${agent}`),
+      element("p", {}, datasets.length > 0 ? effects : "This gateway has no dataset yet."),
+      ...notes.map(note => element("p", { class: "report problem" }, note)),
+      ...datasets.map(dataset => section(
+        dataset.name,
+        dataset.topics.join(", ") || "Not watched here: it is outside this gateway's filters.",
+        dataset.fields.map(field => this.#row(dataset.name, field)))),
+      ...leftOut.length > 0 ? [section("Also left out", "These belong to none of the datasets.", reasonsOf(leftOut))] : []);
+  }
+
+  #row(dataset, { name, why }) {
+    const isOut = why !== null;
+    const label = isOut ? "Add" : "Leave out";
+    const send = () => this.#send({ dataset, field: name, isWatched: isOut });
+    const button = this.#actions.button(label, null, send, `${dataset}: ${name} is ${isOut ? "watched" : "left out"}.`);
+    button.setAttribute("aria-label", `${label} ${name}`);
+    this.#buttons.set(`${dataset}/${name}`, button);
+    return element("li", { class: isOut ? "field out" : "field" },
+      element("strong", {}, name), element("span", {}, isOut ? `Left out: ${why}` : "Watched"), button);
+  }
+}
+
+const section = (title, text, rows) =>
+  element("section", {}, element("h3", {}, title), element("p", {}, text), element("ul", { role: "list" }, ...rows));
+
+const reasonsOf = rows => [...new Set(rows.map(row => row.why))].map(why => {
+  const names = rows.filter(row => row.why === why).map(row => row.name);
+  return element("li", {}, element("details", {}, element("summary", {}, `${why} (${names.length})`), names.join(", ")));
+});
