@@ -15,7 +15,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private const int MaxHistoryRequests = 16;
     private const string Usage =
-        "write pause 8h, resume, acknowledge, note TEXT, name TEXT, undo, test, forget, limit FIELD above 80, history 8h a1 or journal 7d a1";
+        "write pause 8h, resume, acknowledge, note TEXT, name TEXT, undo, test, forget, "
+        + "limit FIELD above 80, history 8h a1 or journal 7d a1";
 
     /// <summary>The pending requests for a device's history.</summary>
     public RequestQueue<HistoryRequest> HistoryRequests { get; } = new(MaxHistoryRequests);
