@@ -168,6 +168,11 @@ internal static class TelemetryChecks
         );
         var wrong = settings.Except?.Select(static filter => TopicFilter.Problem(filter)).OfType<string>().FirstOrDefault();
         yield return ("except", wrong is null && !(settings.Except?.Count > MaxExcepted), wrong ?? $"name at most {MaxExcepted} topics");
+        yield return (
+            "only",
+            settings.Only is not { } only || (only.Count is > 0 and <= TopicScope.MaxFilters && only.TrueForAll(IsFilter)),
+            $"name 1 to {TopicScope.MaxFilters} topic filters, such as plant/hall-1/#"
+        );
         foreach (var (field, topic) in settings.Topics)
         {
             yield return (
@@ -205,6 +210,9 @@ internal static class TelemetryChecks
             "a value on one of 'topics' does not name its device; remove 'topics', or use only 'deviceLevel'"
         );
     }
+
+    private static bool IsFilter(string? text) =>
+        text is { Length: > 0 and <= TopicFilter.MaxLength } && !text.Any(char.IsControl) && TopicFilter.WildcardProblem(text) is null;
 
     private static bool AreFew<T>(List<T> parts) => parts.Count <= MaxNameParts && parts.Distinct().Count() == parts.Count;
 

@@ -83,17 +83,17 @@ public sealed class RecordedRowsTests : IDisposable
                     _ => $"{row},{TimeOf(row / 2):O},press-{row % 2},,{row % 7}",
                 }
             );
-        var options = Options(lines.Prepend("index,time,machine,spare,oil"));
+        var options = Options(lines.Prepend("index,time,station,spare,oil"));
         using var rows = Open(options);
 
         var notes = string.Join('\n', RecordingRemarks.Of(rows, options));
 
         string[] expected =
         [
-            "left out: 'index' (row number), 'machine' (text)",
+            "left out: 'index' (row number), 'station' (text)",
             "press.csv:12: column 'time' holds \"never\"",
             "press.csv:22: column 'oil' holds \"broken\"",
-            "add --device 'machine'",
+            "add --device 'station'",
             "no value: 'spare'",
             "1 of 'oil'",
             "Shorter than two days: press",
