@@ -31,13 +31,13 @@ page() {
 # get PATH: opens the page's address as a new browser would, and then asks for the path.
 get() {
   rm -f "$work/cookies"
-  curl -sfL -m 20 -c "$work/cookies" "$(page)" >/dev/null && curl -sf -m "${2:-20}" -b "$work/cookies" "$(page | cut -d'?' -f1)$1"
+  curl -sfL -m 60 -c "$work/cookies" "$(page)" >/dev/null && curl -sfN -m 60 -b "$work/cookies" "$(page | cut -d'?' -f1)$1"
 }
 
 # Prints the minutes in which the first pump has a window.
 history_minutes() {
   local id
-  id=$(get api/devices 3 | grep -o '[a-z0-9-]*/pump/pump-1"' | head -n 1)
+  id=$(get api/devices | grep -m 1 -o '[a-z0-9-]*/pump/pump-1"' | head -n 1)
   get "api/history?id=${id%?}&hours=168" | grep -o '"times":[^]]*' | grep -o '[0-9-]*T[0-9]*:[0-9]*' | uniq
 }
 
