@@ -39,7 +39,7 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
 
         if (request.IsJson)
         {
-            ReplayJson.Write(output, outcome);
+            await output.WriteLineAsync(ReplayJson.Of(outcome).ToJsonString());
         }
         else
         {

@@ -6,7 +6,7 @@ using FlameEdge.Live.Playing;
 
 namespace FlameEdge.Cli.Replaying;
 
-/// <summary>Writes the files of a replay: the picture, the table of alarms, and the scores.</summary>
+/// <summary>Writes the files of a replay: the picture, the table of alarms, the scores and the page.</summary>
 internal sealed class ReplayFiles
 {
     private readonly ReplayRequest _request;
@@ -54,7 +54,7 @@ internal sealed class ReplayFiles
         return scores;
     }
 
-    /// <summary>Writes the picture and the table, and adds all files to the outcome.</summary>
+    /// <summary>Writes the picture, the table and the page, and adds all files to the outcome.</summary>
     public void Write(ReplayOutcome outcome, SignalTraces signals)
     {
         var picture = Path.Combine(_request.Folder, "alarms.png");
@@ -70,6 +70,8 @@ internal sealed class ReplayFiles
             )
         );
         File.WriteAllLines(_table, lines.Prepend("device,kind,from,to,why"));
-        outcome.Files.AddRange(new[] { picture, _table, _request.Scores }.OfType<string>());
+        var page = Path.Combine(_request.Folder, "alarms.html");
+        new AlarmPage(outcome, signals).Write(page);
+        outcome.Files.AddRange(new[] { picture, _table, _request.Scores, page }.OfType<string>());
     }
 }

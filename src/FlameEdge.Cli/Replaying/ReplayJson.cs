@@ -15,10 +15,10 @@ internal static class ReplayJson
     /// <summary>JSON options that do not escape <c>+</c> and letters with accents.</summary>
     public static JsonSerializerOptions Readable { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    public static void Write(TextWriter output, ReplayOutcome outcome)
+    public static JsonObject Of(ReplayOutcome outcome)
     {
         var rows = outcome.Setup.Rows;
-        var all = new JsonObject
+        return new JsonObject
         {
             ["rows"] = rows.Count,
             ["windows"] = outcome.Windows,
@@ -39,7 +39,6 @@ internal static class ReplayJson
             ["kept"] = ListOf(outcome.Kept, static device => device),
             ["settings"] = outcome.Setup.Settings.Configuration,
         };
-        output.WriteLine(all.ToJsonString());
     }
 
     private static JsonObject Of(PlayedAlarm alarm) =>

@@ -12,7 +12,7 @@ internal sealed record ReplayOutcome(ReplaySetup Setup, IReadOnlyList<PlayedAlar
 {
     private const double DaysOfWeek = 7;
 
-    /// <summary>The files that were written: the picture, the table, and perhaps the scores.</summary>
+    /// <summary>The files that were written: the picture, the table, perhaps the scores, and the page.</summary>
     public List<string> Files { get; } = [];
 
     /// <summary>The devices whose learned state was stored for an agent.</summary>

@@ -38,6 +38,7 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         }
 
         output.WriteLine($"Picture and table: {outcome.Files[0]}, {Path.GetFileName(outcome.Files[1])}");
+        output.WriteLine($"Page: {outcome.Files[^1]}");
         if (request.Scores is { } scores)
         {
             output.WriteLine($"Scores: {scores}");
