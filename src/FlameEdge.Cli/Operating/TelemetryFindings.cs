@@ -1,6 +1,7 @@
 using FlameEdge.Agent;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Telemetry;
+using static FlameEdge.Control.Fleet.TelemetryHealth;
 
 namespace FlameEdge.Cli.Operating;
 
@@ -11,23 +12,26 @@ internal static class TelemetryFindings
 {
     private const int MaxLines = 20;
 
-    // Released agents do not report that they are still filling their first window. So a dataset may have no row until this many messages
-    // have arrived.
-    private const int ManyMessages = 100;
-
-    // The first windows of a counter, and those before the first label, give no row. That is not a fault.
-    private const int FewMessages = 20;
-
     /// <summary>
     /// A line for each of the first twenty datasets, and one line that sums up the rest. No line if no telemetry is collected.
     /// </summary>
     public static IEnumerable<Finding> Of(IEnumerable<AgentBirth> agents)
     {
-        var datasets = agents
+        var births = agents.ToList();
+        foreach (var birth in births)
+        {
+            if (birth.TelemetrySummary is { } summary)
+            {
+                var text = $"{summary.Count - summary.Faulty} of {summary.Count} datasets work";
+                yield return new(summary.Faulty == 0, $"telemetry on {birth.Agent}", text, ExitCode.BadData);
+            }
+        }
+
+        var datasets = births
             .SelectMany(agent =>
-                (agent.Telemetry ?? new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal)).Select(entry =>
-                    (Agent: agent.Agent, Name: entry.Key, Figures: entry.Value)
-                )
+                (
+                    agent.Telemetry ?? agent.TelemetrySummary?.Worst ?? new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal)
+                ).Select(entry => (Agent: agent.Agent, Name: entry.Key, Figures: entry.Value))
             )
             .OrderBy(dataset => IsWell(dataset.Figures))
             .ThenByDescending(dataset => dataset.Figures.Dropped.Values.Sum())
@@ -56,33 +60,6 @@ internal static class TelemetryFindings
             );
         }
     }
-
-    private static bool IsWell(TelemetryFigures figures) =>
-        figures.Fault is null
-        && OwnMessages(figures) > 0
-        && !DropsMost(figures)
-        && !LacksRows(figures)
-        && Dropped(figures, static reason => reason == DropReason.Failed) == 0;
-
-    // Repeated retained messages are dropped without being counted as messages.
-    private static long OwnMessages(TelemetryFigures figures) =>
-        figures.Messages - Dropped(figures, static reason => reason == DropReason.OtherDevice);
-
-    // Agents that report their recent losses also report a full dataset as a fault. For released agents, all drops since their start count.
-    private static bool DropsMost(TelemetryFigures figures) =>
-        figures.DroppedPercent is { } percent
-            ? percent > 50
-                || 2 * Dropped(figures, static reason => reason?.Kind == DropKind.Window) > Math.Max(FewMessages, OwnMessages(figures))
-            : 2 * Dropped(figures, static reason => reason?.Kind != DropKind.Harmless) > OwnMessages(figures)
-                || Dropped(figures, static reason => reason == DropReason.TooManyDevices) > 0;
-
-    private static bool LacksRows(TelemetryFigures figures) =>
-        (figures.Windows ?? figures.Rows.Values.Sum()) == 0
-        && figures.Waiting is null
-        && (OwnMessages(figures) >= ManyMessages || Dropped(figures, static reason => reason?.Kind != DropKind.Harmless) > 0);
-
-    private static long Dropped(TelemetryFigures figures, Func<DropReason?, bool> counts) =>
-        figures.Dropped.Where(drop => counts(DropReason.Of(drop.Key))).Sum(static drop => drop.Value);
 
     private static string Words(TelemetryFigures figures, string agent)
     {

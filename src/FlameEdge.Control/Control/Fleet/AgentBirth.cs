@@ -76,6 +76,9 @@ public sealed record AgentBirth
     /// <summary>Figures of the telemetry that the agent has collected, by dataset.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? Telemetry { get; init; }
 
+    /// <summary>Replaces <c>telemetry</c> if that does not fit in the message. Missing otherwise.</summary>
+    public TelemetrySummary? TelemetrySummary { get; init; }
+
     /// <summary>Names of the job models that the agent uses on live data, such as <c>machines</c>.</summary>
     public IReadOnlyList<string>? Uses { get; init; }
 

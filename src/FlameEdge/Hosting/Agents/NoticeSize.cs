@@ -22,10 +22,10 @@ internal static class NoticeSize
             return newest is { Kept: > 0 } some ? some.Json : Fit(birth with { Log = null });
         }
 
-        if (whole.Telemetry is not null)
+        if (whole.Telemetry is { } figures)
         {
             var json = Write(whole);
-            return json.Length <= s_limit ? json : Fit(birth with { Telemetry = null });
+            return json.Length <= s_limit ? json : FitSummary(whole with { Telemetry = null }, figures);
         }
 
         if (whole.Notify is { } reports and not [{ IsWell: false }] && Write(whole).Length > s_limit)
@@ -102,6 +102,17 @@ internal static class NoticeSize
 
     /// <summary>Shortens a reason to at most 200 characters.</summary>
     public static string? Short(string? reason) => reason is { Length: > LongestReason } ? reason[..(LongestReason - 1)] + "…" : reason;
+
+    // The faults stay, so that doctor is not ok without a check.
+    private static byte[] FitSummary(AgentBirth birth, IReadOnlyDictionary<string, TelemetryFigures> figures)
+    {
+        var faulty = figures.Where(static one => !TelemetryHealth.IsWell(one.Value)).ToList();
+        var summary = new TelemetrySummary { Count = figures.Count, Faulty = faulty.Count };
+        return Cut(faulty, worst =>
+            Write(birth with { TelemetrySummary = summary with { Worst = worst.ToDictionary(StringComparer.Ordinal) } })
+        )?.Json
+            ?? Fit(birth with { TelemetrySummary = summary });
+    }
 
     // Finds the longest prefix of a list whose JSON fits, by binary search; null if even the empty list does not fit.
     private static (byte[] Json, int Kept)? Cut<T>(IReadOnlyList<T> items, Func<IReadOnlyList<T>, byte[]> write)

@@ -37,12 +37,20 @@ public class NoticeSizeTests
         var many = NoticeSize.Fit(
             facts with
             {
-                Telemetry = Enumerable.Range(0, 30).ToDictionary(index => $"{index}", _ => figures, StringComparer.Ordinal),
+                Telemetry = Enumerable
+                    .Range(0, 30)
+                    .ToDictionary(
+                        index => $"{index}",
+                        index => figures with { Messages = index == 29 ? 0 : 1_000_000_000 },
+                        StringComparer.Ordinal
+                    ),
             }
         );
 
         Assert.Equal((20, 19), (few.Datasets.Count, few.Telemetry!["a"].Rows["class 19"]));
-        Assert.Equal(NoticeSize.Fit(facts), many);
+        var summary = FleetJson.Read(many, FleetJson.Default.AgentBirth)?.TelemetrySummary;
+        Assert.Equal((30, 1, "29"), (summary?.Count, summary?.Faulty, summary?.Worst?.Keys.Single()));
+        Assert.Equal(NoticeSize.Fit(facts with { TelemetrySummary = summary }), many);
     }
 
     [Fact]
