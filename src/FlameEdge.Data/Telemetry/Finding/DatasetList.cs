@@ -63,7 +63,13 @@ internal sealed class DatasetList(SurveyContext context)
         var name = named.Settings.Name;
         _names.Add(name);
         var shown = devices.ConvertAll(static device => device.Length == 0 ? LiveTopic.All : device);
-        All.Add(new(name, named.ToJson(), MonitorOf(named, steady), shown, pace.Pause) { IsOfProduct = draft.Product is not null });
+        All.Add(
+            new(name, named.ToJson(), MonitorOf(named, steady), shown, pace.Pause)
+            {
+                IsOfProduct = draft.Product is not null,
+                Topics = [.. topics.Select(static topic => topic.Topic.Name)],
+            }
+        );
         Notes.AddRange(SignalSettings.NotesOf(named));
         if (source is not null)
         {

@@ -10,6 +10,9 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="Pause">The usual seconds between two readings of a device; null if too few readings arrived.</param>
 internal sealed record FoundDataset(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> Devices, double? Pause)
 {
+    /// <summary>The topics that gave values.</summary>
+    public HashSet<string> Topics { get; init; } = [];
+
     /// <summary>True if it holds all kinds of devices of a product.</summary>
     public bool IsOfProduct { get; init; }
 }

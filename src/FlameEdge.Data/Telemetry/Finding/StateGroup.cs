@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Readings;
 using FlameEdge.Topology;
 
@@ -14,14 +15,16 @@ internal sealed class StateGroup(SourceGroup group)
         .OrderBy(static state => StateNames.RuleOf(state) is null)
         .ToLookup(static state => state.Name, StringComparer.Ordinal);
 
-    private TelemetrySettings? _own;
-
     /// <summary>The names of the states, those that can raise an alarm first.</summary>
     public List<string> Names => [.. _states.Select(static state => state.Key)];
 
     /// <summary>The topics of the senders.</summary>
     public HashSet<string> Topics { get; } =
     [.. group.Sources.SelectMany(static source => source.Topics).Select(static topic => topic.Name)];
+
+    private TelemetrySettings Own => field ??= GroupSettings.OfStates(group, Names).Settings;
+
+    private HashSet<string> Devices => field ??= [.. Topics.Select(new DeviceNames(Own).Of)];
 
     /// <summary>A dataset with only these states. It gets the senders' availability topic, if the survey has seen one.</summary>
     public DatasetDraft Alone(List<SurveyedTopic> all)
@@ -41,12 +44,21 @@ internal sealed class StateGroup(SourceGroup group)
     /// <summary>A dataset of measurements with these states added; null if its messages come from other senders.</summary>
     public DatasetDraft? Beside(FoundDataset dataset)
     {
+        // A trial reads thousands of topics, so most datasets must be ruled out before it.
+        var isNear =
+            Own.Topics.Count > 0
+                ? Devices.Overlaps(dataset.Devices)
+                : dataset.Topics.Overlaps(Topics) || (dataset.IsOfProduct && group.Sources[0].Product is not null);
+        if (!isNear)
+        {
+            return null;
+        }
+
         var draft = new DatasetDraft(dataset.Telemetry);
-        var own = _own ??= GroupSettings.OfStates(group, Names).Settings;
-        var isPlain = own.Topics.Count > 0;
+        var isPlain = Own.Topics.Count > 0;
         var fits = isPlain
-            ? draft.Settings.Filter.Length == 0 && own.DeviceLevels.SequenceEqual(draft.Settings.DeviceLevels)
-            : own.Format == draft.Settings.Format && own.DevicesIn == draft.Settings.DevicesIn && Topics.Any(draft.Matches);
+            ? draft.Settings.Filter.Length == 0 && Own.DeviceLevels.SequenceEqual(draft.Settings.DeviceLevels)
+            : Own.Format == draft.Settings.Format && Own.DevicesIn == draft.Settings.DevicesIn && Topics.Any(draft.Matches);
         if (!fits)
         {
             return null;
@@ -61,7 +73,7 @@ internal sealed class StateGroup(SourceGroup group)
         {
             var topics =
                 from name in draft.Settings.ReadFields.Distinct(StringComparer.Ordinal)
-                let topic = draft.Settings.Topics.GetValueOrDefault(name) ?? own.Topics.GetValueOrDefault(name) ?? draft.Filters[0]
+                let topic = draft.Settings.Topics.GetValueOrDefault(name) ?? Own.Topics.GetValueOrDefault(name) ?? draft.Filters[0]
                 select KeyValuePair.Create(name, (JsonNode?)topic);
             draft = draft.With(("topics", new JsonObject(topics)));
         }
