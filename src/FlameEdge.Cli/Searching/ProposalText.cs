@@ -23,7 +23,10 @@ internal static class ProposalText
     /// <summary>Writes the table of datasets, what was left out, and the notes.</summary>
     public static void Write(Proposal proposal, TimeSpan listened, TextWriter output)
     {
-        var devices = Count(proposal.Datasets.Sum(static dataset => dataset.Devices.Count), "device");
+        var devices = Count(
+            proposal.Datasets.SelectMany(static dataset => dataset.Devices).Distinct(StringComparer.Ordinal).Count(),
+            "device"
+        );
         output.WriteLine($"Listened for {TimeOf(listened.TotalSeconds)}: {Count(proposal.Topics, "topic")}, {devices}.");
         output.WriteLine();
         if (proposal.Datasets.Count > 0)

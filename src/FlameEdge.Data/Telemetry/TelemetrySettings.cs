@@ -55,6 +55,10 @@ public sealed class TelemetrySettings
     /// </summary>
     public Dictionary<string, string> Topics { get; set; } = [];
 
+    /// <summary>True if the topics have several kinds of devices. The agent then logs no warning for a field that a device lacks.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Mixed { get; set; }
+
     /// <summary>All columns of a CSV line, in their order.</summary>
     public List<string> Columns { get; set; } = [];
 

@@ -355,6 +355,12 @@ internal sealed class TelemetryIntake
             return;
         }
 
+        if (!isOfDataset && _settings.Mixed && damage == MessageDamage.None)
+        {
+            Drops.Count(DropReason.OtherDevice);
+            return;
+        }
+
         if (!isOfDataset && _places.HasAny)
         {
             Drops.Add(

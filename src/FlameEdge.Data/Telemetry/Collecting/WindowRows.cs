@@ -22,7 +22,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
     public IWindowObserver? Observer { get; set; }
 
     /// <summary>False if the caller reports missing values itself.</summary>
-    public bool WarnsOfEmptyFields { get; init; } = true;
+    public bool WarnsOfEmptyFields { get; init; } = !settings.Mixed;
 
     /// <summary>The learner that receives each window as it arrives; null for none.</summary>
     public IWindowLearner? Learner { get; set; }

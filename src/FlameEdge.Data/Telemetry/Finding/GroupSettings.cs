@@ -71,7 +71,11 @@ internal static class GroupSettings
         Put(json, "deviceField", [.. first.DeviceFields], isList: false);
         if (first.Product is { DeviceLevels.Count: > 1 } product)
         {
-            Put(json, "except", [.. product.Rule.NotDevices.Select(last => DatasetDraft.Accepted(filter[..^1] + last))], isList: true);
+            var others =
+                from level in new[] { product.DeviceLevels[0], product.DeviceLevels[^1] }
+                from word in product.Rule.NotDevices
+                select string.Join('/', filter.Split('/').Select((text, at) => at == level ? word : text));
+            Put(json, "except", [.. others.Select(DatasetDraft.Accepted)], isList: true);
         }
 
         return json;

@@ -39,7 +39,7 @@ internal sealed class ReadTopics(List<SurveyedTopic> topics, HashSet<string> unw
         var own = read.Except(blocked).Where(topic => !old.Contains(topic.Topic.Name)).ToList();
         foreach (var (part, found) in own.Count == 0 ? [] : Filters.Parts(draft, own, blocked))
         {
-            if (List.Add(part.Without(unwanted), found) is { } refusal)
+            if (List.Add(part.Without(unwanted).With(("mixed", IsMixed(part, found) ? true : null)), found) is { } refusal)
             {
                 LeftOut.AddRange(
                     found.Select(static topic => topic.Topic.Name).Where(Closed.Add).Select(topic => new LeftOut(topic, refusal))
@@ -92,6 +92,11 @@ internal sealed class ReadTopics(List<SurveyedTopic> topics, HashSet<string> unw
             (_fields.GetValueOrDefault(topic.Topic.Name) ?? (_fields[topic.Topic.Name] = [])).UnionWith(topic.Fields);
         }
     }
+
+    private bool IsMixed(DatasetDraft draft, List<TopicTrial> read) =>
+        draft.Product is not null
+        || (draft.Settings.Format != "sparkplug" && topics.Count(topic => draft.Matches(topic.Name)) > read.Count)
+        || (draft.Settings.Topics.Count == 0 && read.Exists(topic => !topic.Fields.SetEquals(read[0].Fields)));
 
     private static bool IsEui(string level) => level.Length == 16 && level.All(char.IsAsciiHexDigit);
 }

@@ -30,7 +30,7 @@ internal sealed class SampleMaker
         Units = new(settings);
         _first = Math.Max(0, Array.FindIndex(Fields, static field => field is not null));
         _measured = settings.LearnsNumbers ? settings.Label.Field : null;
-        _awaited = [.. fields.Take(States.First).Select(static field => field is null ? 0 : ReadingsBeforeWarning)];
+        _awaited = [.. fields.Take(States.First).Select(field => field is null || settings.Mixed ? 0 : ReadingsBeforeWarning)];
     }
 
     /// <summary>The fields in order; null for one that has a topic of its own.</summary>

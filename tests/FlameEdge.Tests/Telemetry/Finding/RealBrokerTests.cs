@@ -32,6 +32,25 @@ public sealed class RealBrokerTests
     }
 
     [Theory]
+    [InlineData("zigbee2mqtt")]
+    [InlineData("tasmota")]
+    [InlineData("victron")]
+    [InlineData("things-stack")]
+    public void Devices_of_several_kinds_cause_no_warning(string file)
+    {
+        var messages = new WrittenBroker(file).Messages;
+        messages.ForEach(one => _survey.Survey.Add(one.Message, one.Second));
+
+        Assert.All(_survey.Propose().Datasets, dataset =>
+        {
+            dataset.Telemetry.Remove("name");
+            var intake = new PlayedIntake(PlayedSurvey.Text(dataset.Telemetry)[1..^1]);
+            messages.ForEach(one => intake.Intake.Take(one.Message));
+            Assert.Equal(string.Empty, string.Concat(intake.Log));
+        });
+    }
+
+    [Theory]
     [InlineData("humid grid NO no2 sensor_NO used_percent channel1", true)]
     [InlineData("battery_voltage battery_current battery_temperature", true)]
     [InlineData("orderNo ORDER_NO operator recipe pid dateCode fwbuildversion cfg_rev DeviceInstance partnumber", false)]

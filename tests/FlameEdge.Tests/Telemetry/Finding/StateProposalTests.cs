@@ -86,7 +86,8 @@ public sealed class StateProposalTests
 
         Assert.Equal(["cellar", "washer"], first.Devices);
         Assert.Equal(
-            "{'name':'smoke','filter':'zigbee2mqtt/+','deviceLevel':1,'states':['smoke'],'offlineTopic':'zigbee2mqtt/+/availability'}",
+            "{'name':'smoke','filter':'zigbee2mqtt/+','deviceLevel':1,'states':['smoke'],"
+                + "'offlineTopic':'zigbee2mqtt/+/availability','mixed':true}",
             PlayedSurvey.Text(Assert.Single(_played.Propose(first).Datasets).Telemetry)
         );
     }

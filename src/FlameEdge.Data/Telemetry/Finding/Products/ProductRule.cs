@@ -21,7 +21,7 @@ internal sealed class ProductRule
     /// <summary>The object whose members are devices, if a message has it. <see cref="DeviceField"/> then counts only there.</summary>
     public string? DevicesIn { get; set; }
 
-    /// <summary>Last levels that are no part of a device's name with several levels.</summary>
+    /// <summary>Words that are neither the first nor the last level of a name with several levels.</summary>
     public string[] NotDevices { get; set; } = [];
 
     /// <summary>True if the devices send when a value changes, so that their pace during the search means nothing.</summary>
