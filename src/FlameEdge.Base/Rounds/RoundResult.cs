@@ -39,6 +39,11 @@ public sealed record RoundResult
     /// <summary>Errors in each measured value, in a job with <c>predict: number</c>.</summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 
+    /// <summary>
+    /// The round whose model <c>rounds.earlyStop</c> has chosen. Only the last round has it, with the chosen model and its scores.
+    /// </summary>
+    public int? BestRound { get; init; }
+
     /// <summary>Mean training loss of the counted workers, weighted by their rows.</summary>
     public double? TrainingLoss { get; init; }
 

@@ -248,6 +248,9 @@ public sealed record RoundSpec
     /// <summary>Rounds to run.</summary>
     public int Count { get; init; } = 10;
 
+    /// <summary>The rounds without a gain on the scored rows after which the run ends with its best model; 0 to run all rounds.</summary>
+    internal int EarlyStop { get; init; }
+
     /// <summary>The number of workers whose updates make a round valid; null for the whole cohort.</summary>
     public int? Quorum { get; init; }
 

@@ -58,6 +58,11 @@ public static class RunSnapshot
             throw new PayloadException($"the checkpoint for {worker} contains a model that does not match its hash");
         }
 
+        if (head.Best is { } best)
+        {
+            await state.BlobsOf(worker).PutAsync(new(best), cancellationToken);
+        }
+
         List<StateChange> changes =
         [
             .. head.Rounds.Select(round => new StateChange(
@@ -210,6 +215,7 @@ public static class RunSnapshot
 /// <param name="Selection">The selector's knowledge of the workers and its last choice; null if all workers take part.</param>
 /// <param name="Sampling">Threshold and deadline of its sampler; null without one.</param>
 /// <param name="Description">Classes and features of the run; null if its workers agreed on none.</param>
+/// <param name="Best">The model of the best round, if that is an earlier one and the run may still end with it.</param>
 internal sealed record SnapshotHead(
     string Worker,
     string Key,
@@ -218,5 +224,6 @@ internal sealed record SnapshotHead(
     int? ModelBytes = null,
     JsonElement? Selection = null,
     JsonElement? Sampling = null,
-    JsonElement? Description = null
+    JsonElement? Description = null,
+    byte[]? Best = null
 );

@@ -13,6 +13,9 @@ namespace FlameEdge.Federated;
 /// </summary>
 internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
 {
+    // The best model is part of a snapshot's text, of which several stay in memory.
+    private const int MaxBestBytes = 4 << 20;
+
     private readonly Checkpoints _checkpoints = new(state, worker);
     private RoundRecords _records = new();
     private (string Run, int Round, byte[]? Record) _followed = (string.Empty, 0, null);
@@ -82,7 +85,8 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
             modelBytes,
             await OwnAsync(Selection.SelectedClients.Collection, cancellationToken),
             await OwnAsync(Sampling.SamplerPace.Collection, cancellationToken),
-            await OwnAsync(DescriptionStore.Collection, cancellationToken)
+            await OwnAsync(DescriptionStore.Collection, cancellationToken),
+            await BestAsync(checkpoint, cancellationToken)
         );
         var newest = checkpoint.Round == 0 ? [] : Entry(checkpoint.Round, await RecordAsync(checkpoint.Round, cancellationToken));
 
@@ -98,6 +102,13 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
         BinaryPrimitives.WriteInt32LittleEndian(text.Before, text.Length - RunSnapshot.PrefixBytes);
         return text;
     }
+
+    private async Task<byte[]?> BestAsync(Checkpoint checkpoint, CancellationToken cancellationToken) =>
+        checkpoint.Stop?.Best?.Blob is { } blob
+        && blob != checkpoint.Blob
+        && await state.BlobsOf(worker).ReadAsync(blob, cancellationToken) is { Length: <= MaxBestBytes } best
+            ? best
+            : null;
 
     private byte[] Entry(int round, byte[]? record) =>
         record is null

@@ -6,6 +6,7 @@ using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Federated.Privacy;
+using FlameEdge.Federated.Stopping;
 using FlameEdge.Models;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
@@ -37,6 +38,7 @@ public abstract class TopAggregator : IRole
     private ModelWriter? _writer;
     private IOwnUpdates? _ownUpdates;
     private ServerStep? _step;
+    private EarlyStop? _stop;
     private ITrainer? _trainer;
     private Dataset? _evaluation;
     private ParameterSet? _model;
@@ -68,7 +70,7 @@ public abstract class TopAggregator : IRole
 
     private RoundSpec Rounds => _context.Job.Rounds;
 
-    private bool IsOver => _rounds.Count >= Rounds.Count || IsGivenUp || _budget?.IsSpent(_rounds) == true;
+    private bool IsOver => _rounds.Count >= Rounds.Count || IsGivenUp || _budget?.IsSpent(_rounds) == true || _stop?.IsOver == true;
 
     // The model itself, which is scored and returned at the end. The optimizer's shared values may follow it in the buffer.
     private Span<float> Model => _model!.Values[.._trainer!.Layout.Length];
@@ -185,12 +187,14 @@ public abstract class TopAggregator : IRole
         _writer = new ModelWriter(_context.DownCodecOf(_channel));
         _ownUpdates = Features.UpdatesOf(_context.Job, _trainer);
         _step = new ServerStep(_context.Job, _trainer.Layout, _ownUpdates);
+        _stop = new EarlyStop(_context, _checkpoints, _rounds, _step.Kept);
         Open(_inbox, cancellationToken);
         _cohort = Cohort;
 
         var stored = await _checkpoints.LoadAsync(_step.Kept, _step.Travel, cancellationToken);
         if (stored is not null && !MustBeginAnew(stored.Rounds))
         {
+            stored = await _stop.ResumeAsync(stored, cancellationToken);
             (_run, _model, _failures) = (stored.Checkpoint.Run, _step.Resume(stored.Model), stored.Checkpoint.Failures);
             _modelHash = _model.ContentHash();
             stored.Rounds.ForEach(_rounds.Add);
@@ -222,6 +226,7 @@ public abstract class TopAggregator : IRole
         }
 
         _run = Guid.NewGuid().ToString("n");
+        _stop.Begin(hasRows: _evaluation is not null, getsScores: _scores is not null);
 
         // If no stored round had a quorum, the stored model is still the one that the run began with.
         _model = stored is null ? TopModel.First(_context, _trainer, _step.Travel) : _step.Resume(stored.Model);
@@ -284,6 +289,7 @@ public abstract class TopAggregator : IRole
         await _committing;
         _cohort = _collected.Cohort;
         ThrowIfRoundMustRepeat(number, _collected);
+        _stop!.Judge(isStored: true); // Trainers have now scored the previous round.
         if (_isValid)
         {
             await AdvanceModelAsync(_collected, outgoing, cancellationToken);
@@ -399,10 +405,11 @@ public abstract class TopAggregator : IRole
         if (_rounds.Count > 0)
         {
             _rounds[^1] = _rounds[^1].AsFormer();
-            forgotten.AddRange(_scores is null ? [] : [_checkpoints.Again(_rounds[^1])]);
+            forgotten.AddRange(_scores is null && _stop!.Reopened != _rounds.Count ? [] : [_checkpoints.Again(_rounds[^1])]);
         }
 
         _rounds.Add(round);
+        _stop!.Judge(isStored: false);
         _committing = Task.Run(WriteAsync, CancellationToken.None);
         return Task.CompletedTask;
 
@@ -428,6 +435,7 @@ public abstract class TopAggregator : IRole
             Samples = new(Samples, StringComparer.Ordinal),
             Taken = Taken is { } taken ? new(taken, StringComparer.Ordinal) : null,
             Failures = _failures,
+            Stop = _stop!.Stored(blob),
         };
         await _checkpoints.SaveAsync(checkpoint, round, also, cancellationToken);
 
@@ -435,10 +443,21 @@ public abstract class TopAggregator : IRole
             await _context.State.BlobsOf(_context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, values), cancellationToken);
     }
 
+    private async Task ReturnToBestAsync(CancellationToken cancellationToken)
+    {
+        if (!HasFailed && await _stop!.ChooseAsync(cancellationToken) is { } best)
+        {
+            _model = Server.Resume(best);
+            await SaveAsync(_rounds[^1], [], cancellationToken);
+            _context.Observer.RoundScored(_context.Worker.Id, _rounds[^1]);
+        }
+    }
+
     private async Task FinishAsync(CancellationToken cancellationToken)
     {
         await _committing;
         await ScoreLastAsync(cancellationToken);
+        await ReturnToBestAsync(cancellationToken);
         var divergence =
             _rounds.Count == 0 ? null : Divergence.Of(_rounds[^1], _evaluation, _context.Description, _context.Job.Training.LearningRate);
         var reason =
@@ -449,10 +468,10 @@ public abstract class TopAggregator : IRole
                             ? $"{_failures} rounds in a row ended {Shortage}"
                             : $"no round had a quorum: the last of {_rounds.Count} ended {Shortage}"
                     )
-            : _rounds.Count < Rounds.Count
+            : _budget is not null && _rounds.Count < Rounds.Count
                 ? $"the privacy budget allows no further round: ε is {SpentWith(false):0.###} of {_context.Job.Privacy?.Epsilon:0.###} "
                     + $"after {_rounds.Count} of {Rounds.Count}"
-            : null;
+            : _stop!.Reason;
         IReadOnlyList<string> doubts =
             HasFailed ? []
             : divergence is not null ? [divergence]

@@ -29,6 +29,7 @@ internal static class JobAssembly
         SelectionChecks.Check(graph);
         SamplingChecks.Check(graph);
         RingChecks.Check(graph);
+        EarlyStopChecks.Check(graph);
         HybridChecks.Check(graph);
         CoordinationChecks.Check(graph);
         LiveChecks.Check(graph);

@@ -83,6 +83,7 @@ internal static class SettingsReader
         return new()
         {
             Count = fields.Whole("count", 1) ?? basis.Count,
+            EarlyStop = EarlyStopKey.Read(fields),
             Quorum = quorum,
             QuorumShare = share,
             Eager = fields.Flag("eager"),

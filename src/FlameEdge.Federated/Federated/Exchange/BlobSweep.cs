@@ -22,7 +22,7 @@ internal static class BlobSweep
             Note(key, () =>
             {
                 var checkpoint = FederatedJson.Read(json, FederatedJson.Default.Checkpoint);
-                return [checkpoint.Blob, checkpoint.Held];
+                return [checkpoint.Blob, checkpoint.Held, checkpoint.Stop?.Best?.Blob, checkpoint.Stop?.Last?.Blob];
             });
         }
 

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Stopping;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
@@ -32,6 +33,9 @@ internal sealed record Checkpoint
 
     /// <summary>Rounds in a row without quorum.</summary>
     public int Failures { get; init; }
+
+    /// <summary>The search for the best round; null if the run began without <c>rounds.earlyStop</c>.</summary>
+    public StopState? Stop { get; init; }
 
     /// <summary>
     /// The round's confusion matrix. It is stored here, not in the round's record, because old checkpoints are deleted and records are
@@ -77,10 +81,10 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
 
         foreach (var checkpoint in found.OrderByDescending(checkpoint => checkpoint.Round))
         {
-            if (await ReadAsync(checkpoint.Blob, layout) is { } model)
+            if (await ReadAsync(checkpoint.Blob, layout, cancellationToken) is { } model)
             {
                 // If the file of the held model is lost, the workers are sent the whole model again.
-                var beneath = checkpoint.Held is { } blob ? await ReadAsync(blob, held) : null;
+                var beneath = checkpoint.Held is { } blob ? await ReadAsync(blob, held, cancellationToken) : null;
                 return new(
                     checkpoint,
                     model,
@@ -105,19 +109,20 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
             : throw new StateException(
                 "the model files of all checkpoints are damaged; start again without --resume in another --out folder"
             );
+    }
 
-        async Task<ParameterSet?> ReadAsync(string blob, ParameterLayout layout)
+    /// <summary>Reads the values of a blob; null if it is lost.</summary>
+    public async Task<ParameterSet?> ReadAsync(string blob, ParameterLayout layout, CancellationToken cancellationToken)
+    {
+        using var content = await state.BlobsOf(owner).OpenAsync(blob, cancellationToken);
+        if (content is null)
         {
-            using var content = await state.BlobsOf(owner).OpenAsync(blob, cancellationToken);
-            if (content is null)
-            {
-                return null;
-            }
-
-            var values = new ParameterSet(layout);
-            UpdateCodec.Plain.Decode(content.Bytes, layout, values.Values);
-            return values;
+            return null;
         }
+
+        var values = new ParameterSet(layout);
+        UpdateCodec.Plain.Decode(content.Bytes, layout, values.Values);
+        return values;
     }
 
     /// <summary>True if this state contains a run.</summary>

@@ -1,0 +1,22 @@
+using System.Globalization;
+
+namespace FlameEdge.Topology.Reading;
+
+/// <summary>The two spellings of <c>rounds.earlyStop</c>.</summary>
+internal static class EarlyStopKey
+{
+    /// <summary>The key as people write it.</summary>
+    public const string Name = "earlyStop";
+
+    /// <summary>
+    /// The key as it is sent to other programs. Released agents refuse unknown keys but skip comments.
+    /// </summary>
+    public const string Sent = "//+earlyStop";
+
+    /// <summary>Reads the value from the section <c>rounds</c>; 0 if it is absent.</summary>
+    public static int Read(Fields rounds) =>
+        rounds.Whole(Name, 0)
+        ?? (
+            int.TryParse((rounds.Node[Sent] as SpecScalar)?.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var sent) ? sent : 0
+        );
+}

@@ -1,0 +1,148 @@
+using FlameEdge.Federated.Exchange;
+using FlameEdge.Federated.HeldOut;
+using FlameEdge.Parameters;
+using FlameEdge.Rounds;
+using FlameEdge.Tasklets;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.Stopping;
+
+/// <summary>The top aggregator's part in <c>rounds.earlyStop</c>. It ends the rounds, and brings back the best model.</summary>
+/// <remarks>
+/// The last checkpoint and the last record get the best model and its scores, so released programs also read the right ones. While a
+/// checkpoint is being stored, only <see cref="IsOver"/> may be used.
+/// </remarks>
+/// <param name="layout">The layout of a checkpoint's values.</param>
+internal sealed class EarlyStop(RoleContext context, Checkpoints checkpoints, RoundHistory rounds, ParameterLayout layout)
+{
+    private StopState? _state;
+    private string? _newestBlob;
+    private bool _hasReportedClass;
+
+    /// <summary>True if the run has waited long enough for a gain.</summary>
+    public bool IsOver => _state?.IsOver(Patience) == true;
+
+    /// <summary>Explains the model that the run ended with; null if the early stop has changed nothing.</summary>
+    public string? Reason =>
+        rounds is [.., { BestRound: { } best }] && (IsOver || best < rounds.Count)
+            ? $"{(IsOver ? $"no gain in {_state?.Waited} rounds. " : "")}The held-back rows chose the model of round {best}, "
+                + "so new rows may score a little worse"
+            : null;
+
+    /// <summary>The round whose stored record is out of date, because the run had ended there with its best model.</summary>
+    public int? Reopened { get; private set; }
+
+    private int Patience => context.Job.Rounds.EarlyStop;
+
+    // The outputs of trees change only when the first tree has all its levels.
+    private int IdleRounds => context.Job.Model is { IsTrees: true } model ? model.Depth ?? TreeSettings.UsualDepth : 0;
+
+    /// <summary>Starts the search in a new run, or reports why it cannot work.</summary>
+    /// <param name="hasRows">True if the aggregator scores each model itself.</param>
+    /// <param name="getsScores">True if the trainers send scores.</param>
+    public void Begin(bool hasRows, bool getsScores)
+    {
+        var obstacle = Patience == 0 ? null : Obstacle(hasRows, getsScores);
+        _state = Patience > 0 && obstacle is null ? new() : null;
+        if (obstacle is not null)
+        {
+            Say($"rounds.earlyStop has no effect: {obstacle}");
+        }
+    }
+
+    /// <summary>Continues the search. A run that has ended gets back its last model, because more rounds may follow.</summary>
+    public async Task<StoredRun> ResumeAsync(StoredRun stored, CancellationToken cancellationToken)
+    {
+        var state = stored.Checkpoint.Stop;
+        _newestBlob = stored.Checkpoint.Blob;
+        _state = Patience > 0 && state is not null ? state with { Last = null } : null;
+        if (Patience > 0 && state is null)
+        {
+            Say("rounds.earlyStop has no effect: this run began without it");
+        }
+
+        if (state?.Last is not { } last)
+        {
+            return stored;
+        }
+
+        if (await ReadAsync(last, cancellationToken) is not { } model)
+        {
+            // The best model is not one round's change away from the model that the workers hold.
+            return stored with { Held = null };
+        }
+
+        _newestBlob = last.Blob;
+        Reopened = last.Record.Round;
+        return stored with { Model = model, Rounds = [.. stored.Rounds[..^1], last.Into(stored.Rounds[^1])] };
+    }
+
+    /// <summary>Compares the newest round with the best one.</summary>
+    /// <param name="isStored">True if the round's checkpoint is stored already.</param>
+    public void Judge(bool isStored)
+    {
+        if (_state is null || IsOver || rounds.Completed <= IdleRounds || rounds[^1] is not { Outcome: RoundOutcome.Completed } round)
+        {
+            return;
+        }
+
+        // Without rows of a class, the lowest loss would be that of a model that has not learned the class yet.
+        if (round.Matrix?.Classes.FirstOrDefault(static one => one.Rows == 0) is not { } unseen)
+        {
+            _state = _state.After(round, isStored ? _newestBlob : null, Patience);
+        }
+        else if (!_hasReportedClass)
+        {
+            _hasReportedClass = true;
+            Say($"rounds.earlyStop has no effect while no row of the class '{unseen.Name}' is scored");
+        }
+    }
+
+    /// <summary>Notes the blob of the newest model, and returns the state for its checkpoint.</summary>
+    public StopState? Stored(string blob)
+    {
+        _newestBlob = blob;
+        return _state = _state is { Best: { Blob: null } best } ? _state with { Best = best with { Blob = blob } } : _state;
+    }
+
+    /// <summary>Gives the last record the best round's scores, and returns that round's values; null if the last model stays.</summary>
+    public async Task<ParameterSet?> ChooseAsync(CancellationToken cancellationToken)
+    {
+        Judge(isStored: true);
+
+        // A last model that could not be compared may be far better than the best known one.
+        if (_state?.Best is not { } best || !(IsOver || _state.Judged == rounds.Count))
+        {
+            return null;
+        }
+
+        if (await ReadAsync(best, cancellationToken) is not { } model)
+        {
+            Say($"the model of the best round, {best.Record.Round}, is not stored here, so the run ends with its last model");
+            return null;
+        }
+
+        _state = _state with { Last = KeptRound.Of(rounds[^1], _newestBlob) };
+        rounds[^1] = best.Into(rounds[^1]) with { BestRound = best.Record.Round };
+        return model;
+    }
+
+    private string? Obstacle(bool hasRows, bool getsScores)
+    {
+        if (!ModelDoubts.IsJudged(context.Job) || context.Job.Privacy is not null)
+        {
+            return "scores cannot choose the model of a job with privacy or fedper";
+        }
+
+        var areAllAsked =
+            context.Job.Graph.Channels.All(static channel => channel.Selector.Kind == SelectorSpec.All)
+            && !context.Job.Rounds.Eager
+            && context.Job.Graph.Roles.All(static role => role.Program != Programs.AsynchronousAggregator);
+        return hasRows || (getsScores && areAllAsked) ? null : "it needs a score on the same rows in each round; name an 'evaluation'";
+    }
+
+    private async Task<ParameterSet?> ReadAsync(KeptRound round, CancellationToken cancellationToken) =>
+        round.Blob is { } blob ? await checkpoints.ReadAsync(blob, layout, cancellationToken) : null;
+
+    private void Say(string line) => context.Observer.Say(context.Worker.Id, line);
+}

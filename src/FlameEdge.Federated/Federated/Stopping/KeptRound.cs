@@ -1,0 +1,26 @@
+using FlameEdge.Rounds;
+
+namespace FlameEdge.Federated.Stopping;
+
+/// <summary>A round whose model stays in the store.</summary>
+/// <param name="Record">The round with all its scores, and without verdicts.</param>
+/// <param name="Blob">The blob of its checkpoint; null until that is stored.</param>
+internal sealed record KeptRound(RoundResult Record, string? Blob = null)
+{
+    /// <summary>Leaves out the verdicts, which would make each checkpoint of a large fleet long.</summary>
+    public static KeptRound Of(RoundResult round, string? blob) => new(round with { Verdicts = [] }, blob);
+
+    /// <summary>The record of another round, with the model and the scores of this one.</summary>
+    public RoundResult Into(RoundResult round) =>
+        round with
+        {
+            Model = Record.Model,
+            Norm = Record.Norm,
+            Accuracy = Record.Accuracy,
+            Loss = Record.Loss,
+            EvaluationRows = Record.EvaluationRows,
+            Matrix = Record.Matrix,
+            Numbers = Record.Numbers,
+            BestRound = null,
+        };
+}
