@@ -16,7 +16,7 @@ internal static partial class SpecJson
     /// <summary>Escapes a text, so that the job reader treats no part of it as a parameter.</summary>
     public static string Escaped(string text) => Parameter().Replace(text, match => $"${match.Value}");
 
-    private static void Write(JsonText text, SpecNode node, bool isRoot)
+    private static void Write(JsonText text, SpecNode node, bool isRoot, bool isRounds = false)
     {
         switch (node)
         {
@@ -24,13 +24,21 @@ internal static partial class SpecJson
                 text.Json.WriteStartObject();
                 foreach (
                     var (key, value) in mapping.Entries.Where(entry =>
-                        !SpecMapping.IsComment(entry.Key.Text) && !(isRoot && entry.Key.Text == "parameters")
+                        !SpecMapping.IsComment(entry.Key.Text)
+                        && !(isRoot && entry.Key.Text == "parameters")
+                        && !(isRounds && entry.Key.Text == EarlyStopKey.Name)
                     )
                 )
                 {
                     text.Json.WritePropertyName(key.Text);
-                    Write(text, value, isRoot: false);
+                    Write(text, value, isRoot: false, isRounds: isRoot && key.Text == "rounds");
                     text.Drain();
+                }
+
+                if (isRounds && (mapping[EarlyStopKey.Name] ?? mapping[EarlyStopKey.Sent]) is { } earlyStop)
+                {
+                    text.Json.WritePropertyName(EarlyStopKey.Sent);
+                    Write(text, earlyStop, isRoot: false);
                 }
 
                 text.Json.WriteEndObject();

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 
@@ -37,6 +38,11 @@ internal static class FleetRounds
         if (!NeedsAll(job))
         {
             rounds.TryAdd("quorum", Quorum);
+        }
+
+        if (rounds.Remove(EarlyStopKey.Name))
+        {
+            rounds[EarlyStopKey.Sent] = job.Rounds.EarlyStop;
         }
 
         rounds.TryAdd("deadline", Deadline);
