@@ -4,22 +4,40 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Running;
 
-/// <summary>Prints progress as one line for each round, for pipes, logs and scripts.</summary>
+/// <summary>Prints progress as lines, for pipes, logs and scripts.</summary>
+/// <remarks>A job with an early stop gets a line now and then. Others get one for each round, which scripts wait for.</remarks>
 internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserver
 {
+    private const int RoundsApart = 10;
+    private const double SecondsApart = 10;
+
     private readonly Lock _gate = new();
+    private readonly Dictionary<WorkerId, (int Round, double SecondsSince)> _shown = [];
 
     public void Say(WorkerId worker, string line) => Write($"{worker}: {line}");
 
     public void Say(string line) => Write(line);
 
-    public void RoundEnded(WorkerId worker, RoundResult round) => Write(plan.Servers.Count > 1 ? $"{worker}: {Line(round)}" : Line(round));
+    public void RoundEnded(WorkerId worker, RoundResult round)
+    {
+        if (IsDue(worker, round))
+        {
+            Write(plan.Servers.Count > 1 ? $"{worker}: {Line(round)}" : Line(round));
+        }
+    }
 
-    public void RoundScored(WorkerId worker, RoundResult round) =>
+    public void RoundScored(WorkerId worker, RoundResult round)
+    {
+        if (round.BestRound is not null || !IsShown(worker, round))
+        {
+            return;
+        }
+
         Write(
             $"{(plan.Servers.Count > 1 ? $"{worker}: " : string.Empty)}round {round.Round}/{plan.Job.Rounds.Count} scored by its "
                 + $"gateways: {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss {Figures.Score(round.Loss)}"
         );
+    }
 
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
@@ -52,6 +70,30 @@ internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserv
         return $"round {round.Round}/{plan.Job.Rounds.Count}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  "
             + $"loss {Figures.Score(round.Loss)}  workers {counted}/{round.Verdicts.Count}  up {Figures.Bytes(round.BytesUp)}  down "
             + $"{Figures.Bytes(round.BytesDown)}  {Figures.Seconds(round.Seconds)}{note}";
+    }
+
+    private bool IsShown(WorkerId worker, RoundResult round)
+    {
+        lock (_gate)
+        {
+            return plan.Job.Rounds.EarlyStop == 0
+                || round.Round % RoundsApart == 0
+                || _shown.GetValueOrDefault(worker).Round == round.Round;
+        }
+    }
+
+    private bool IsDue(WorkerId worker, RoundResult round)
+    {
+        lock (_gate)
+        {
+            var isDue =
+                !_shown.TryGetValue(worker, out var last)
+                || IsShown(worker, round)
+                || last.SecondsSince + round.Seconds >= SecondsApart
+                || round.Verdicts.Any(static verdict => verdict.Verdict != Verdict.Counted);
+            _shown[worker] = isDue ? (round.Round, 0) : (last.Round, last.SecondsSince + round.Seconds);
+            return isDue;
+        }
     }
 
     private void Write(string line)

@@ -11,6 +11,22 @@ internal static class ResultTable
 
     public static void Write(TextWriter output, JobResult result)
     {
+        // The last rounds tell nothing about a model that an early stop has chosen.
+        if (result.Rounds is not [.., { BestRound: not null }])
+        {
+            WriteRounds(output, result);
+        }
+
+        if (result.Rounds is [.., { Matrix: { } matrix }])
+        {
+            ClassTable.Write(output, matrix);
+        }
+
+        NumberTable.Write(output, result.Rounds is [.., { Numbers: var numbers }] ? numbers : null);
+    }
+
+    private static void WriteRounds(TextWriter output, JobResult result)
+    {
         var isNumber = result.Rounds.Any(static round => round.Numbers is not null);
         var table = Terminal.Table("round", isNumber ? "error" : "accuracy", "loss", "rows", "counted", "up", "down", "time");
         foreach (var round in result.Rounds.TakeLast(Rows))
@@ -29,11 +45,5 @@ internal static class ResultTable
         }
 
         Terminal.Show(output, table);
-        if (result.Rounds is [.., { Matrix: { } matrix }])
-        {
-            ClassTable.Write(output, matrix);
-        }
-
-        NumberTable.Write(output, result.Rounds is [.., { Numbers: var numbers }] ? numbers : null);
     }
 }

@@ -8,11 +8,14 @@ using Spectre.Console;
 namespace FlameEdge.Cli.Running;
 
 /// <summary>
-/// Shows two progress bars for each experiment on a terminal: the rounds with the latest score, and the workers of the open round.
+/// Shows one line for each experiment on a terminal: the rounds with the latest score, and the workers of the open round.
 /// </summary>
 internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 {
-    private readonly Dictionary<WorkerId, (ProgressTask All, ProgressTask Open)> _bars = [];
+    // Leaves room for the text in 80 columns.
+    private const int BarWidth = 10;
+
+    private readonly Dictionary<WorkerId, Bar> _bars = [];
     private readonly Lock _gate = new();
     private ProgressContext? _shown;
 
@@ -28,8 +31,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
             .AutoClear(true)
             .Columns(
                 new TaskDescriptionColumn { Alignment = Justify.Left },
-                new ProgressBarColumn(),
-                new PercentageColumn(),
+                new ProgressBarColumn { Width = BarWidth },
                 new ElapsedTimeColumn()
             )
             .StartAsync(context =>
@@ -37,7 +39,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
                 _shown = context;
                 foreach (var server in plan.Servers.Count > 0 ? plan.Servers : plan.Workers.Take(1))
                 {
-                    BarsOf(server.Id);
+                    BarOf(server.Id);
                 }
 
                 return work(this);
@@ -48,25 +50,22 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
     private string Name(WorkerId worker) => plan.Servers.Count > 1 ? $"{worker}: " : string.Empty;
 
     private string Text(WorkerId worker, RoundResult round) =>
-        $"{Name(worker)}round {round.Round}/{Rounds}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss "
-        + $"{Figures.Score(round.Loss)}  up {Figures.Bytes(round.BytesUp)}";
+        $"{Name(worker)}round {round.Round}/{Rounds}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}";
 
-    // In a job with one experiment, all workers that report share one pair of bars.
-    private (ProgressTask All, ProgressTask Open) BarsOf(WorkerId worker)
+    // In a job with one experiment, all workers that report share one bar.
+    private Bar BarOf(WorkerId worker)
     {
         lock (_gate)
         {
             var owner = plan.Servers.Count > 1 || _bars.Count == 0 ? worker : _bars.Keys.First();
-            if (!_bars.TryGetValue(owner, out var pair))
+            if (!_bars.TryGetValue(owner, out var bar))
             {
-                pair = (
-                    _shown!.AddTask($"{Name(worker)}round 0/{Rounds}", maxValue: Math.Max(1, Rounds)),
-                    _shown.AddTask($"{Name(worker)}waiting for workers", maxValue: 1)
-                ); // _shown is set before the work starts.
-                _bars[owner] = pair;
+                // _shown is set before the work starts.
+                bar = new(_shown!.AddTask($"{Name(worker)}round 0/{Rounds}", maxValue: Math.Max(1, Rounds)));
+                _bars[owner] = bar;
             }
 
-            return pair;
+            return bar;
         }
     }
 
@@ -76,32 +75,42 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 
     public void RoundEnded(WorkerId worker, RoundResult round)
     {
-        var (all, _) = BarsOf(worker);
-        all.Value = round.Round;
-        all.Description = Terminal.Cell(Text(worker, round));
+        RoundScored(worker, round);
         foreach (var other in round.Verdicts.Where(verdict => verdict.Verdict is not Verdict.Counted).Take(5))
         {
             Write("yellow", $"round {round.Round}: {other.Worker} {other.Verdict}: {other.Reason}");
         }
     }
 
-    public void RoundScored(WorkerId worker, RoundResult round) => BarsOf(worker).All.Description = Terminal.Cell(Text(worker, round));
+    public void RoundScored(WorkerId worker, RoundResult round) => BarOf(worker).ShowRound(round.Round, Terminal.Cell(Text(worker, round)));
 
-    public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
-    {
-        var (_, open) = BarsOf(worker);
-        open.MaxValue = Math.Max(1, expected);
-        open.Value = round == 0 ? present : counted;
-        open.Description =
-            Name(worker)
-            + (round == 0 ? $"{present}/{expected} workers present" : $"{counted}/{expected} updates, {present} workers present");
-    }
+    public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected) =>
+        BarOf(worker).ShowWorkers(round == 0 ? $"{present}/{expected} workers present" : $"{counted}/{expected} updates");
 
     public void JobEnded(WorkerId worker, JobEnd end)
     {
         if (end.Reason is not null)
         {
-            Write("red", $"{end.State}: {end.Reason}");
+            Write(end is { State: "completed", Doubts: [] } ? "default" : "red", $"{end.State}: {end.Reason}");
+        }
+    }
+
+    private sealed class Bar(ProgressTask task)
+    {
+        private string _round = task.Description;
+        private string _workers = string.Empty;
+
+        public void ShowRound(int number, string text)
+        {
+            task.Value = number;
+            _round = text;
+            ShowWorkers(_workers);
+        }
+
+        public void ShowWorkers(string text)
+        {
+            _workers = text;
+            task.Description = $"{_round}  {text}";
         }
     }
 }
