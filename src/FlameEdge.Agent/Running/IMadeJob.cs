@@ -1,3 +1,4 @@
+using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
@@ -8,6 +9,12 @@ internal interface IMadeJob
 {
     /// <summary>The folder of the results.</summary>
     string Folder { get; }
+
+    /// <summary>The job with which the run in <see cref="Folder"/> continues. An earlier release may have begun that run.</summary>
+    IMadeJob ForResume();
+
+    /// <summary>The doubts that the files raise about a model with these features.</summary>
+    IEnumerable<string> DoubtsAbout(DataDescription? description);
 
     /// <summary>Checks the job, once, and reports to <paramref name="error"/>. Returns null if the job is refused.</summary>
     JobPlan? Read(IReadOnlySet<string> programs, IReadOnlySet<RoleName>? rolesHere, TextWriter error);

@@ -38,6 +38,7 @@ internal static class RunVerb
                 var roles = ChosenWorkers.RolesOf(workers);
                 var streams = parsed.InvocationConfiguration;
                 var made = maker?.Make(parsed, arguments, parsed.GetValue(options.Folder), cancellationToken);
+                made = parsed.GetValue(options.Resume) ? made?.ForResume() : made;
                 if ((made is null ? arguments.Read(parsed, programs, roles) : made.Read(programs, roles, streams.Error)) is not { } plan)
                 {
                     return ExitCode.BadJob;
@@ -61,6 +62,7 @@ internal static class RunVerb
                     Replay = parsed.GetValue(options.Replay),
                     Telemetry = parsed.GetValue(options.Telemetry),
                     IsJson = arguments.Format(parsed) == "json",
+                    Doubts = made is null ? null : made.DoubtsAbout,
                     Time = parts.Time,
                 };
 

@@ -1,3 +1,4 @@
+using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
@@ -16,6 +17,10 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
     // Each trainer stores its update in each round. With hundreds of trainers on one machine, trees would take half an hour. Trees grow
     // from sums over all rows, so one dataset of all files gives an equally good model.
     private const int MaxDevices = 20;
+
+    // A round adds one small tree, but trains a network on all rows twice.
+    private const int EarlyStopOfTrees = 20;
+    private const int EarlyStopOfNetworks = 5;
 
     /// <summary>Makes the job for a request with a label.</summary>
     /// <exception cref="FlameEdgeException">No job can be made from the files or the options.</exception>
@@ -40,7 +45,18 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             WindowSamples = request.Window,
         };
         var tree = settings.TreeOf(job);
-        return new(tree, kinds, folder, [.. choice.Lines, .. Merged(job, tree), .. Identifiers(survey, job)]);
+        string[] lines = [.. choice.Lines, .. Merged(job, tree), .. Identifiers(survey, job)];
+        var labels = LabelSurvey.Of(survey, job, csv, cancellationToken);
+        var held = new HeldFiles(labels.ClassesOfFiles, isAllowed: !settings.ChoosesScoredRows);
+        var stopping = job with { EarlyStop = model.IsTrees ? EarlyStopOfTrees : EarlyStopOfNetworks };
+        return new(held.TreeOf(stopping, settings), kinds, folder, [.. lines, .. held.LinesOf(job)])
+        {
+            Doubts = [.. held.Doubts, .. labels.Doubts],
+            Former = new(tree, kinds, folder, lines)
+            {
+                Doubts = [.. new HeldFiles(labels.ClassesOfFiles, isAllowed: false).Doubts, .. labels.Doubts],
+            },
+        };
     }
 
     /// <summary>Lists the columns for a request without a label, and returns the error that ends the command.</summary>

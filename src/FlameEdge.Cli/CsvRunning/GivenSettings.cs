@@ -9,6 +9,14 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <summary>The values of <c>--set</c>. They become part of the job that is saved, and some decide how it is made.</summary>
 internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets)
 {
+    /// <summary>True if a setting decides which rows are learned and which are scored.</summary>
+    public bool ChoosesScoredRows =>
+        sets.Any(static set =>
+            set.Split('=')[0].Trim().Split('.')
+                is ["evaluation" or "datasets"]
+                    or ["datasets", _, "holdOut" or "devices" or "partition" or "name"]
+        );
+
     /// <summary>The job's tree, with the values of <c>--set</c> applied.</summary>
     /// <exception cref="TopologyException">A <c>--set</c> names a key that the job does not have.</exception>
     public SpecMapping TreeOf(CsvJob job)

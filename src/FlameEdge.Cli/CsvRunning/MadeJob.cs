@@ -1,6 +1,8 @@
 using FlameEdge.Agent.Output;
 using FlameEdge.Agent.Running;
+using FlameEdge.Cli.CsvRunning.Scoring;
 using FlameEdge.Cli.Output;
+using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -27,6 +29,24 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
 
     /// <inheritdoc/>
     public string Folder { get; } = folder ?? Path.Combine("out", SafeName.From((tree["job"] as SpecScalar)?.Text ?? "") ?? "job");
+
+    /// <summary>The job that earlier releases made from the same command line.</summary>
+    public MadeJob? Former { get; init; }
+
+    /// <summary>The doubts that the files raise.</summary>
+    public IReadOnlyList<FileDoubt> Doubts { get; init; } = [];
+
+    /// <inheritdoc/>
+    public IMadeJob ForResume() =>
+        SavedJob.Read(Folder) is { } saved
+        && !saved.Contains($"{EarlyStopKey.Name}:", StringComparison.Ordinal)
+        && !saved.Contains($"evaluation: {HeldFiles.Dataset}", StringComparison.Ordinal)
+            ? Former ?? this
+            : this;
+
+    /// <inheritdoc/>
+    public IEnumerable<string> DoubtsAbout(DataDescription? description) =>
+        Doubts.Where(doubt => doubt.AppliesTo(description)).Select(static doubt => doubt.Text);
 
     /// <inheritdoc/>
     public JobPlan? Read(IReadOnlySet<string> programs, IReadOnlySet<RoleName>? rolesHere, TextWriter error)

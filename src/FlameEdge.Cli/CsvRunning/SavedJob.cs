@@ -19,7 +19,7 @@ internal static class SavedJob
     {
         for (var number = 1; number <= MaxFiles; number++)
         {
-            var path = Path.Combine(folder, number == 1 ? "job.yaml" : $"job-{number}.yaml");
+            var path = PathOf(folder, number);
             if (!Path.Exists(path) || IsUnchanged(path))
             {
                 DurableFile.Write(Path.GetFullPath(path), new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(WithChecksum(text))));
@@ -32,9 +32,20 @@ internal static class SavedJob
         throw new StateException($"{folder} contains {MaxFiles} jobs already; choose another folder with --out");
     }
 
+    /// <summary>The text of the job that was saved last; null if the folder has none.</summary>
+    public static string? Read(string folder)
+    {
+        var paths = Enumerable.Range(1, MaxFiles).Select(number => PathOf(folder, number)).TakeWhile(Path.Exists).ToList();
+        return (paths.Find(IsUnchanged) ?? paths.FindLast(IsReadable)) is { } path ? File.ReadAllText(path) : null;
+    }
+
+    private static string PathOf(string folder, int number) => Path.Combine(folder, number == 1 ? "job.yaml" : $"job-{number}.yaml");
+
+    private static bool IsReadable(string path) => File.Exists(path) && new FileInfo(path).Length <= Reading.YamlSpecReader.MaxLength;
+
     private static bool IsUnchanged(string path)
     {
-        if (!File.Exists(path) || new FileInfo(path).Length > Reading.YamlSpecReader.MaxLength)
+        if (!IsReadable(path))
         {
             return false;
         }

@@ -19,7 +19,8 @@ internal sealed class LearnFile(string folder, string dataset)
         File.Exists(Path)
         && File.ReadAllText(Path).ReplaceLineEndings("\n") is var text
         && text != SensorJob.Yaml(dataset, isShared: false)
-        && text != SensorJob.Yaml(dataset, isShared: true);
+        && text != SensorJob.Yaml(dataset, isShared: true)
+        && text != SensorJob.FormerShared(dataset);
 
     /// <summary>Writes the job unless the user has changed the file, and then reads the file.</summary>
     /// <exception cref="TopologyException">The changed file has a mistake, or is another job.</exception>

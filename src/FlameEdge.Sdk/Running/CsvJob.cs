@@ -27,6 +27,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>The number of rounds for a network. Trees determine their own number of rounds.</summary>
     public int Rounds { get; init; } = NetworkRounds;
 
+    /// <summary>The rounds without a gain after which the run ends; null to run all rounds.</summary>
+    public int? EarlyStop { get; init; }
+
     /// <summary>True to learn the label's value, false to learn classes.</summary>
     public bool PredictsNumbers { get; init; }
 
@@ -69,9 +72,14 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("datasets", List([Entry(files)])),
             ("model", ModelNode()),
             ("training", Model.IsTrees ? null : Map(("learningRate", Text(learningRate)), ("epochs", Text("2")))),
-            ("rounds", Model.IsTrees ? null : Map(("count", Number(Rounds))))
+            ("rounds", RoundsNode())
         );
     }
+
+    private SpecMapping? RoundsNode() =>
+        Model.IsTrees && EarlyStop is null
+            ? null
+            : Map(("count", Model.IsTrees ? null : Number(Rounds)), (EarlyStopKey.Name, Number(EarlyStop)));
 
     private SpecMapping Star() =>
         Map(

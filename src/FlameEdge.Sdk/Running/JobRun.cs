@@ -52,7 +52,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
 
         await using var fleet = new MqttFleet(mqtt, request.Time, loggers);
         await using var memory = new MemoryChannelBackend(new MemoryHub());
-        var results = new RunResults(folder.Path, plan, Runtime, parts.Tool?.Plots);
+        var results = new RunResults(folder.Path, plan, Runtime, parts.Tool?.Plots) { Doubts = request.Doubts };
         await show(progress => RunWorkersAsync(folder, fleet, memory, results, progress, cancellationToken));
         foreach (var note in results.Notes)
         {

@@ -1,3 +1,4 @@
+using FlameEdge.Models.Description;
 using FlameEdge.Mqtt;
 
 namespace FlameEdge.Running;
@@ -31,6 +32,9 @@ internal sealed record RunRequest
 
     /// <summary>The remedies that error messages suggest if the folder already has a run.</summary>
     public FolderRemedies Remedies { get; init; } = new("continue it with --resume", "choose another folder with --out");
+
+    /// <summary>Gives the caller's own doubts about a model that was learned from such data; null if it has none.</summary>
+    public Func<DataDescription?, IEnumerable<string>>? Doubts { get; init; }
 
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Predicting;
@@ -36,6 +37,9 @@ internal sealed class RunResults(
     /// One record for each top aggregator that ran here and ended the run. There are several only if the job has several experiments.
     /// </summary>
     public IReadOnlyList<JobResult> Results { get; private set; } = [];
+
+    /// <inheritdoc cref="RunRequest.Doubts"/>
+    public Func<DataDescription?, IEnumerable<string>>? Doubts { get; init; }
 
     /// <summary>Files written, by name.</summary>
     public IReadOnlyList<string> Files { get; private set; } = [];
@@ -74,13 +78,14 @@ internal sealed class RunResults(
     public void JobEnded(WorkerId worker, JobEnd end)
     {
         var experiment = plan.Servers.Count > 1 ? plan.Experiment(plan.Find(worker)!) : null; // The worker has run, so the plan has it.
+        string[] more = end.State == "completed" ? [.. Doubts?.Invoke(end.Description) ?? []] : [];
         var result = new JobResult
         {
             Job = plan.Job.Name.Value,
             Title = plan.Job.Title,
             State = end.State,
-            Reason = end.Reason,
-            Doubts = end.Doubts.Count > 0 ? end.Doubts : null,
+            Reason = ModelDoubts.After(end.Reason, more),
+            Doubts = end.Doubts.Count + more.Length > 0 ? [.. end.Doubts, .. more] : null,
             Runtime = runtime(),
             Server = experiment is null ? null : worker.Value,
             Workers = experiment?.Count ?? plan.Workers.Count,

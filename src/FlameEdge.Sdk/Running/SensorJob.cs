@@ -3,9 +3,14 @@ namespace FlameEdge.Running;
 /// <summary>Writes the job that lets all agents with one telemetry dataset learn together. The job has the dataset's name.</summary>
 internal static class SensorJob
 {
+    private const string EarlyStop = ", earlyStop: 5";
+
     /// <param name="dataset">The dataset's name on all agents.</param>
     /// <param name="isShared">True for one federated model, false for a live Canoe job.</param>
     public static string Yaml(string dataset, bool isShared) => (isShared ? Shared(dataset) : Canoe(dataset)).ReplaceLineEndings("\n");
+
+    /// <summary>The shared job as earlier releases wrote it.</summary>
+    public static string FormerShared(string dataset) => Yaml(dataset, isShared: true).Replace(EarlyStop, "", StringComparison.Ordinal);
 
     private static string Canoe(string dataset) =>
         $$"""
@@ -38,7 +43,7 @@ internal static class SensorJob
               - { name: "{{dataset}}", onBoard: "{{dataset}}", standardize: pooled, holdOut: 20% }
             model: { kind: softmax }
             training: { learningRate: 0.5, epochs: 2 }
-            rounds: { count: 20 }
+            rounds: { count: 20{{EarlyStop}} }
             fleet: { repeat: 1h }
 
             """;

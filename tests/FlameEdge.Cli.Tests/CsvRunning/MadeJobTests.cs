@@ -31,6 +31,7 @@ public sealed class MadeJobTests : IDisposable
                 label: state
                 holdOut: 20%
             model: { kind: trees, trees: 6, depth: 2 }
+            rounds: { earlyStop: 20 }
             seed: 7
             """.ReplaceLineEndings("\n"),
             string.Join('\n', saved.SkipWhile(line => line != "topology:").SkipLast(1))
@@ -110,6 +111,7 @@ public sealed class MadeJobTests : IDisposable
         );
 
         Assert.Equal(20, JsonElement.Parse(run.Output).GetProperty("rounds").GetArrayLength());
+        Assert.Contains("rounds: { count: 20, earlyStop: 5 }", run.Error, StringComparison.Ordinal);
         Assert.Contains("standardize: pooled", run.Error, StringComparison.Ordinal);
     }
 

@@ -1,0 +1,106 @@
+using FlameEdge.Running;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Cli.CsvRunning.Scoring;
+
+/// <summary>Holds back whole files if each has one class. Otherwise a model scores well by recognizing the files.</summary>
+/// <param name="classes">The class of each file; empty if a file has several.</param>
+/// <param name="isAllowed">False if the scored rows are already decided.</param>
+internal sealed class HeldFiles(IReadOnlyList<string> classes, bool isAllowed)
+{
+    /// <summary>The name of the job's entry with these files.</summary>
+    public const string Dataset = "held-back-files";
+
+    private const int FilesPerHeld = 5;
+    private const int ShownFiles = 6;
+
+    // The rows of a file tend to be right or wrong together. With fewer files, each moves the accuracy by more than 0.1.
+    private const int EnoughFiles = 10;
+
+    private readonly SortedSet<int> _held = isAllowed ? Choose(classes) : [];
+
+    /// <summary>The doubts about a score on these files.</summary>
+    public IReadOnlyList<FileDoubt> Doubts =>
+        _held.Count switch
+        {
+            0 when classes.Count > 0 =>
+            [
+                new(
+                    "each file has one class and is also learned from, so the model may only recognize the files: "
+                        + (isAllowed ? "give at least two files of each class" : "test it on other files")
+                ),
+            ],
+            > 0 and < EnoughFiles => [new($"the score rests on only {_held.Count} files and may be chance: add files of other runs")],
+            _ => [],
+        };
+
+    /// <summary>The lines that explain the decision.</summary>
+    public IReadOnlyList<string> LinesOf(CsvJob job)
+    {
+        var files = DeviceFiles.Of(job.Paths);
+        var names = string.Join(", ", _held.Take(ShownFiles).Select(at => files.Devices[at] + files.Extension));
+        var more = _held.Count > ShownFiles ? ", …" : "";
+        return _held.Count == 0
+            ? []
+            : [$"Each file has one class, so {_held.Count} whole files are held back for the score: {names}{more}"];
+    }
+
+    /// <summary>The job's tree, with the held-back files as its evaluation. They are read with the settings of the other files.</summary>
+    public SpecMapping TreeOf(CsvJob job, GivenSettings settings)
+    {
+        // The entries share no nodes, because the job reader replaces parameters in place.
+        var tree = settings.TreeOf(job);
+        if (
+            _held.Count == 0
+            || GivenSettings.EntryOf(tree) is not { } first
+            || GivenSettings.EntryOf(settings.TreeOf(job)) is not { } second
+        )
+        {
+            return tree;
+        }
+
+        var scored = Part(second, isHeld: true);
+        scored.Set(Text("name"), Text(Dataset));
+        scored.Set(Text("merge"), Text("true"));
+        if (scored["standardize"] is SpecScalar { Text: "pooled" })
+        {
+            scored.Set(Text("standardize"), new SpecMapping(tree.Position, [new SpecEntry(Text("like"), Text(CsvJob.Dataset))]));
+        }
+
+        tree.Set(Text("datasets"), new SpecSequence(tree.Position, [Part(first, isHeld: false), scored]));
+        tree.Set(Text("evaluation"), Text(Dataset));
+        return tree;
+
+        SpecScalar Text(string text) => new(tree.Position, text);
+    }
+
+    // The last files of each class, if each class keeps a file to learn from.
+    private static SortedSet<int> Choose(IReadOnlyList<string> classes)
+    {
+        var groups = Enumerable
+            .Range(0, classes.Count)
+            .GroupBy(at => classes[at], StringComparer.Ordinal)
+            .Select(static files => files.ToList())
+            .ToList();
+        return groups.Exists(static files => files.Count == 1)
+            ? []
+            : [.. groups.SelectMany(static files => files.TakeLast(Math.Max(1, files.Count / FilesPerHeld)))];
+    }
+
+    private SpecMapping Part(SpecMapping entry, bool isHeld) =>
+        new(
+            entry.Position,
+            entry
+                .Entries.Where(static one => one.Key.Text != "holdOut")
+                .Select(one => one.Key.Text == "devices" ? new SpecEntry(one.Key, Devices(one.Value, isHeld)) : one)
+        );
+
+    private SpecNode Devices(SpecNode all, bool isHeld) =>
+        all switch
+        {
+            SpecMapping named => new SpecMapping(all.Position, named.Entries.Where((_, at) => _held.Contains(at) == isHeld)),
+            SpecSequence listed => new SpecSequence(all.Position, [.. listed.Items.Where((_, at) => _held.Contains(at) == isHeld)]),
+            _ => all,
+        };
+}

@@ -1,0 +1,69 @@
+using FlameEdge.Rounds;
+
+namespace FlameEdge.Cli.Tests.CsvRunning;
+
+/// <summary>Files and columns that give the label away.</summary>
+public sealed class HonestScoreTests : IDisposable
+{
+    private readonly OwnFiles _files = new();
+
+    private JobResult Result => JobResult.Read(Path.Combine(_files.Out, "result.json"));
+
+    public void Dispose() => _files.Dispose();
+
+    [Fact]
+    public async Task Files_of_one_class_are_held_back_whole_and_read_like_the_others()
+    {
+        var run = await _files.LearnAsync([.. Runs(6), "--set", "datasets.files.ignore=[noise]"]);
+
+        Assert.Contains("2 whole files are held back for the score: run-4.csv, run-5.csv", run.Output, StringComparison.Ordinal);
+        Assert.Equal((240, 120), (Result.Rounds[^1].Samples, Result.Rounds[^1].EvaluationRows));
+        Assert.Contains("rests on only 2 files", Result.Reason, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(3, "seed=1", 36)]
+    [InlineData(4, "datasets.files.holdOut=50%", 120)]
+    public async Task Files_that_cannot_be_held_back_raise_a_doubt(int files, string setting, int scored)
+    {
+        await _files.LearnAsync([.. Runs(files), "--set", setting]);
+
+        Assert.Equal(scored, Result.Rounds[^1].EvaluationRows);
+        Assert.Contains("may only recognize the files", Result.Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_run_with_the_job_of_a_release_resumes_with_its_own_rows_and_rounds()
+    {
+        await _files.LearnAsync([.. Runs(4), "--set", "datasets.files.holdOut=20%", "--set", "rounds={ count: 3 }"]);
+
+        await _files.LearnAsync([.. Runs(4), "--resume"]);
+
+        Assert.True(Result.Rounds[^1] is { Round: 8, EvaluationRows: 48, BestRound: null });
+    }
+
+    [Theory]
+    [InlineData("fault", "failed")]
+    [InlineData("celsius", "kelvin")]
+    public async Task A_column_that_tells_the_label_is_named_until_it_is_ignored(string label, string column)
+    {
+        string[] states = ["no,none", "no,none", "no,none", "yes,worn", "yes,hot"];
+        var file = _files.Table("a.csv", "celsius,kelvin,shift,failed,fault", row =>
+            $"{row % 7}.5,{(row % 7) + 273}.65,{row % 2},{states[row % 5]}"
+        );
+
+        await _files.LearnAsync(file, "--label", label);
+        var doubt = Assert.Single(Result.Doubts ?? [], static one => one.Contains("label away", StringComparison.Ordinal));
+        var without = await _files.LearnAsync(file, "--label", label, "--ignore", column);
+
+        Assert.EndsWith($"--ignore {column}", doubt, StringComparison.Ordinal);
+        Assert.DoesNotContain("label away", without.Output, StringComparison.Ordinal);
+    }
+
+    private string[] Runs(int count) => [.. Enumerable.Range(0, count).Select(Run), "--label", "tool"];
+
+    private string Run(int number) =>
+        _files.Table($"run-{number}.csv", "force,noise,tool", row =>
+            $"{number}.{row % 7},{row % 5}.5,{(number % 2 == 0 ? "sharp" : "worn")}"
+        );
+}
