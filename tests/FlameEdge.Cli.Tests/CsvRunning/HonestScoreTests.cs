@@ -60,6 +60,16 @@ public sealed class HonestScoreTests : IDisposable
         Assert.DoesNotContain("label away", without.Output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_column_that_tells_the_label_is_also_named_with_windows()
+    {
+        var file = _files.Table("a.csv", "x,failed,state", static row => $"{row % 7}.5,{(row < 160 ? "0,ok" : "1,bad")}", 320);
+
+        await _files.LearnAsync(file, "--label", "state", "--window", "16");
+
+        Assert.Contains("--ignore failed", Result.Reason, StringComparison.Ordinal);
+    }
+
     private string[] Runs(int count) => [.. Enumerable.Range(0, count).Select(Run), "--label", "tool"];
 
     private string Run(int number) =>

@@ -9,8 +9,18 @@ namespace FlameEdge.Cli.CsvRunning.Scoring;
 internal sealed record FileDoubt(string Text, string? Column = null)
 {
     /// <summary>False if the model has not learned from the column.</summary>
-    public bool AppliesTo(DataDescription? description) =>
-        Column is null
-        || description?.Features.Any(one => StringComparer.OrdinalIgnoreCase.Equals(ComposedText.Of(one.Column), ComposedText.Of(Column)))
-            != false;
+    public bool AppliesTo(DataDescription? description)
+    {
+        if (Column is null || description is null)
+        {
+            return true;
+        }
+
+        // The name of a window's feature begins with its column.
+        var column = ComposedText.Of(Column);
+        var features = description.Features.Select(static one => ComposedText.Of(one.Column));
+        return description.Window is null
+            ? features.Contains(column, StringComparer.OrdinalIgnoreCase)
+            : features.Any(name => name.StartsWith($"{column} ", StringComparison.OrdinalIgnoreCase));
+    }
 }
