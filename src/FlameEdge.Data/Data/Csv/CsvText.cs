@@ -36,6 +36,7 @@ internal sealed class CsvText : TextReader
     {
         _stream = stream;
         _path = path;
+        Warning = (stream as ConvertedText)?.Note;
         while (_length < _bytes.Length && !_isEnded)
         {
             Fill();
@@ -50,11 +51,11 @@ internal sealed class CsvText : TextReader
             : 0;
         if (!isWide && ForeignFile.NameOf(start) is { } name)
         {
-            throw SourceFile.Fault(path, $"this is {name:shown} and not a CSV text; export it as CSV");
+            throw SourceFile.Fault(path, $"this is {name:shown} and not a CSV text; {ForeignFile.RemedyFor(start):shown}");
         }
     }
 
-    /// <summary>A warning about the encoding; null if there is none.</summary>
+    /// <summary>A warning about the encoding, or about parts that a conversion left out; null if there is none.</summary>
     public DataText? Warning { get; private set; }
 
     /// <inheritdoc/>
@@ -126,9 +127,10 @@ internal sealed class CsvText : TextReader
         }
 
         _isWindows = true;
-        Warning =
+        DataText warning =
             $"{Path.GetFileName(_path):shown}:{_line}: the text is not UTF-8 and is read as Windows-1252. "
             + $"If letters look wrong, save the file as \"CSV UTF-8\".";
+        Warning = Warning is { } note ? (DataText)$"{note} {warning}" : warning;
         return FromWindows(bytes, chars);
     }
 
