@@ -4,7 +4,7 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Data;
 
-/// <summary>Opens a file of a source, unpacks <c>.gz</c>, and reports each failure in one sentence.</summary>
+/// <summary>Opens a file of a source, unpacks or converts it, and reports each failure in one sentence.</summary>
 internal static class SourceFile
 {
     /// <summary>The highest compression ratio of Deflate. A gzip file unpacks to at most this many times its size.</summary>
@@ -35,6 +35,12 @@ internal static class SourceFile
     public static T Read<T>(DataFolder folder, string path, Func<Stream, long, T> read) => Guarded(path, () =>
         {
             using var file = folder.Open(path);
+            using var converted = ConvertedText.Converter?.Invoke(file, path);
+            if (converted is not null)
+            {
+                return read(converted, converted.Bytes);
+            }
+
             if (!path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase))
             {
                 return ReadUntilStopped(file, file.Length);

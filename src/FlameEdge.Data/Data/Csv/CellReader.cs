@@ -18,7 +18,8 @@ internal sealed class CellReader : IDisposable
         _path = path;
         _form = form;
         _file = SourceFile.Guarded(path, () => folder.Open(path));
-        _unpacked = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? new CheckedGzipStream(_file) : _file;
+        Stream? converted = SourceFile.Guarded(path, () => ConvertedText.Converter?.Invoke(_file, path));
+        _unpacked = converted ?? (path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? new CheckedGzipStream(_file) : _file);
         _records = new CsvRecords(new CsvText(_unpacked, path), form.Separator, path);
     }
 

@@ -224,7 +224,7 @@ internal sealed class CsvTable
             length += read;
         }
 
-        return FormFinder.Find(path, new string(start[..length]), length < start.Length, spec);
+        return FormFinder.Find(path, new string(start[..length]), length < start.Length, (stream as ConvertedText)?.Adjust(spec) ?? spec);
     }
 
     private static CsvTable Read(Stream stream, string path, CsvColumns columns, CsvSpec spec, CsvForm form, int step)
