@@ -9,7 +9,9 @@ using FlameEdge.Cli.Plots;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Cli.Running;
 using FlameEdge.Cli.Service;
+using FlameEdge.Cli.TableFiles;
 using FlameEdge.Cli.Verbs;
+using FlameEdge.Data;
 using FlameEdge.Models;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
@@ -41,6 +43,7 @@ public static class FlameEdgeHost
         CancellationToken cancellationToken
     )
     {
+        ConvertedText.Converter = ConvertedTables.Open;
         using var export = OtlpExport.Start();
         var parts = PartsOf(roles, engines);
         return await new CommandLine(Verbs(parts), parts.Engines).RunAsync(args, output, error, cancellationToken);

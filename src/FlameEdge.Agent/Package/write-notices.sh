@@ -30,7 +30,10 @@ for folder in "$@"; do
   name="$(field id) $(field version)"
   printf '\n\n==== %s ====\n\nAuthors: %s\n%s\n' "$name" "$(field authors)" "$(field copyright)"
   if [ -z "$(find "$folder" -maxdepth 1 -type f -iname 'licen[cs]e*')" ]; then
-    text=$here/licenses/$(field license).txt
+    licence=$(field license)
+    # This package has only a link to its licence.
+    [ "$(field id)" != K4os.Compression.LZ4 ] || licence=MIT
+    text=$here/licenses/$licence.txt
     [ -f "$text" ] || { echo "$name has no licence text: add $text" >&2; exit 1; }
     quote "$text"
   fi

@@ -1,5 +1,6 @@
 using System.IO.Enumeration;
 using System.Text.RegularExpressions;
+using FlameEdge.Cli.TableFiles;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.CsvRunning;
@@ -20,7 +21,7 @@ internal static partial class FileSearch
     {
         try
         {
-            return File.Exists(path) ? IsData(path) && !HoldsJob(path)
+            return File.Exists(path) ? TableFormats.HasExtension(path) || (IsText(path) && !HoldsJob(path))
                 : Directory.Exists(path) ? !s_jobNames.Any(name => Path.Exists(Path.Combine(path, name))) && DataIn(path).Any()
                 : Matches(path).Any(match => Directory.Exists(match) || IsData(match));
         }
@@ -50,6 +51,11 @@ internal static partial class FileSearch
             notes.WriteLine($"left out {other}: it {(Directory.Exists(other) ? "contains" : "is")} no CSV file");
         }
 
+        foreach (var other in paths.Where(Directory.Exists).SelectMany(TablesIn).Except(files))
+        {
+            notes.WriteLine($"left out {other}: its folder has CSV files; to use it too, name it");
+        }
+
         return [.. files.Select(Path.GetFullPath).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
     }
 
@@ -58,7 +64,7 @@ internal static partial class FileSearch
             ? new TopologyException($"{path} is a job, which names its label itself. Leave out --label, or give CSV files in its place")
             : new DatasetException(
                 Directory.Exists(path)
-                    ? $"{path}: this folder contains no {string.Join(", ", s_data)} or such .gz file. "
+                    ? $"{path}: this folder contains no {string.Join(", ", s_data.Concat(TableFormats.Extensions))} or .csv.gz file. "
                         + $"Name the files, or a pattern such as {Path.Combine(path, "*", "*.csv")}"
                     : $"{path}: this is not a CSV file. Name the files with your rows"
             );
@@ -99,7 +105,14 @@ internal static partial class FileSearch
             .Where(path => FileSystemName.MatchesSimpleExpression(name, Path.GetFileName(path), ignoreCase: true));
     }
 
-    private static IEnumerable<string> DataIn(string folder) => EntriesOf(folder).Where(path => IsData(path) && File.Exists(path));
+    // Workbooks and archives beside CSV files are often the source of these, and would count twice.
+    private static IEnumerable<string> DataIn(string folder) =>
+        TablesIn(folder)
+            .Any(static path => IsText(path) && !Path.GetFileName(path).StartsWith("readme", StringComparison.OrdinalIgnoreCase))
+            ? TablesIn(folder).Where(IsText)
+            : TablesIn(folder);
+
+    private static IEnumerable<string> TablesIn(string folder) => EntriesOf(folder).Where(path => IsData(path) && File.Exists(path));
 
     // Hidden files and the lock files of office programs are left out.
     private static IEnumerable<string> EntriesOf(string folder) =>
@@ -112,7 +125,9 @@ internal static partial class FileSearch
 
     private static bool IsPattern(string word) => word.AsSpan().ContainsAny('*', '?');
 
-    private static bool IsData(string path) => Has(Has(path, [".gz"]) ? Path.GetFileNameWithoutExtension(path) : path, s_data);
+    private static bool IsData(string path) => IsText(path) || TableFormats.HasExtension(path);
+
+    private static bool IsText(string path) => Has(Has(path, [".gz"]) ? Path.GetFileNameWithoutExtension(path) : path, s_data);
 
     private static bool Has(string path, string[] extensions) =>
         extensions.Contains(Path.GetExtension(path), StringComparer.OrdinalIgnoreCase);

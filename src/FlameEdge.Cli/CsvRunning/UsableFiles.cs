@@ -1,9 +1,11 @@
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using FlameEdge.Cli.TableFiles;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
+using FlameEdge.Live.Playing.Reading;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -39,7 +41,7 @@ internal static partial class UsableFiles
             notes.WriteLine($"left out {header.Path}: its last column, '{header.Columns[^1]}', shows that 'model predict' wrote it");
         }
 
-        return WithoutCopies([.. usable.Except(predictions)], notes);
+        return WithoutCopies(WithoutOtherFormats([.. usable.Except(predictions)], notes), notes);
     }
 
     /// <summary>Rewrites a reader's message to suggest <c>--set</c> instead of a key, because the job file does not exist yet.</summary>
@@ -75,6 +77,23 @@ internal static partial class UsableFiles
             last.StartsWith(Predicted, StringComparison.Ordinal)
             || (last == "confidence" && before.Replace(Predicted, string.Empty, StringComparison.Ordinal) == "class")
         );
+
+    // pump.xlsx beside pump.csv is most likely the same table, although their bytes differ.
+    private static Header[] WithoutOtherFormats(Header[] files, TextWriter notes)
+    {
+        List<Header> others = [];
+        var textsFirst = files.OrderBy(static file => TableFormats.HasExtension(file.Path));
+        foreach (var alike in textsFirst.GroupBy(static file => (Path.GetDirectoryName(file.Path), RecordingFile.DeviceOf(file.Path))))
+        {
+            foreach (var other in alike.Skip(1).Where(static file => TableFormats.HasExtension(file.Path)))
+            {
+                others.Add(other);
+                notes.WriteLine($"left out {other.Path}: it seems to be {alike.First().Path} in another format; if it is not, rename it");
+            }
+        }
+
+        return [.. files.Except(others)];
+    }
 
     // A copy would count twice. Only files of equal length are read, and the one with the shortest name stays.
     private static string[] WithoutCopies(Header[] files, TextWriter notes)

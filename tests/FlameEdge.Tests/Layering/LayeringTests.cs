@@ -33,6 +33,8 @@ public partial class LayeringTests
         ["Spectre"] = "FlameEdge.Cli",
         ["System.CommandLine"] = "FlameEdge.Agent",
         ["ScottPlot"] = "FlameEdge.Cli",
+        ["ExcelDataReader"] = "FlameEdge.Cli",
+        ["Parquet"] = "FlameEdge.Cli",
         ["SkiaSharp"] = "FlameEdge.Cli",
         ["OpenTelemetry"] = "FlameEdge.Cli",
         ["Microsoft.AspNetCore"] = "FlameEdge.View",

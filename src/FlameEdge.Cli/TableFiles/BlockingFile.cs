@@ -1,0 +1,17 @@
+using Microsoft.Win32.SafeHandles;
+
+namespace FlameEdge.Cli.TableFiles;
+
+/// <summary>Completes asynchronous reads at once, so that a thread which waits for one needs no second thread.</summary>
+internal sealed class BlockingFile(SafeFileHandle handle) : FileStream(handle, FileAccess.Read)
+{
+    /// <inheritdoc/>
+    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
+        Task.FromResult(ReadNow(buffer.AsSpan(offset, count)));
+
+    /// <inheritdoc/>
+    public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
+        new(ReadNow(buffer.Span));
+
+    private int ReadNow(Span<byte> buffer) => Read(buffer);
+}

@@ -1,0 +1,61 @@
+using Parquet;
+using Parquet.Schema;
+
+namespace FlameEdge.Cli.TableFiles;
+
+/// <summary>A column of a Parquet file that has at most one value in a row.</summary>
+/// <param name="Field">Its name and type.</param>
+/// <param name="Read">Loads the column of a row group. Each call of the result returns the next cell.</param>
+internal sealed record ParquetColumn(DataField Field, Func<ParquetRowGroupReader, Func<object?>> Read)
+{
+    /// <summary>Null for a list, and for a type that has no form as text. Each type is named, because native code needs that.</summary>
+    public static ParquetColumn? Of(DataField field) =>
+        field switch
+        {
+            { MaxRepetitionLevel: > 0 } => null,
+            TimeDataField time => As<int>(field, static count => TimeSpan.FromMilliseconds(count))
+                ?? As<long>(field, count =>
+                    time.Precision == TimeUnitPrecision.Nanos
+                        ? TimeSpan.FromTicks(count / TimeSpan.NanosecondsPerTick)
+                        : TimeSpan.FromMicroseconds(count)
+                ),
+            { SchemaElement.LogicalType.TIMESTAMP.IsAdjustedToUTC: true } => As<DateTime>(field, static time => new DateTimeOffset(
+                time.Ticks,
+                TimeSpan.Zero
+            )),
+            _ => As<ReadOnlyMemory<char>>(field, static text => text.ToString())
+                ?? As<DateTime>(field)
+                ?? As<bool>(field)
+                ?? As<Guid>(field)
+                ?? OfNumbers(field),
+        };
+
+    private static ParquetColumn? OfNumbers(DataField field) =>
+        As<double>(field)
+        ?? As<float>(field)
+        ?? As<decimal>(field)
+        ?? As<long>(field)
+        ?? As<ulong>(field)
+        ?? As<int>(field)
+        ?? As<uint>(field)
+        ?? As<short>(field)
+        ?? As<ushort>(field)
+        ?? As<sbyte>(field)
+        ?? As<byte>(field);
+
+    private static ParquetColumn? As<T>(DataField field, Func<T, object>? cellOf = null)
+        where T : struct => field.ClrType == typeof(T) ? new(field, group => Load(group, field, cellOf ?? (static value => value))) : null;
+
+    // The values have no gaps. A row has one if its level is the highest.
+    private static Func<object?> Load<T>(ParquetRowGroupReader group, DataField field, Func<T, object> cellOf)
+        where T : struct
+    {
+        var values = new T[group.RowCount];
+        var levels = new int[group.RowCount];
+        var wanted = field.MaxDefinitionLevel > 0 ? levels : default(Memory<int>?);
+        group.ReadRawAsync<T>(field, values, wanted, null, CancellationToken.None).AsTask().GetAwaiter().GetResult();
+        var row = 0;
+        var next = 0;
+        return () => levels[row++] == field.MaxDefinitionLevel ? cellOf(values[next++]) : null;
+    }
+}
