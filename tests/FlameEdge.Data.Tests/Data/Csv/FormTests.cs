@@ -110,6 +110,7 @@ public class FormTests : TemporaryFiles
     [Theory]
     [InlineData("PK\u0003\u0004 [Content_Types].xml", "an Excel workbook (.xlsx)")]
     [InlineData("PK\u0003\u0004 press.csv", "a zip archive")]
+    [InlineData("PAR1\u0015", "a Parquet file and not a CSV text; export it as CSV, or use the tool flame-edge")]
     [InlineData("<!DOCTYPE html>", "a web page")]
     [InlineData("a\0,\0b\0", "UTF-16 without a byte-order mark")]
     public void A_file_of_another_kind_is_named(string start, string name) =>
