@@ -221,3 +221,29 @@ live_learning() {
   write_report live-learning data="$(basename "$(dirname "$data")")/$(basename "$data")"
   show_report
 }
+
+# ./test long workbook-memory [--program FILE]
+# Runs watch --file and run --label on 500 000 rows, as CSV and as .xlsx. FILE is a built flame-edge. Takes about two minutes.
+# Fails if the workbook needs more than twice the memory, or gives another result. Needs GNU time, jq and python3-xlsxwriter.
+workbook_memory() {
+  local program='' verb format seconds words
+  local -A peak
+  read_options --program '' "$@"
+  require /usr/bin/time jq python3
+  [ -n "$program" ] || build src/FlameEdge.Cli
+  python3 tests/tools/write-pump.py "$work" 500000 || exit 1
+  table_row command file 'peak memory, MB' 'CPU seconds'
+  for verb in watch run; do
+    words=(watch --file)
+    [ "$verb" = watch ] || words=(run --set model.trees=5)
+    for format in csv xlsx; do
+      /usr/bin/time -o "$work/time" -f '%M %U' "${program:-${tool_dll%.dll}}" "${words[@]}" "$work/pump.$format" --label state \
+        --out "$work/$verb-$format" >"$work/log" 2>&1 || fail "$(tail "$work/log")"
+      read -r "peak[$format]" seconds <"$work/time"
+      table_row "$verb" "$format" "$(megabytes $((${peak[$format]} * 1024)))" "$seconds"
+    done
+    [ "${peak[xlsx]}" -le $((2 * peak[csv])) ] || fail "The workbook needs more than twice the memory."
+  done
+  cmp "$work"/watch-{csv,xlsx}/alarms.csv || fail "The alarms differ."
+  [ "$(jq .model "$work/run-csv/result.json")" = "$(jq .model "$work/run-xlsx/result.json")" ] || fail "The models differ."
+}
