@@ -27,6 +27,9 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     /// <summary>True if the texts are ranges, of which the start counts.</summary>
     public bool AreRanges { get; init; }
 
+    /// <summary>How a date was read, if all rows also allow another order of day and month; otherwise null.</summary>
+    public string? Guess { get; init; }
+
     /// <summary>Reads the times.</summary>
     /// <param name="table">The file; its columns were kept as numbers and as texts.</param>
     /// <param name="columns">
@@ -83,6 +86,10 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             : $"column '{name:shown}' holds no time";
     }
 
+    /// <summary>A row's cells in the columns of its time, with blanks between them.</summary>
+    public static string TextOf(TextColumn[] texts, int row) =>
+        texts is [var only] ? only.Distinct[only.Code(row)] : string.Join(' ', texts.Select(column => column.Distinct[column.Code(row)]));
+
     private static TimeStamps OfNumbers(CsvTable table, NumberColumn column)
     {
         var values = column.Values.ToArray();
@@ -137,7 +144,13 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
                 best == monthFirst ? DateOrder.MonthFirst
                 : best == dayFirst ? DateOrder.DayFirst
                 : DateOrder.YearFirst;
-            return new(best, isRewritten || best != former) { Order = order, AreRanges = isRange };
+            var guess = GuessOf(texts, best, dayFirst) ?? GuessOf(texts, best, monthFirst);
+            return new(best, isRewritten || best != former)
+            {
+                Order = order,
+                AreRanges = isRange,
+                Guess = guess,
+            };
         }
 
         var odd = Array.FindIndex(best, double.IsNaN);
@@ -147,8 +160,19 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         );
     }
 
-    private static string TextOf(TextColumn[] texts, int row) =>
-        texts is [var only] ? only.Distinct[only.Code(row)] : string.Join(' ', texts.Select(column => column.Distinct[column.Code(row)]));
+    private static string? GuessOf(TextColumn[] texts, double[] best, double[] other)
+    {
+        var rows = Enumerable.Range(0, best.Length).Where(row => double.IsFinite(best[row]));
+        var last = SecondsOf(DateTimeOffset.MaxValue) - 1;
+        return
+            rows.All(row => double.IsFinite(other[row]))
+            && rows.FirstOrDefault(row => other[row] != best[row] && best[row] >= 0 && best[row] < last, -1) is >= 0 and var at
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{TextOf(texts, at)} is read as {DateTimeOffset.UnixEpoch.AddSeconds(best[at]):d MMMM yyyy}"
+            )
+            : null;
+    }
 
     private static double MonthFirst(string? text) =>
         DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, Styles, out var time) ? SecondsOf(time) : double.NaN;

@@ -81,6 +81,7 @@ internal static partial class TimeTexts
     /// <param name="isRange">The result of <see cref="AreRanges"/> for its column.</param>
     public static (string Text, double Seconds) Plain(string text, bool isRange)
     {
+        text = text.Length > LongestText ? text : Completed(text);
         if (text.Length > LongestText || !(isRange || MayBeSpecial(text)))
         {
             return (text, 0);
@@ -119,6 +120,13 @@ internal static partial class TimeTexts
     /// <summary>The text with a date such as <c>26/03/02</c> written as <c>2026/03/02</c>; null if it starts with no such date.</summary>
     public static string? WithYearFirst(string text) =>
         text is [_, _, '-' or '/' or '.', _, _, '-' or '/' or '.', _, _, .. "" or [' ' or ',' or 'T', ..]] ? $"20{text}" : null;
+
+    // Gives 02 03 2026 its slashes, and 13/03/26 00 its minutes.
+    private static string Completed(string text)
+    {
+        var dated = text is [_, ' ', ..] or [_, _, ' ', ..] ? DateWithBlanks().Replace(text, "${first}/${second}/") : text;
+        return dated is [.., ' ', _] or [.., ' ' or 'T', _, _] && DateAndHour().IsMatch(dated) ? $"{dated}:00" : dated;
+    }
 
     // Runs for every cell, so it uses no regular expression.
     private static bool MayBeSpecial(ReadOnlySpan<char> text) =>
@@ -164,6 +172,16 @@ internal static partial class TimeTexts
         matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex Zone();
+
+    [GeneratedRegex(
+        "^(?<first>[0-9]{1,2}) (?<second>[0-9]{1,2}) (?=[0-9]{4}( |$)|[0-9]{2} [0-9]{1,2}:)",
+        Options,
+        matchTimeoutMilliseconds: 10_000
+    )]
+    private static partial Regex DateWithBlanks();
+
+    [GeneratedRegex("^[0-9]{1,4}[./-][0-9]{1,2}[./-][0-9]{1,4}[ T][0-9]{1,2}$", Options, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex DateAndHour();
 
     [GeneratedRegex(@":[0-9]{2}(\.[0-9]+)?\s*(Z|[+-][0-9]{2}(:?[0-9]{2})?)$", Options, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Offset();

@@ -40,6 +40,7 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
         {
             Series = [.. parts.Union(chosen, StringComparer.Ordinal)],
             Chosen = chosen,
+            Notes = [.. Guesses(table, stamps), .. line.Notes],
             DependsOnRules = stamps.DependsOnRules || chosen.Count > 0 || !series.TrueForAll(rows.AreRising),
         };
         if (moved.Count + line.Twins.Count == 0)
@@ -67,11 +68,21 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
     {
         var parts = description.Series ?? [];
         string[] labels = [.. (description.Measured ?? []).Select(static label => label.Column)];
-        var rows = RowsOf(table, TimeStamps.Of(table, time), time, labels, parts);
+        var stamps = TimeStamps.Of(table, time);
+        var rows = RowsOf(table, stamps, time, labels, parts);
         TimeSpan? hold = description.Hold is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
         var series = rows.SeriesBy(parts.Select(table.Texts).OfType<TextColumn>());
         series.RemoveAll(one => one is [var row, ..] && others.Contains(row));
-        return Order(rows, time, series, hold, isPredicted: true).Line;
+        var line = Order(rows, time, series, hold, isPredicted: true).Line;
+        return line with { Notes = [.. Guesses(table, stamps), .. line.Notes] };
+    }
+
+    private static IEnumerable<DataText> Guesses(CsvTable table, TimeStamps stamps)
+    {
+        if (stamps.Guess is { } guess)
+        {
+            yield return $"{table.Name:shown}: {guess}. If that is wrong, write dates like 2025-01-31.";
+        }
     }
 
     private static TimedRows RowsOf(
