@@ -1,4 +1,5 @@
 using FlameEdge.Live.Playing.Scoring;
+using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Live.Playing.Reading;
 
@@ -22,7 +23,17 @@ internal static class LabelledFaults
         "normal",
         "healthy",
         "usual",
+        "sound",
+        "nominal",
+        "pass",
+        "passed",
+        "faultless",
     };
+
+    private static readonly HashSet<string> s_negations = Words.Set("no not non without free");
+    private static readonly HashSet<string> s_faultWords = Words.Set(
+        "failure failures failed fail fault faults faulty error errors anomaly alarm defect defective damage broken leak"
+    );
 
     /// <summary>Finds the faults in a recording.</summary>
     /// <param name="soundClass">An additional label that means healthy; null for none.</param>
@@ -30,10 +41,10 @@ internal static class LabelledFaults
     public static IReadOnlyList<KnownFault> Of(RecordedRows rows, string? soundClass, ICollection<string> notes)
     {
         var counts = rows.Read().CountBy(static row => row.Label).ToDictionary();
-        bool[] isSound = [.. rows.Labels.Select(label => s_soundWords.Contains(label) || label == soundClass)];
+        bool[] isSound = [.. rows.Labels.Select(label => IsSound(label) || label == soundClass)];
         if (!counts.Keys.Any(label => isSound[label]))
         {
-            isSound[counts.MaxBy(static pair => pair.Value).Key] = true;
+            isSound[counts.MaxBy(pair => (!Words.Of(rows.Labels[pair.Key]).Exists(s_faultWords.Contains), pair.Value)).Key] = true;
         }
 
         var named = counts.Keys.Order().ToLookup(label => isSound[label], label => $"\"{rows.Labels[label]}\"");
@@ -62,4 +73,9 @@ internal static class LabelledFaults
 
         return faults;
     }
+
+    // "No failure" and "fault-free" are sound, but "no flow" and "not ok" are faults.
+    private static bool IsSound(string label) =>
+        s_soundWords.Contains(label)
+        || (Words.Of(label) is [_, _] words && words.Exists(s_negations.Contains) && words.Exists(s_faultWords.Contains));
 }
