@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Running;
 using FlameEdge.Agent.Verbs;
+using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
 
@@ -36,6 +37,12 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         Description = "with --label: learn a class or a number; by default the label's values decide",
     };
 
+    private readonly Option<string?> _timeFormat = new("--time-format")
+    {
+        Description = "with --label: the form of the times in an export with a row for each tag, such as 'dd/MM/yyyy HH:mm'",
+        HelpName = "FORMAT",
+    };
+
     /// <inheritdoc/>
     public void AddTo(Command verb, JobArguments job)
     {
@@ -43,7 +50,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         _predict.AcceptOnlyFromAmong("class", "number");
         _more.Validators.Add(RefuseOptions);
         verb.Add(_more);
-        foreach (var option in new Option[] { _label, _ignore, _window, _predict })
+        foreach (var option in new Option[] { _label, _ignore, _window, _predict, _timeFormat })
         {
             verb.Add(option);
         }
@@ -60,7 +67,10 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             return null;
         }
 
-        var request = new CsvRequest(paths, label, parsed.GetValue(_ignore) ?? [], parsed.GetValue(_window), parsed.GetValue(_predict));
+        var request = new CsvRequest(paths, label, parsed.GetValue(_ignore) ?? [], parsed.GetValue(_window), parsed.GetValue(_predict))
+        {
+            TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),
+        };
         var maker = new CsvJobMaker(request, new GivenSettings(source, job.Sets(parsed)), parsed.InvocationConfiguration.Error);
         return string.IsNullOrWhiteSpace(label) ? throw maker.ListColumns(cancellationToken) : maker.Make(kinds, folder, cancellationToken);
     }
@@ -83,6 +93,11 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             throw new TopologyException(
                 $"{given.Name} needs CSV files and --label. For a job file, write the key '{given.Name.TrimStart('-')}' in that file"
             );
+        }
+
+        if (parsed.GetValue(_timeFormat) is not null)
+        {
+            throw new TopologyException("--time-format needs CSV files and --label. For a job file, write times like 2025-01-31 14:05");
         }
 
         if (paths is [var job, var surplus, ..])

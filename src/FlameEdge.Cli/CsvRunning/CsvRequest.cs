@@ -1,3 +1,5 @@
+using FlameEdge.Data.Csv.Times;
+
 namespace FlameEdge.Cli.CsvRunning;
 
 /// <summary>The files and options of a command line that learns from CSV files.</summary>
@@ -6,4 +8,8 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <param name="Ignore">Columns that are not learned from.</param>
 /// <param name="Window">Rows of a window; null for single rows.</param>
 /// <param name="Predict"><c>class</c> or <c>number</c>; null to decide by the label's values.</param>
-internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IReadOnlyList<string> Ignore, int? Window, string? Predict);
+internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IReadOnlyList<string> Ignore, int? Window, string? Predict)
+{
+    /// <summary>The format of the times in long exports; null to find it.</summary>
+    public TimeFormat? TimeFormat { get; init; }
+}

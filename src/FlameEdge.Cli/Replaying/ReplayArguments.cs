@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Playing.Reading;
 using FlameEdge.Topology.Reading;
@@ -15,6 +16,11 @@ internal sealed class ReplayArguments
         "--time",
         "COLUMN",
         "the column or columns of the time; by default the first with times"
+    );
+    private readonly Option<string?> _timeFormat = One(
+        "--time-format",
+        "FORMAT",
+        "the form of the times, such as 'dd/MM/yyyy HH:mm'; by default it is found"
     );
     private readonly Option<string?> _zone = One(
         "--time-zone",
@@ -80,6 +86,7 @@ internal sealed class ReplayArguments
             _files,
             _device,
             _time,
+            _timeFormat,
             _zone,
             _decimal,
             _missing,
@@ -115,6 +122,7 @@ internal sealed class ReplayArguments
             Device = parsed.GetValue(_device),
             Label = parsed.GetValue(_label),
             Time = parsed.GetValue(_time) ?? [],
+            TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),
             Zone = parsed.GetValue(_zone) is { } zone ? ZoneOf(zone) : null,
             Csv = new() { DecimalMark = parsed.GetValue(_decimal)?[0], Missing = parsed.GetValue(_missing) ?? [] },
         };

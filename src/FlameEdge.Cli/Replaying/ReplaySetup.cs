@@ -124,7 +124,7 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         rows.Fields.Count <= TelemetryChecks.MaximumFields
             ? rows.Fields
             : throw new DatasetException(
-                $"{rows.Files[0].Path} has {rows.Fields.Count} columns of numbers, and a dataset has at most "
+                $"{rows.Files[0].Name} has {rows.Fields.Count} columns of numbers, and a dataset has at most "
                     + $"{TelemetryChecks.MaximumFields} fields; choose some with --set 'fields=[\"{rows.Fields[0]}\", \"{rows.Fields[1]}\"]'"
             );
 

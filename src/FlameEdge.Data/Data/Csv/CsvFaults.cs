@@ -30,6 +30,13 @@ internal static class CsvFaults
             }
         );
 
+    /// <summary>The error for a record that has more or fewer fields than its header.</summary>
+    public static DatasetException OtherWidth(CsvRecords records, int width) =>
+        records.Fault(
+            $"the line has {records.Count} fields, the header has {width}; complete the line or remove it; "
+                + $"where numbers have decimal commas, separate the fields with semicolons"
+        );
+
     /// <summary>The numbers of a column.</summary>
     /// <exception cref="DatasetException">The file lacks it, it holds mostly texts, or its numbers can be read in two ways.</exception>
     public static NumberColumn RequireNumbers(CsvTable table, string name)

@@ -47,6 +47,9 @@ internal sealed class CsvRecords : IDisposable
         }
     }
 
+    /// <summary>A text as a cell in quotes.</summary>
+    public static string Quoted(string text) => $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+
     /// <summary>A cell as the file has it.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ReadOnlySpan<char> Raw(int column) => column < Count ? _reader.Current[column].Span : [];

@@ -160,6 +160,30 @@ internal sealed class CsvTable
         return table;
     }
 
+    /// <summary>Creates a table from rows that were read before. No row may be blank, but it may lack its last cells.</summary>
+    public static CsvTable Of(
+        string path,
+        IReadOnlyList<string> names,
+        IReadOnlyList<(int Line, string[] Cells)> rows,
+        CsvColumns columns,
+        CsvSpec spec
+    )
+    {
+        string[][] cells =
+        [
+            .. rows.Select(row => row.Cells.Concat(Enumerable.Repeat(string.Empty, names.Count - row.Cells.Length)).ToArray()),
+        ];
+
+        var text = string.Concat(cells.Select(static row => $"{string.Join(',', row.Select(CsvRecords.Quoted))}\n"));
+        var marks = FormFinder.Marks(cells, names.Count).Select(mark => spec.DecimalMark ?? mark);
+        var form = new CsvForm(',', [.. names], 0, [.. marks], [.. names.Select(static _ => string.Empty)], [], []);
+        using var records = new CsvRecords(new StringReader(text), ',', path) { Lines = [.. rows.Select(static row => row.Line)] };
+        var table = new CsvTable(path, columns, form, spec);
+        table.ReadRows(records, form);
+        table._cells = wanted => wanted.Select(row => cells[row]);
+        return table;
+    }
+
     /// <summary>Detects the layout of a file from its start.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file is missing, or has no header.</exception>
     public static CsvForm FormOf(DataFolder folder, string path, CsvSpec spec) =>
@@ -354,10 +378,7 @@ internal sealed class CsvTable
 
         if (!isSame)
         {
-            throw records.Fault(
-                $"the line has {records.Count} fields, the header has {Columns.Count}; complete the line or remove it; "
-                    + $"where numbers have decimal commas, separate the fields with semicolons"
-            );
+            throw CsvFaults.OtherWidth(records, Columns.Count);
         }
     }
 

@@ -85,7 +85,9 @@ internal static class FormFinder
             layout.Separator,
             names,
             firstLine,
-            spec.DecimalMark is { } mark ? [.. names.Select(_ => (char?)mark)] : Marks(layout, names.Length, row),
+            spec.DecimalMark is { } mark
+                ? [.. names.Select(_ => (char?)mark)]
+                : Marks(layout.Records.Skip(row).Select(static record => record.Cells), names.Length),
             [.. names.Select((_, column) => UnitOf(layout, column, row))],
             [.. layout.Records.Skip(Math.Max(0, at)).Take(row - Math.Max(0, at)).Select(record => record.Cells)],
             notes
@@ -188,10 +190,11 @@ internal static class FormFinder
             ?? string.Empty;
     }
 
-    private static char?[] Marks(CsvLayout layout, int columns, int row)
+    /// <summary>The decimal mark of each column of some rows.</summary>
+    public static char?[] Marks(IEnumerable<string[]> rows, int columns)
     {
         var marks = new DecimalMarks[columns];
-        foreach (var (_, cells) in layout.Records.Skip(row))
+        foreach (var cells in rows)
         {
             for (var column = 0; column < Math.Min(columns, cells.Length); column++)
             {

@@ -60,7 +60,7 @@ internal sealed class JsonRows
         var text = new StringBuilder();
         foreach (var row in Cells)
         {
-            text.AppendJoin(',', row.Select(cell => $"\"{cell.Replace("\"", "\"\"", StringComparison.Ordinal)}\"")).Append('\n');
+            text.AppendJoin(',', row.Select(CsvRecords.Quoted)).Append('\n');
         }
 
         return new CsvRecords(new StringReader(text.ToString()), ',', _path) { Lines = _lines };

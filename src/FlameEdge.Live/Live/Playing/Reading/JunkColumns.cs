@@ -19,8 +19,9 @@ internal static class JunkColumns
 
     private static string? WhyUnreadable(NumberColumn column) => ColumnUse.WhyNot(column) is { } why && why != ColumnUse.Empty ? why : null;
 
-    // In a long recording, a single step up is a change of level, not a count.
-    private static string? WhyJunk(FieldTrace trace, SenderFields fields) =>
+    /// <summary>The reason for leaving out a field of numbers; null to keep it.</summary>
+    /// <remarks>In a long recording, a single step up is a change of level, not a count.</remarks>
+    public static string? WhyJunk(FieldTrace trace, SenderFields fields) =>
         fields.WhyNot(trace) is { } why && why != FieldKinds.State ? why
         : trace.Rises > 1 && FieldKinds.IsCounter(trace.Name, [trace]) ? FieldKinds.Counters
         : null;

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Playing.Reading.Exports;
 using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Live.Playing.Reading;
@@ -97,7 +98,13 @@ internal sealed class RecordedRows : IDisposable
     /// <exception cref="StateException">The temporary folder cannot be written.</exception>
     public static RecordedRows Open(RecordingOptions options, CancellationToken cancellationToken)
     {
-        RecordingFile[] files = [.. options.Paths.Select(path => new RecordingFile(path, options, cancellationToken))];
+        using var tables = new TemporaryTables(ExportUse.Watching);
+        RecordingFile[] files =
+        [
+            .. options
+                .Paths.Select(path => tables.Of(path, options, cancellationToken))
+                .Select(table => new RecordingFile(table.Path, table.Options, cancellationToken)),
+        ];
         string[] fields =
         [
             .. files
@@ -108,6 +115,7 @@ internal sealed class RecordedRows : IDisposable
         try
         {
             var rows = new RecordedRows(options, files, fields, sorted, cancellationToken);
+            rows.Notes.InsertRange(0, tables.Notes);
             return rows.Count > 0 && rows.Fields.Count + rows.States.Count > 0
                 ? rows
                 : throw new DatasetException(

@@ -23,6 +23,7 @@ internal sealed class RecordedTimes
     private static readonly string[] s_parts = ["year", "month", "day", "hour", "minute", "second"];
 
     private readonly TimeStamps _stamps;
+    private readonly TimeFormat? _format;
     private readonly double[]? _numbers;
     private readonly bool _isText;
     private readonly double _offset;
@@ -30,15 +31,17 @@ internal sealed class RecordedTimes
 
     /// <param name="sample">Rows from all over the file, with all columns as numbers and as texts.</param>
     /// <param name="named">The columns of the time; empty to find them.</param>
+    /// <param name="format">The format of the times; null to find it.</param>
     /// <exception cref="DatasetException">There is no such column, or it holds no times.</exception>
-    public RecordedTimes(CsvTable sample, IReadOnlyList<string> named)
+    public RecordedTimes(CsvTable sample, IReadOnlyList<string> named, TimeFormat? format = null)
     {
-        Columns = named.Count > 0 ? [.. named.Select(sample.NameLike)] : Find(sample);
-        _stamps = TimeStamps.Of(sample, Columns);
-        _isText = Columns.Any(column => sample.Numbers(column)?.IsNumeric != true);
+        _format = format;
+        Columns = format?.Find(sample, named) ?? (named.Count > 0 ? [.. named.Select(sample.NameLike)] : Find(sample));
+        _stamps = format is null ? TimeStamps.Of(sample, Columns) : new(format.SecondsOf(sample, Columns), DependsOnRules: false);
+        _isText = format is not null || Columns.Any(column => sample.Numbers(column)?.IsNumeric != true);
         _numbers = !_isText && Columns is [var only] ? sample.Numbers(only)?.Values.ToArray() : null;
         var first = TextOf(sample, Math.Max(0, Array.FindIndex(_stamps.Seconds, double.IsFinite)));
-        if (_isText && IsTimeOfDay(first))
+        if (format is null && _isText && IsTimeOfDay(first))
         {
             throw SourceFile.Fault(
                 sample.Path,
@@ -54,7 +57,6 @@ internal sealed class RecordedTimes
         _earliest = setRows * 2 > sample.Count ? UnsetSeconds : FirstSecond;
         AreSeconds = !areStamps && !areDays;
         IsLocal = _isText ? !LocalTimes.HasZone(first) : _numbers is null || areDays || (areStamps && IsDigitsOfDate(first));
-        Guess = _isText ? GuessOf(sample, first) : null;
     }
 
     /// <summary>The columns that make the time.</summary>
@@ -67,7 +69,7 @@ internal sealed class RecordedTimes
     public bool AreSeconds { get; }
 
     /// <summary>How an ambiguous date was interpreted; null if the rows allow only one interpretation.</summary>
-    public string? Guess { get; }
+    public string? Guess => _stamps.Guess;
 
     /// <summary>The times of some rows; null for a row without one.</summary>
     public DateTimeOffset?[] Of(CsvTable part) =>
@@ -104,7 +106,7 @@ internal sealed class RecordedTimes
             ? [name]
             : throw SourceFile.Fault(
                 sample.Path,
-                "no column holds times; write times like 2025-01-31 14:05, or name the column with --time"
+                "no column holds times; write times like 2025-01-31 14:05, add --time-format, or name the column with --time"
             );
     }
 
@@ -124,24 +126,11 @@ internal sealed class RecordedTimes
     private string TextOf(CsvTable table, int row) =>
         string.Join(' ', Columns.Select(table.Texts).OfType<TextColumn>().Select(column => column.Distinct[column.Code(row)]));
 
-    private string? GuessOf(CsvTable sample, string first)
-    {
-        var other = _stamps.Order == DateOrder.MonthFirst ? DateOrder.DayFirst : DateOrder.MonthFirst;
-        var rows = Enumerable.Range(0, sample.Count).Where(row => double.IsFinite(_stamps.Seconds[row]));
-        var differences = rows.Select(row => _stamps.SecondsOf(TextOf(sample, row), other) - _stamps.Seconds[row]);
-        return differences.All(double.IsFinite) && differences.Any(static seconds => seconds != 0)
-            ? string.Create(
-                CultureInfo.InvariantCulture,
-                $"{first} is read as {TimeOf(_stamps.SecondsOf(first, _stamps.Order)):d MMMM yyyy}"
-            )
-            : null;
-    }
-
     private double[] SecondsOf(CsvTable part)
     {
         if (_isText)
         {
-            return _stamps.OfMore(part, Columns);
+            return _format?.SecondsOf(part, Columns) ?? _stamps.OfMore(part, Columns);
         }
 
         if (_numbers is not null)

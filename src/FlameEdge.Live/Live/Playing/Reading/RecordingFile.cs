@@ -45,14 +45,14 @@ internal sealed class RecordingFile
         (var sample, _form) = CsvTable.Sample(DataFolder.Everywhere, path, all, options.Csv, step);
         Notes = [.. sample.Notes.Select(static note => note.Whole)];
         Label = Required(sample, options.Label);
-        Times = new(sample, options.Time);
-        Device = Required(sample, options.Device) ?? FindDevice(sample);
+        Times = new(sample, options.Time, options.TimeFormat);
+        Device = Required(sample, options.Device) ?? (IsMade ? null : FindDevice(sample));
         States = options.States is { } named
             ? [.. named.Select(name => sample.Has(name) ? new FieldTrace(name) : throw CsvFaults.NoColumn(sample, name))]
             : [.. Free(sample).Where(_ => options.Fields.Count == 0).Select(name => StateOf(sample, name)).OfType<FieldTrace>()];
         Fields = options.Fields.Count > 0 ? [.. options.Fields.Select(field => NumbersOf(sample, field))] : FindFields(sample);
         YesNo = [.. Fields.Where(field => sample.Numbers(field)?.IsYesNo == true)];
-        DeviceGuess = Device is null ? DeviceColumns(sample).FirstOrDefault() : null;
+        DeviceGuess = Device is null && !IsMade ? DeviceColumns(sample).FirstOrDefault() : null;
         if (
             options.Fields.Count == 0
             && Label is null
@@ -67,7 +67,10 @@ internal sealed class RecordingFile
     public string Path { get; }
 
     /// <summary>The file's name in messages.</summary>
-    public string Name => System.IO.Path.GetFileName(Path);
+    public string Name => System.IO.Path.GetFileName(_options.Export ?? Path);
+
+    /// <summary>True if the file was made from a long export, which has other lines.</summary>
+    public bool IsMade => _options.Export is not null;
 
     /// <summary>Its number of rows.</summary>
     public long Rows { get; }

@@ -1,3 +1,4 @@
+using FlameEdge.Data.Csv.Times;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Playing.Reading;
@@ -14,6 +15,12 @@ internal sealed record RecordingOptions(IReadOnlyList<string> Paths)
 
     /// <summary>The columns of a row's time; empty to use the first columns that hold times.</summary>
     public IReadOnlyList<string> Time { get; init; } = [];
+
+    /// <summary>The format of the times; null to find it.</summary>
+    public TimeFormat? TimeFormat { get; init; }
+
+    /// <summary>The long export from which the file was made; null for a file of the user.</summary>
+    public string? Export { get; init; }
 
     /// <summary>The zone of times that name none; null for UTC.</summary>
     public TimeZoneInfo? Zone { get; init; }

@@ -53,7 +53,7 @@ internal sealed class RecordingReader
         file.Read(part =>
         {
             var columns = _fields.Select(field => file.Fields.Contains(field) ? NumbersOf(file, part, field, cells) : null).ToArray();
-            farNote ??= FarNote(part, columns);
+            farNote ??= FarNote(file, part, columns);
             take([.. RowsOf(file, part, columns, cells, stepsBack)]);
         });
         var order =
@@ -75,20 +75,25 @@ internal sealed class RecordingReader
         return column.Values;
     }
 
-    // Reports only typical markers such as -9999, because a real fault can be far from all other values too.
-    private string? FarNote(CsvTable part, NumberValues?[] columns) =>
-        columns
-            .Index()
-            .Select(column => (Field: _fields[column.Index], Far: column.Item is { } values ? FarValue.Of(values) : null))
-            .Where(static column =>
-                Math.Abs(column.Far?.Value ?? 0) is 999 or 999.9 or 9999 or 99_999 or 999_999 or 32_767 or 32_768 or 65_535
-            )
-            .Select(column =>
-                FormattableString.Invariant(
-                    $"{part.Name}:{part.LineOf(column.Far!.Row)}: column '{column.Field}' holds {column.Far.Value}, far from its other values. "
-                ) + FormattableString.Invariant($"If it marks a missing value, add --missing={column.Far.Value}.")
-            )
-            .FirstOrDefault();
+    // A real fault can be far from all other values too, but it seldom repeats one whole number. A machine that stands still repeats 0.
+    private static bool IsMark(double far, NumberValues values) =>
+        Math.Abs(far) is 999 or 999.9 or 9999 or 99_999 or 999_999 or 32_767 or 32_768 or 65_535
+        || (far != 0 && double.IsInteger(far) && values.ToArray().Count(value => value == far) > 1);
+
+    private string? FarNote(RecordingFile file, CsvTable part, NumberValues?[] columns)
+    {
+        foreach (var (field, values) in _fields.Zip(columns))
+        {
+            if (values is not null && FarValue.Of(values) is { } far && IsMark(far.Value, values))
+            {
+                var place = file.IsMade ? file.Name : $"{file.Name}:{part.LineOf(far.Row)}";
+                return FormattableString.Invariant($"{place}: column '{field}' holds {far.Value}, far from its other values. ")
+                    + FormattableString.Invariant($"If it marks a missing value, add --missing={far.Value}.");
+            }
+        }
+
+        return null;
+    }
 
     private IEnumerable<RecordedRow> RowsOf(RecordingFile file, CsvTable part, NumberValues?[] columns, CountedCells cells, OddCells back)
     {

@@ -22,11 +22,16 @@ internal static class RecordingRemarks
             var all => string.Join(", ", all),
         };
 
+    /// <summary>The note for a file whose dates can be read in two ways.</summary>
+    public static string GuessOf(string file, RecordedTimes times) =>
+        $"{file}: the dates do not show which number is the month, and {times.Guess}. "
+        + "If that is wrong, add --time-format, such as 'dd/MM/yyyy HH:mm' or 'MM/dd/yyyy HH:mm'.";
+
     private static IEnumerable<string> OfTimes(RecordedRows rows, RecordingOptions options)
     {
         foreach (var file in rows.Files.Where(static file => file.Times.Guess is not null))
         {
-            yield return $"{file.Name}: {file.Times.Guess}. If that is wrong, write dates like 2025-01-31.";
+            yield return GuessOf(file.Name, file.Times);
         }
 
         if (rows.Files.Where(static file => file.Times.AreSeconds).ToList() is [_, ..] counted)
