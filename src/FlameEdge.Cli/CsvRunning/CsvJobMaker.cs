@@ -24,6 +24,8 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         var label = request.Label!.Trim(); // The label is not null, because a request without one only lists the columns.
         var paths = FileSearch.Find(request.Paths, error);
         var (csv, predict, model) = settings.Basics(paths);
+        using var exports = new ExportTables(request, csv, error);
+        paths = exports.Save(paths, folder, cancellationToken);
         predict ??= request.Predict;
         var survey = FileSurvey.Of(UsableFiles.Among(paths, label, csv, error), label, predict == "class", csv, error, cancellationToken);
         var column = survey.Column(label)!; // Each usable file has the label column, so it is found.
@@ -50,6 +52,8 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         {
             var paths = FileSearch.Find(request.Paths, error);
             var csv = settings.Basics(paths).Csv;
+            using var exports = new ExportTables(request, csv, error);
+            paths = exports.List(paths, cancellationToken);
             var survey = FileSurvey.Of(UsableFiles.Among(paths, null, csv, error), null, needsTexts: false, csv, error, cancellationToken);
             return new(ColumnList.Write(error, survey));
         }

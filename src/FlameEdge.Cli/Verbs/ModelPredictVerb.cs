@@ -2,7 +2,11 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
+using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Playing.Reading;
+using FlameEdge.Live.Playing.Reading.Exports;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
@@ -37,6 +41,11 @@ internal static class ModelPredictVerb
             Description = "decimal mark of the files, if their numbers can be read in two ways",
             HelpName = "MARK",
         };
+        var times = new Option<string?>("--time-format")
+        {
+            Description = "the form of the times in an export with a row for each tag, such as 'dd/MM/yyyy HH:mm'",
+            HelpName = "FORMAT",
+        };
         format.AcceptOnlyFromAmong("csv", "json");
         mark.AcceptOnlyFromAmong(".", ",");
         verb.Add(model);
@@ -44,16 +53,20 @@ internal static class ModelPredictVerb
         verb.Add(format);
         verb.Add(like);
         verb.Add(mark);
+        verb.Add(times);
         verb.SetAction(parsed =>
         {
             using var predictor = Predictor.Open(parsed.GetValue(model)!); // The argument is required.
             var decimalMark = parsed.GetValue(mark)?[0];
-            var file = MeasuredFile.Read(parsed.GetValue(rows)!, predictor.Description, decimalMark); // The argument is required.
+            using var tables = new TemporaryTables(ExportUse.Learning);
+            var options = OptionsOf(predictor.Description, decimalMark, parsed.GetValue(times));
+            string TableOf(string path) => tables.Of(path, options, CancellationToken.None).Path;
+            var file = MeasuredFile.Read(TableOf(parsed.GetRequiredValue(rows)), predictor.Description, decimalMark);
             var prediction = new FilePrediction(predictor, file);
-            prediction.Standardize(parsed.GetValue(like), decimalMark);
+            prediction.Standardize(parsed.GetValue(like) is { } other ? TableOf(other) : null, decimalMark);
             var output = parsed.InvocationConfiguration.Output;
             var error = parsed.InvocationConfiguration.Error;
-            WriteLines(error, file.Warnings.Append(prediction.FewRows).OfType<string>());
+            WriteLines(error, tables.Notes.Concat(file.Warnings).Append(prediction.FewRows).OfType<string>());
 
             // In a file or a pipe the cells are data, and keep all their characters.
             Action<TextWriter, FilePrediction> write = parsed.GetValue(format) == "json" ? PredictedJson.Write : PredictedCsv.Write;
@@ -70,6 +83,16 @@ internal static class ModelPredictVerb
         });
         return verb;
     }
+
+    // A model that has learned from the export's own columns gets the file as it is.
+    private static RecordingOptions OptionsOf(DataDescription model, char? decimalMark, string? timeFormat) =>
+        new([])
+        {
+            Fields = [.. model.Features.Select(static feature => feature.Column), .. model.Window?.Columns ?? []],
+            Label = model.Label ?? (model.Measured is [var first, ..] ? first.Column : null),
+            Csv = new() { DecimalMark = decimalMark, Missing = model.Missing ?? [] },
+            TimeFormat = TimeFormat.Of(timeFormat),
+        };
 
     private static void WriteLines(TextWriter output, IEnumerable<string> lines)
     {
