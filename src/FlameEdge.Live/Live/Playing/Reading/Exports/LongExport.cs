@@ -124,11 +124,8 @@ internal sealed class LongExport : IDisposable
         var survey = new TagSurvey(_all, Values().Select(static value => value.Row));
         var areDevices = use == ExportUse.Watching && Columns.HasEntities && Options is { Fields: [], Label: null };
         var tags = Sample.Columns[Columns.Entity < 0 ? Columns.Tag : Columns.Entity];
-        Note(
-            areDevices
-                ? $"column '{tags}' names the devices."
-                : $"each name in column '{tags}' becomes a column: {Quoted(_all.Where(static one => !one.IsColumn).Select(static one => one.Name))}."
-        );
+        var names = Quoted(_all.Where(static one => !one.IsColumn).Select(static one => one.Name));
+        Note(areDevices ? $"column '{tags}' names the devices." : $"each name in column '{tags}' becomes a column: {names}.");
         Notes.AddRange(reader.Notes.Append(records.Warning).OfType<string>());
         Notes.AddRange(Times.Guess is null ? [] : [RecordingRemarks.GuessOf(Sample.Name, Times)]);
         CheckOtherColumns(survey.Clashes);
