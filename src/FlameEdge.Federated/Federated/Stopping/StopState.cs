@@ -14,7 +14,7 @@ internal sealed record StopState
     // Early in a run, a loss that stays this near to its lowest value often falls again. The run then waits longer than after a rise.
     private const double FlatShare = 0.02;
     private const long FlatPatience = 3;
-    private const long EarlyPatiences = 5;
+    private const long EarlyPatiences = 7;
 
     /// <summary>The round with the lowest loss; null before the first score.</summary>
     public KeptRound? Best { get; init; }
