@@ -10,7 +10,11 @@ namespace FlameEdge.Cli.Replaying;
 /// <summary>The options of <c>watch --file</c>.</summary>
 internal sealed class ReplayArguments
 {
-    private readonly Option<string[]> _files = Several("--file", "CSV", "recordings, also packed as .gz; each file is one device");
+    private readonly Option<string[]> _files = Several(
+        "--file",
+        "CSV",
+        "recordings, also as .xlsx, .parquet, .zip or .gz; each file is one device"
+    );
     private readonly Option<string?> _device = One("--device", "COLUMN", "the column that names each row's device");
     private readonly Option<string[]> _time = Several(
         "--time",
