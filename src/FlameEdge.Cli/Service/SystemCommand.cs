@@ -16,7 +16,12 @@ internal static class SystemCommand
     {
         using var process = new Process
         {
-            StartInfo = new(command[0], command[1..]) { RedirectStandardOutput = true, RedirectStandardError = true },
+            StartInfo = new(command[0], command[1..])
+            {
+                UseShellExecute = false,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            },
         };
         try
         {

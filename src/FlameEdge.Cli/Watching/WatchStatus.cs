@@ -26,7 +26,7 @@ internal sealed class WatchStatus(WatchFolder folder, SystemdNotifier systemd, T
     {
         try
         {
-            var isFresh = time.GetUtcNow() - File.GetLastWriteTimeUtc(folder.StatusFile) < s_staleAfter;
+            var isFresh = time.GetUtcNow().UtcDateTime - File.GetLastWriteTimeUtc(folder.StatusFile) < s_staleAfter;
             return isFresh && File.ReadAllLines(folder.StatusFile) is [var line, .. var rest] ? (line, rest.FirstOrDefault()) : null;
         }
         catch (IOException)

@@ -71,6 +71,6 @@ internal sealed partial class WrittenBroker(string files)
                 ),
         ];
 
-    [GeneratedRegex("<[^>]+>")]
+    [GeneratedRegex("<[^>]+>", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Placeholder();
 }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
@@ -8,6 +9,8 @@ namespace FlameEdge.Live.Playing.Reading.Exports;
 /// <summary>Writes a long export as a plain CSV file. It has the form that the options state for the export, so they fit both.</summary>
 internal sealed class WideTable(LongExport export)
 {
+    private static readonly SearchValues<char> s_special = SearchValues.Create("\",;|\t\r\n");
+
     // Every row has a cell for each tag, so the table can be this many times as large as the export.
     private const int MaxColumns = 2000;
 
@@ -103,5 +106,5 @@ internal sealed class WideTable(LongExport export)
         file.Write($"{string.Join(_separator, cells.OfType<string>().Select(Quoted))}\n");
 
     private string Quoted(string cell) =>
-        cell.AsSpan().ContainsAny("\",;|\t\r\n") || cell.Contains(_separator, StringComparison.Ordinal) ? CsvRecords.Quoted(cell) : cell;
+        cell.AsSpan().ContainsAny(s_special) || cell.Contains(_separator, StringComparison.Ordinal) ? CsvRecords.Quoted(cell) : cell;
 }
