@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Installs the Debian packages that tests need and this machine lacks, or lists what it could not install:
 #   tests/tools/install.sh PACKAGE=PROGRAM...
-# PROGRAM is a command, or a file's full path.
+# PROGRAM is a command, or a file's full path, which may have wildcards.
 set -u
 missing=()
 for need in "$@"; do
   program=${need#*=}
-  if ! command -v "$program" >/dev/null && [ ! -x "/usr/sbin/$program" ] && [[ $program != /* || ! -e $program ]]; then
+  if ! command -v "$program" >/dev/null && [ ! -x "/usr/sbin/$program" ] && [[ $program != /* || -z $(compgen -G "$program") ]]; then
     missing+=("${need%%=*}")
   fi
 done

@@ -15,6 +15,7 @@ namespace FlameEdge.Cli.Verbs;
 
 /// <summary>
 /// <c>model export</c>: writes a plain ONNX file for inference, from a job's learned model or from a file made for training.
+/// It also writes a predictor as a C header.
 /// </summary>
 internal static class ModelExportVerb
 {
@@ -22,9 +23,10 @@ internal static class ModelExportVerb
     {
         var verb = new Command(
             "export",
-            "Write a model as a plain ONNX file for inference, from a job and its learned values or from an ONNX file made for training."
+            "Write a predictor as a C header for microcontrollers, or the model of a job or a training file as plain ONNX for inference."
         );
         var arguments = new JobArguments(verb, jobs);
+        arguments.DescribePath("; or an ONNX file, which for a C header is the predictor.onnx of a run");
         var parameters = new Option<string?>("--parameters")
         {
             Description = "the model.parameters of a run of this job; by default the values that the model starts with",
@@ -38,10 +40,25 @@ internal static class ModelExportVerb
         };
         verb.Add(parameters);
         verb.Add(output);
+        var headers = new HeaderArguments(verb);
         verb.SetAction(parsed =>
         {
             var target = parsed.GetValue(output)!; // The option is required.
-            if (arguments.Path(parsed).EndsWith(".onnx", StringComparison.OrdinalIgnoreCase))
+            var isOnnx = arguments.Path(parsed).EndsWith(".onnx", StringComparison.OrdinalIgnoreCase);
+            if (headers.IsChosen(parsed, target))
+            {
+                if (!isOnnx || parsed.GetValue(parameters) is not null || arguments.Sets(parsed).Count > 0)
+                {
+                    throw new TopologyException(
+                        "A C header is not made from a job. Name the predictor.onnx of a run, without --parameters and --set."
+                    );
+                }
+
+                var header = headers.HeaderOf(parsed, arguments.Path(parsed));
+                Write(target, header.Content);
+                parsed.InvocationConfiguration.Output.WriteLine(HeaderArguments.NeedsOf(header));
+            }
+            else if (isOnnx)
             {
                 Write(target, PlainModel.Of(arguments.Path(parsed)));
             }

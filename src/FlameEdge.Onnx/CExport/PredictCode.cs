@@ -1,0 +1,55 @@
+namespace FlameEdge.Onnx.CExport;
+
+/// <summary>Writes the function <c>predict</c>, which turns logits into probabilities, or into values in their own unit.</summary>
+internal static class PredictCode
+{
+    private const string Each = "for (int k = 0; k < @_CLASSES; k++)";
+
+    public static void Write(CSource source, ExportedModel model)
+    {
+        var isOfClasses = model.Description.Measured is null;
+        var scores = isOfClasses ? Probabilities(model) : WriteUnits(source, model);
+        string[] result = isOfClasses
+            ? ["int best = 0;", $"{Each} if (scores[k] > scores[best]) best = k;", "return best;"]
+            : ["return 0;"];
+        source.Function("int $_none(float *scores)", [$"{Each} scores[k] = NAN;", "return -1;"]);
+        source.Function(
+            "int $_predict(const float *features, float *scores)",
+            [
+                "(void)$_feature_names; /* Compilers may warn of unused tables. */",
+                "(void)$_class_names;",
+                .. model.Row.Statements(source),
+                "$_logits(row, scores);",
+                .. scores,
+                $"{Each} if (!isfinite(scores[k])) return $_none(scores);",
+                .. result,
+            ]
+        );
+        source.Reserve(2200, 160);
+    }
+
+    private static string[] Probabilities(ExportedModel model) =>
+        model.Graph.Node[^1].OpType switch
+        {
+            "Softmax" =>
+            [
+                "float top = scores[0], sum = 0.0f;",
+                $"{Each} if (scores[k] > top) top = scores[k];",
+                $"{Each} scores[k] = expf(scores[k] - top);",
+                $"{Each} sum += scores[k];",
+                $"{Each} scores[k] /= sum;",
+            ],
+            "Sigmoid" => [$"{Each} scores[k] = 1.0f / (1.0f + expf(-scores[k]));"],
+            "Clip" => [$"{Each} scores[k] = scores[k] < 0.0f ? 0.0f : scores[k] > 1.0f ? 1.0f : scores[k];"],
+            var other => throw model.Unsupported($"the operator {other}"),
+        };
+
+    private static string[] WriteUnits(CSource source, ExportedModel model)
+    {
+        var labels = model.Description.Measured ?? [];
+        source.Code("/* The scale of the predicted values. */");
+        source.Floats("means", labels.Select(static label => (float)label.Scaled.Mean));
+        source.Floats("deviations", labels.Select(static label => (float)label.Scaled.Deviation));
+        return [$"{Each} scores[k] = scores[k] * $_deviations[k] + $_means[k];"];
+    }
+}
