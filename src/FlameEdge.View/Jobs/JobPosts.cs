@@ -1,5 +1,7 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
+using FlameEdge.Onnx.CExport;
+using FlameEdge.Onnx.Predicting;
 using FlameEdge.View.Serving;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -65,10 +67,16 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
         );
     }
 
-    /// <summary>Sends the <c>predictor.onnx</c> of the job that the query names.</summary>
+    /// <summary>Sends the <c>predictor.onnx</c> of the job that the query names, or with <c>format=c</c> its C header.</summary>
     public Task SendModelAsync(HttpContext context) => DoAsync(context, async token =>
         {
             var model = await client.FetchPredictorAsync(context.Request.Query["name"].ToString(), token);
+            if (context.Request.Query["format"] == "c")
+            {
+                const string Where = "this model";
+                model = CHeader.Of(PredictorFile.Parse(model.ToArray(), Where), Where).Content;
+            }
+
             context.Response.StatusCode = StatusCodes.Status200OK;
             context.Response.ContentType = "application/octet-stream";
             context.Response.ContentLength = model.Length;

@@ -164,6 +164,12 @@ public sealed class LearningTests(Chromium chromium)
         await File.WriteAllBytesAsync(folder["saved.onnx"], Array.ConvertAll(bytes, static one => (byte)one), Token);
         using var model = FlameEdgeModel.Open(folder["saved.onnx"]);
         Assert.Equal(["bearing", "ok"], model.Classes);
+
+        await tab.Page.EvaluateExpressionAsync("window.saved = undefined");
+        await tab.PressAsync("Download a C header");
+        await tab.UntilAsync("window.saved !== undefined");
+        var header = await tab.Page.EvaluateExpressionAsync<string>("saved.text()");
+        Assert.Contains("model_class_names[MODEL_CLASSES] = {\n    \"bearing\", \"ok\",", header, StringComparison.Ordinal);
         await host.StopAsync(Token);
     }
 

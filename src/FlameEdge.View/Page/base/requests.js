@@ -26,8 +26,9 @@ export const learnTogether = (dataset, isShared) => post("/api/job/learn", { dat
 /** Lists the gateway's fields, after a change if one is given. Returns the list as `answer`, or a `problem` text. */
 export const fields = (change = {}) => post("/api/fields", change, reply => reply.json());
 
-/** Fetches a job's model. Returns its file as `answer`, or a `problem` text. */
-export const fetchModel = name => request(`/api/job/model?name=${encodeURIComponent(name)}`, {}, null, reply => reply.blob());
+/** Fetches a job's model in the format "onnx" or "c". Returns its file as `answer`, or a `problem` text. */
+export const fetchModel = (name, format) =>
+  request(`/api/job/model?name=${encodeURIComponent(name)}&format=${format}`, {}, null, reply => reply.blob());
 
 const send = async (path, body) => (await post(path, body)).problem;
 

@@ -13,14 +13,17 @@ export class Result {
   #report = element("p", { class: "report", role: "status" });
   #button = element("button", { type: "button" },
     element("strong", {}, "Download the model"), element("span", {}, "An ONNX file, for 'flame-edge model predict' and ONNX Runtime."));
+  #headerButton = element("button", { type: "button" },
+    element("strong", {}, "Download a C header"), element("span", {}, "The same model for a microcontroller, such as an ESP32."));
 
   /** @param name Name of the job. */
   constructor(name) {
     this.#name = name;
     this.element = element("section", { class: "panel wide result", hidden: "" },
       element("h3", {}, "What it has learned"), this.#content, this.#importance,
-      element("div", { class: "buttons" }, this.#button), this.#report);
-    this.#button.addEventListener("click", () => this.#download());
+      element("div", { class: "buttons" }, this.#button, this.#headerButton), this.#report);
+    this.#button.addEventListener("click", () => this.#download(this.#button, "onnx", "onnx"));
+    this.#headerButton.addEventListener("click", () => this.#download(this.#headerButton, "c", "h"));
   }
 
   /** Shows a job's current state. */
@@ -47,14 +50,14 @@ export class Result {
     ]);
   }
 
-  async #download() {
-    this.#button.disabled = true;
+  async #download(button, format, ending) {
+    button.disabled = true;
     this.#tell("Fetching the model…", false);
-    const { answer, problem } = await fetchModel(this.#name);
-    this.#button.disabled = false;
+    const { answer, problem } = await fetchModel(this.#name, format);
+    button.disabled = false;
     this.#tell(problem ?? "", problem !== null);
     if (problem === null) {
-      saveAs(this.#name, "onnx", answer);
+      saveAs(this.#name, ending, answer);
     }
   }
 
