@@ -40,6 +40,7 @@ live-speed          live       Messages in a second of processor time, beside an
 live-vibration      live       Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
 live-weeks          table      False alarms in five simulated weeks of fifty monitored machines
 live-year           table      A simulated year of live Canoe sites
+microcontroller     table      Flash, stack and instructions of C headers on an emulated Cortex-M4F, with real data
 mode-kills          kills      Kills workers in every topology and algorithm
 number-figures      learning   Errors of learned numbers, now and ahead in time
 packages            table      Builds each package into each template of the SDK, and updates projects of 0.1.0
@@ -98,6 +99,15 @@ live_weeks() {
 live_year() {
   build tests/FlameEdge.Tests
   LIVE_YEAR_SITES=${1:-30} run_explicit Tests -trait long=live-year -showLiveOutput
+}
+
+# ./test long microcontroller
+# Learns five models, and compares their C headers with model predict, on this machine and under qemu. Takes about two minutes.
+# Needs the reference data, g++, clang, libclang-rt-dev, gcc-arm-none-eabi, libnewlib-arm-none-eabi and qemu-system-arm.
+microcontroller() {
+  require g++ clang arm-none-eabi-gcc qemu-system-arm
+  build tests/FlameEdge.Cli.Tests
+  run_explicit Cli.Tests -class FlameEdge.Cli.Tests.CExport.CortexFigures -showLiveOutput
 }
 
 # ./test long packages
