@@ -3,7 +3,7 @@ using System.Text;
 
 namespace FlameEdge.Onnx.CExport;
 
-/// <summary>Collects the text of a header and counts its memory. In code, $ stands for the model's name, and @ for its upper case.</summary>
+/// <summary>Collects a header and counts its memory. In code, $ stands for the model's name, and @ for its upper case.</summary>
 internal sealed class CSource
 {
     private const int Columns = 120;
@@ -47,6 +47,9 @@ internal sealed class CSource
     /// <summary>Appends a function with one statement on each line.</summary>
     public void Function(string signature, IEnumerable<string> statements) =>
         Code($"static inline {signature}\n{{\n    {string.Join("\n    ", statements)}\n}}");
+
+    /// <summary>Marks the next function as one for callers. Otherwise clang warns when it checks the header alone.</summary>
+    public void MarkEntry() => _text.Append("\n#ifdef __GNUC__\n__attribute__((unused))\n#endif");
 
     public void Define(string name, int value) => _text.Append(CultureInfo.InvariantCulture, $"#define @_{name} {value}\n");
 

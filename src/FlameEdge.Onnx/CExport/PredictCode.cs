@@ -13,6 +13,7 @@ internal static class PredictCode
             ? ["int best = 0;", $"{Each} if (scores[k] > scores[best]) best = k;", "return best;"]
             : ["return 0;"];
         source.Function("int $_none(float *scores)", [$"{Each} scores[k] = NAN;", "return -1;"]);
+        source.MarkEntry();
         source.Function(
             "int $_predict(const float *features, float *scores)",
             [

@@ -98,6 +98,7 @@ internal static class WindowCode
             SpectrumCode.Write(source, window.Window.Samples, features.SelectMany(static feature => new[] { feature.From, feature.To }));
         }
 
+        source.MarkEntry();
         source.Code(Features(hasSpectra ? "kind < 7 ? figures[kind] : $_band(field, i, work)" : "figures[kind]"));
         source.Reserve(1200, 100);
     }

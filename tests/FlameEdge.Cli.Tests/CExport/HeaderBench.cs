@@ -46,6 +46,7 @@ internal sealed class HeaderBench(string predictor) : IDisposable
     public async Task CompileAsync(string compiler = "gcc")
     {
         string[] alone = [.. CTools.Warnings, $"-I{Folder.Path}", "-S", $"-o{Folder["call.s"]}", CTools.Source("call.c")];
+        await CTools.RunAsync(compiler, ["-std=c99", "-fsyntax-only", .. CTools.Warnings, Folder["model.h"]]);
         await CTools.RunAsync(compiler, ["-xc++", "-std=c++11", "-O2", .. alone]);
         await CTools.RunAsync(compiler, [.. CTools.Sanitizers, .. Build]);
     }
