@@ -26,17 +26,17 @@ public sealed class CortexFigures(ITestOutputHelper output) : Tool
     }
 
     [Theory(Explicit = true)]
-    [InlineData("hydraulic", "cooler-*", "--label accumulator")]
-    [InlineData("gearbox", "load-*", "--label state --window 256")]
-    [InlineData("gas-turbine", "year-*", "--label NOX")]
-    [InlineData("ai4i", "job.yaml", "--set model.kind=mlp --set model.hidden=[64,32] --set training.learningRate=0.05")]
+    [InlineData("plants/hydraulic", "cooler-*", "--label accumulator")]
+    [InlineData("plants/gearbox", "load-*", "--label state --window 256")]
+    [InlineData("plants/gas-turbine", "year-*", "--label NOX")]
+    [InlineData("occupancy", "*train.csv.gz", "--label Occupancy --set model.kind=mlp --set model.hidden=[64,32] --set rounds.count=5")]
     public async Task Host_and_chip_agree_with_the_tool_on_real_data(string name, string pattern, string options)
     {
         Assert.False(SharedData.IsAbsent, SharedData.Absent);
-        var data = SharedData.Path("data", "plants", name);
+        var data = SharedData.Path("data", name);
         using var bench = new HeaderBench(await MadeModels.LearnAsync(Folder, data, pattern, options));
 
-        await MeasureAsync(name, bench, bench.Read(Path.Combine(data, "test.csv.gz")), "float");
+        await MeasureAsync(name, bench, bench.Read(Directory.GetFiles(data, "*test.csv.gz")[0]), "float");
     }
 
     private static int[] NumbersIn(string text) =>
