@@ -80,7 +80,12 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
     private VariedRows AgainstAll(IReadOnlyList<(string Device, float[] Values)> rows)
     {
         var byDevice = rows.GroupBy(static row => row.Device, static row => row.Values, StringComparer.Ordinal)
-            .Select(marked => (Rows: marked, Scale: new ModeScale(ScaleOf(marked.Key).With(devices.UsualOf(marked.Key)?.Doubtful ?? []))))
+            .Select(marked =>
+                (
+                    Rows: marked,
+                    Scale: new ModeScale(ScaleOf(marked.Key).With(devices.UsualOf(marked.Key)?.DoubtfulWithout([.. marked]) ?? []))
+                )
+            )
             .ToList();
         var usual = Quantiles.Thinned([.. byDevice.SelectMany(static one => one.Scale.Usual)], UsualWindow.MaxCount);
         return new([.. byDevice.SelectMany(static one => one.Scale.Apply(one.Rows))], usual, []);

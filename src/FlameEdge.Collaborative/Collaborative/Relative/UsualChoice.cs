@@ -22,6 +22,7 @@ internal sealed record UsualChoice(
     private const double Hidden = 2;
     private const double Clear = 4;
     private const double RareShare = 0.2;
+    private const double BetweenShare = 0.1;
 
     /// <summary>The later mode that the device has not left since it first came; null for none.</summary>
     public DeviceMode? Present { get; init; }
@@ -74,6 +75,14 @@ internal sealed record UsualChoice(
         };
 
         bool HasFault(DeviceMode mode) => faults.Any(rows => Shows(mode, rows));
+    }
+
+    /// <summary>The doubtful windows, without those of a fault that came as a step. A drift passes through the levels in between.</summary>
+    public IEnumerable<float[]> DoubtfulWithout(IReadOnlyList<float[]> fault)
+    {
+        var (value, shift) = ModeScale.Medians(Scale.Apply(fault)).Index().MaxBy(static one => one.Item);
+        var thirds = Doubtful.ToLookup(window => (int)Math.Min(2, 3 * Math.Abs(Scale.Apply(window.AsSpan())[value]) / shift));
+        return shift >= Clear && thirds[1].Count() < BetweenShare * thirds[2].Count() ? thirds[0] : Doubtful;
     }
 
     /// <summary>True if a mode has so few of the trusted windows that it may be a fault which nobody has marked.</summary>
