@@ -13,7 +13,7 @@ public partial class FeatureFolderTests
     // A folder uses those of the lines above it. Those of the first line know each other, all others are strangers.
     private static readonly string[][] s_order =
     [
-        ["Aggregation", "Exchange", "HeldOut", "Agreement"],
+        ["Aggregation", "Exchange", "HeldOut", "Agreement", "Stopping"],
         ["Training"],
         ["Privacy"],
         ["Collecting"],

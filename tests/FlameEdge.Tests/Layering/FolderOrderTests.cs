@@ -14,7 +14,7 @@ public partial class FolderOrderTests
         ["Data"] = ". | Csv, Released, Vibration | Loading",
         ["Hosting"] = ". | Agents",
         ["Live"] =
-            "., Answers, Detecting | Settings | Classifying, History, Journal, Questions | Numbers "
+            "., Answers, Detecting, Fields | Settings | Classifying, History, Journal, Questions | Numbers "
             + "| Devices | HomeAssistant, Notifying | Running | Playing",
         ["Models"] = "Description | . | Declared",
         ["Parameters"] = ". | Codecs",

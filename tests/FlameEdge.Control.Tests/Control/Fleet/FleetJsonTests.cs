@@ -83,6 +83,7 @@ public sealed class FleetJsonTests
                     DatasetCount = 2,
                     Labels = s_labels,
                     Telemetry = s_collected,
+                    TelemetrySummary = new() { Count = 30, Faulty = 1 },
                     Uses = ["j"],
                     LostState = "rows",
                     StateFault = "full",
@@ -99,7 +100,7 @@ public sealed class FleetJsonTests
                     + ""","workers":9},"runtimes":{"onnx":"1.22"},"programs":["trainer"],"kinds":["robust/mid-range"]"""
                     + ""","supports":["dataset-ids"],"datasets":[{"name":"rows","rows":10,"labels":{"site":"north"}},{"name":"bare"}]"""
                     + ""","datasetCount":2,"unlabelled":["fan"],"labels":{"site":"north"},"telemetry":{"motor":{"messages":9"""
-                    + ""","rows":{"ok":2},"dropped":{"malformed speed":1}}},"uses":["j"],"""
+                    + ""","rows":{"ok":2},"dropped":{"malformed speed":1}}},"telemetrySummary":{"count":30,"faulty":1},"uses":["j"],"""
                     + "\"lostState\":\"rows\",\"stateFault\":\"full\","
                     + WebhookJson
                     + ",\"log\":[{\"time\":\"1970-01-01T00:00:00Z\",\"text\":\"late\"}]}",
