@@ -47,5 +47,5 @@ has_history() {
 }
 
 has_same_history() {
-  history_minutes | grep -qxF "$(sed -n 1,2p "${1:-$work/history}")"
+  history_minutes | grep -qxF "$(sed -n 1,2p "$work/history")"
 }
