@@ -17,6 +17,8 @@ root=$work/root
 lib=$root/usr/lib/flame-edge
 doc=$root/usr/share/doc/flame-edge
 unit=lib/systemd/system/flame-edge-watch.service
+strip=strip
+[ "$architecture" = amd64 ] || strip=aarch64-linux-gnu-strip
 
 publish() {
   dotnet publish src/FlameEdge.Cli -c Release -r "linux-${architecture/amd64/x64}" -o "$lib" \
@@ -28,6 +30,7 @@ publish() {
   gzip -9n <"$here/flame-edge.1" >"$root/usr/share/man/man1/flame-edge.1.gz"
   # Only plots with right-to-left text would load HarfBuzz.
   rm -f "$lib"/{libHarfBuzzSharp.so,flame-edge-agent,*.dbg}
+  ! command -v "$strip" >/dev/null || "$strip" --strip-unneeded "$lib/libSkiaSharp.so"
   find "$root" -type f -exec chmod 644 {} +
   chmod 755 "$lib/flame-edge"
   ln -s ../lib/flame-edge/flame-edge "$root/usr/bin/flame-edge"
