@@ -28,7 +28,8 @@ internal static class FieldKinds
 
     private static readonly HashSet<string> s_quantities = Words.Set(
         "temp temperature heat humidity hum pressure bar power apower watts voltage volts current amps frequency freq load speed rpm "
-            + "flow level vibration vib rms torque force weight co pm voc illuminance lux moisture position factor rate percent percentage pct soc"
+            + "flow level vibration vib rms torque force weight co pm voc illuminance lux moisture position factor rate "
+            + "percent percentage pct soc"
     );
 
     private static readonly HashSet<string> s_counters = Words.Set(

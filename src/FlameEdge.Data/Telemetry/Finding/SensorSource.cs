@@ -57,7 +57,8 @@ internal sealed record SensorSource
 
     /// <summary>A key that is equal for all sources that one dataset can read.</summary>
     public string Kind =>
-        $"{Form} {Levels.Length} {Array.IndexOf(Levels, FieldPlace)} {string.Join(',', DeviceFields)} {string.Join(',', Columns)} {DevicesIn}";
+        $"{Form} {Levels.Length} {Array.IndexOf(Levels, FieldPlace)} "
+        + $"{string.Join(',', DeviceFields)} {string.Join(',', Columns)} {DevicesIn}";
 
     /// <summary>The levels of a filter for all such devices of its product; null if no rule names the device.</summary>
     public string[]? ProductFilter =>

@@ -6,7 +6,7 @@ internal sealed class SourceGroup(List<SensorSource> sources)
 {
     public List<SensorSource> Sources => sources;
 
-    /// <summary>The devices of a known product form one group whatever their fields, because a house has more kinds than an agent has datasets.</summary>
+    /// <summary>The devices of a known product form one group, because a house has more kinds than an agent has datasets.</summary>
     public static IEnumerable<SourceGroup> Of(List<SensorSource> all) =>
         all.Where(static source => source.ProductFilter is not null)
             .GroupBy(static source => (source.Kind, string.Join('/', source.ProductFilter ?? [])))
