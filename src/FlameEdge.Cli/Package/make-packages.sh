@@ -17,7 +17,7 @@ root=$work/root
 lib=$root/usr/lib/flame-edge
 doc=$root/usr/share/doc/flame-edge
 unit=lib/systemd/system/flame-edge-watch.service
-strip=strip
+strip='strip'
 [ "$architecture" = amd64 ] || strip=aarch64-linux-gnu-strip
 
 publish() {
