@@ -59,7 +59,7 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
         new("other device", DropKind.Harmless, "the sender has never had any of the fields; a narrower 'filter' leaves it out");
 
     public static DropReason OtherMetrics { get; } =
-        new("other metrics", DropKind.Harmless, "the Sparkplug message was a command, or had only other metrics");
+        new("other metrics", DropKind.Harmless, "the message was a Sparkplug command, or only other values had changed");
 
     /// <summary>All reasons.</summary>
     public static IReadOnlyList<DropReason> All { get; } =

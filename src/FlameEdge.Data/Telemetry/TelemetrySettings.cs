@@ -59,6 +59,10 @@ public sealed class TelemetrySettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Mixed { get; set; }
 
+    /// <summary>True if a message has only what has changed. One without the fields is then a sign of life, and their values hold.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool OnlyChanges { get; set; }
+
     /// <summary>All columns of a CSV line, in their order.</summary>
     public List<string> Columns { get; set; } = [];
 

@@ -275,7 +275,7 @@ internal sealed class TelemetryIntake
 
         var faults = new PayloadFaults();
         var samples = route.IsShared ? _reader.Read(message.Topic, payload, faults) : [];
-        message = message with { HoldsValues = faults.HoldsValues };
+        message = message with { HoldsValues = faults.HoldsValues || (_settings.OnlyChanges && !faults.HasAny) };
         var hasStates = _states.Take(message, route, payload, faults, isNews: true);
         var isUsed = hasStates || samples.Count > 0;
         Health.Recent.Use(hasStates && samples.Count == 0 ? 1 : 0);

@@ -67,6 +67,7 @@ internal static class GroupSettings
         Put(json, "format", first.Form is "json" or SeenMessage.Plain ? [] : [first.Form], isList: false);
         Put(json, "columns", [.. first.Columns], isList: true);
         Put(json, "deviceLevel", [.. DeviceLevels.Of(group.Sources)], isList: false);
+        Put(json, "onlyChanges", first.Product?.Rule.OnlyChanges == true ? [true] : [], isList: false);
         Put(json, "devicesIn", first.DevicesIn is { } holder ? [holder] : [], isList: false);
         Put(json, "deviceField", [.. first.DeviceFields], isList: false);
         if (first.Product is { DeviceLevels.Count: > 1 } product)

@@ -13,6 +13,7 @@ internal sealed class SampleMaker
 
     private readonly int _signCount;
     private readonly int[] _awaited;
+    private readonly bool _hasOnlyChanges;
     private readonly string? _measured;
 
     // A message without any field is counted under the first field that has no topic of its own.
@@ -30,6 +31,7 @@ internal sealed class SampleMaker
         Units = new(settings);
         _first = Math.Max(0, Array.FindIndex(Fields, static field => field is not null));
         _measured = settings.LearnsNumbers ? settings.Label.Field : null;
+        _hasOnlyChanges = settings.OnlyChanges;
         _awaited = [.. fields.Take(States.First).Select(field => field is null || settings.Mixed ? 0 : ReadingsBeforeWarning)];
     }
 
@@ -201,6 +203,10 @@ internal sealed class SampleMaker
         else if (Array.FindIndex(reading.Values, static values => values is not null) is >= 0 and var missing)
         {
             faults.Add(NameOf(missing), () => $"field '{NameOf(missing)}' is null or empty, and the message has no other value");
+        }
+        else if (_hasOnlyChanges)
+        {
+            faults.Reason = DropReason.OtherMetrics;
         }
         else
         {

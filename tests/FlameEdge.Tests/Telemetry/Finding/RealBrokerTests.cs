@@ -34,6 +34,7 @@ public sealed class RealBrokerTests
     [Theory]
     [InlineData("zigbee2mqtt")]
     [InlineData("tasmota")]
+    [InlineData("shelly")]
     [InlineData("victron")]
     [InlineData("things-stack")]
     public void Devices_of_several_kinds_cause_no_warning(string file)

@@ -27,6 +27,9 @@ internal sealed class ProductRule
     /// <summary>True if the devices send when a value changes, so that their pace during the search means nothing.</summary>
     public bool SendsChanges { get; set; }
 
+    /// <summary>The dataset key <c>onlyChanges</c>: a message lacks the values that have not changed.</summary>
+    public bool OnlyChanges { get; set; }
+
     /// <summary>If it is given, only these fields and <see cref="Alarms"/> are read.</summary>
     public string[] Only { get; set; } = [];
 
