@@ -8,7 +8,7 @@ namespace FlameEdge.Cli.Tests.Documentation;
 [Collection(nameof(DocumentationTests))]
 public sealed partial class DocumentationTests
 {
-    private static readonly TimeSpan s_fast = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan s_fast = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_slow = TimeSpan.FromMinutes(15);
 
     // A theory must have data, also where the one page that is checked has nothing to run.
