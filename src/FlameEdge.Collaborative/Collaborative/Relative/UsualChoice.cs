@@ -23,6 +23,7 @@ internal sealed record UsualChoice(
     private const double Clear = 4;
     private const double RareShare = 0.2;
     private const double BetweenShare = 0.1;
+    private const double HalfwayReach = 0.1;
 
     /// <summary>The later mode that the device has not left since it first came; null for none.</summary>
     public DeviceMode? Present { get; init; }
@@ -81,8 +82,14 @@ internal sealed record UsualChoice(
     public IEnumerable<float[]> DoubtfulWithout(IReadOnlyList<float[]> fault)
     {
         var (value, shift) = ModeScale.Medians(Scale.Apply(fault)).Index().MaxBy(static one => one.Item);
-        var thirds = Doubtful.ToLookup(window => (int)Math.Min(2, 3 * Math.Abs(Scale.Apply(window.AsSpan())[value]) / shift));
-        return shift >= Clear && thirds[1].Count() < BetweenShare * thirds[2].Count() ? thirds[0] : Doubtful;
+        var level = Quantiles.Of([.. fault.Select(Deviations)], 0.5);
+        var parts = Doubtful.Select(window => (Window: window, Part: Deviations(window) / level)).ToList();
+        var halfway = parts.Count(static one => Math.Abs(one.Part - 0.5) < HalfwayReach);
+        var isStep = shift >= Clear && halfway < BetweenShare * parts.Count(static one => one.Part > 0.5);
+        return isStep ? parts.Where(static one => one.Part <= 0.5).Select(static one => one.Window) : Doubtful;
+
+        // z compresses large shifts, so that half of a fault's z lies within the healthy noise.
+        double Deviations(float[] window) => OwnScale.DeviationsOf(Scale.Apply(window.AsSpan())[value]);
     }
 
     /// <summary>True if a mode has so few of the trusted windows that it may be a fault which nobody has marked.</summary>

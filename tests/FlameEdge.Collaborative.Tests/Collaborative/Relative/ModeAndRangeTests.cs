@@ -57,6 +57,28 @@ public sealed class ModeAndRangeTests
         Assert.Empty(hidden);
     }
 
+    // These steps are too small for a mode of their own.
+    [Theory]
+    [InlineData(8, 50)]
+    [InlineData(-10, 20)]
+    [InlineData(11, 30)]
+    [InlineData(11, 60)]
+    public void A_fault_that_has_outlasted_its_mark_is_still_lent_after_the_repair(float step, int missed)
+    {
+        float[] fault = [step, 0, 0, 0, 0, 0];
+        Assert.All(Enumerable.Range(0, 3), number =>
+        {
+            var site = new TestSite(number);
+            site.SetUsual(
+                [.. site.Machine.Windows(80), .. site.Machine.Windows(missed, fault), .. site.Machine.Windows(100)],
+                areOld: false
+            );
+            site.Answer("leak", site.Machine.Windows(30, fault));
+
+            Assert.Single(TestSite.Knowing(9, 0).Borrow(site));
+        });
+    }
+
     [Fact]
     public void A_first_standstill_gets_the_name_of_the_fault_only_as_a_hint()
     {
