@@ -132,7 +132,7 @@ internal static class TopicList
         },
         OfLive(LiveKind.Command, "people, dashboards", "the agent", ("Change of a class", typeof(ClassCommand))) with
         {
-            Text = "a text: [commands](../live.md#commands)",
+            Text = "a text: [commands](../alarms.md#commands)",
         },
         OfLive(LiveKind.Refusal, "the agent", "people, dashboards", ("Refusal", typeof(LiveRefusal))),
         OfLive(LiveKind.History, "the agent", "the program that asked") with

@@ -6,7 +6,7 @@
 # ./test long publish-profiles [CLASS…]
 # Publishes all classes that run an agent, or those named, and the sample of a user's own program. Writes artifacts/reports/profiles.md.
 # Installs each class into an empty root twice, checks its service with systemd, makes its package and installs that with dpkg.
-# Needs what docs/agent.md names for publishing, dpkg-deb and systemd-analyze. dpkg runs in a copy of this machine, which needs root.
+# Needs what docs/install.md names for publishing, dpkg-deb and systemd-analyze. dpkg runs in a copy of this machine, which needs root.
 publish_profiles() {
   local classes=("$@") class props failed=0
   [ "${1:-}" != --help ] || usage

@@ -15,7 +15,7 @@ internal sealed class ReadingBudget
 
     private const long Megabyte = 1_000_000;
 
-    // The memory reserved for the agent without workers (docs/fleet.md). If the limit is small, a quarter of it is reserved instead.
+    // The memory reserved for the agent without workers (docs/agent.md). If the limit is small, a quarter of it is reserved instead.
     private const long AgentBytes = 70 * Megabyte;
     private const int AgentShare = 4;
 

@@ -199,7 +199,7 @@ public sealed class BlindDatasetTests
             .GetProperties(BindingFlags.Public | BindingFlags.Static)
             .Select(static property => property.GetValue(null))
             .OfType<DropReason>();
-        var manual = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "readings.md"));
+        var manual = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "telemetry.md"));
 
         Assert.Equal(DropReason.All, declared);
         Assert.All(DropReason.All, reason =>
