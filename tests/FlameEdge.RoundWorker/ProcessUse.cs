@@ -28,6 +28,15 @@ public static class ProcessUse
             / TicksPerSecond;
     }
 
+    /// <summary>The bytes that the process has made Linux write to disks.</summary>
+    public static long WrittenBytesOf(int process) =>
+        long.Parse(
+            File.ReadLines($"/proc/{process}/io").First(static line => line.StartsWith("write_bytes", StringComparison.Ordinal)).Split(' ')[
+                1
+            ],
+            CultureInfo.InvariantCulture
+        );
+
     /// <summary>What the loopback has carried in this network namespace, headers of IP and TCP included.</summary>
     public static (long Bytes, long Packets) Loopback()
     {

@@ -30,6 +30,9 @@ internal sealed record RoundFigures
     /// <summary>Segments over the loopback.</summary>
     public required IReadOnlyList<double> LoopbackPackets { get; init; }
 
+    /// <summary>Bytes that all workers have written to the disk in a round, on average.</summary>
+    public required double WrittenBytes { get; init; }
+
     /// <summary>Workers counted in the last round, those of middle aggregators included.</summary>
     public required int Counted { get; init; }
 

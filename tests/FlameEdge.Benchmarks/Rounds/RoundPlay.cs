@@ -98,6 +98,7 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
                 ProcessUse.CpuSecondsOf(broker.ProcessId),
                 bytes,
                 packets,
+                processes.Sum(static process => ProcessUse.WrittenBytesOf(process.Id)),
                 int.Parse(line[3], CultureInfo.InvariantCulture),
                 line[6]
             );
@@ -134,6 +135,7 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
             LoopbackBytes = [.. steps.Select(step => (double)(step.Second.Loopback - step.First.Loopback))],
             LoopbackBytesInAll = samples[^1].Loopback - bytesBefore,
             LoopbackPackets = [.. steps.Select(step => (double)(step.Second.Packets - step.First.Packets))],
+            WrittenBytes = steps.Average(static step => step.Second.Written - step.First.Written),
             Counted = samples[^1].Counted,
             Model = samples[^1].Model,
             AggregatorPeakBytes = processes[0].PeakBytes,
@@ -148,6 +150,7 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
         double BrokerCpu,
         long Loopback,
         long Packets,
+        long Written,
         int Counted,
         string Model
     );

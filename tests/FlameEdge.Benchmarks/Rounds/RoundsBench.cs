@@ -8,14 +8,12 @@ namespace FlameEdge.Benchmarks.Rounds;
 /// </summary>
 internal static class RoundsBench
 {
-    // State lies in memory, as the floor's files do: what is measured is not a disk. Of a large model the processes alone fill the memory,
-    // and its state goes to one.
-    private const string Memory = "/dev/shm";
-    private const long LargeBytes = 200_000_000;
+    // The temporary folder may be in memory, so the default is the disk of the working folder.
+    private static readonly string s_folder = Environment.GetEnvironmentVariable("FLAMEEDGE_ROUNDS_FOLDER") ?? "artifacts";
 
     /// <summary>Plays cases and writes a row for each: case, seconds, floor's seconds, ratio, processor seconds of the aggregator, of all
     /// workers and of the broker, MB on the loopback,
-    /// of those needed, peak MB of the aggregator and of a trainers' process, counted, segments, each round's seconds.</summary>
+    /// of those needed, peak MB of the aggregator and of a trainers' process, counted, segments, MB written to the disk, each round's seconds.</summary>
     /// <param name="output">Where rows go.</param>
     /// <param name="program">The published worker.</param>
     /// <param name="floorScript">tests/tools/round-floor.sh; empty to leave the floor out.</param>
@@ -63,14 +61,7 @@ internal static class RoundsBench
 
     private static async Task<bool> InFolderAsync(RoundCase played, Func<string, RoundCase, Task<bool>> action)
     {
-        var folder = Directory
-            .CreateDirectory(
-                Path.Combine(
-                    Directory.Exists(Memory) && played.Job.Bytes < LargeBytes ? Memory : Path.GetTempPath(),
-                    $"flameedge-rounds-{Environment.ProcessId}"
-                )
-            )
-            .FullName;
+        var folder = Directory.CreateDirectory(Path.Combine(s_folder, $"flameedge-rounds-{Environment.ProcessId}")).FullName;
         try
         {
             return await action(folder, played);
@@ -92,7 +83,7 @@ internal static class RoundsBench
                 + $"{figures.Ratio:0.00} | {RoundFigures.Median(figures.AggregatorCpuSeconds):0.00} | "
                 + $"{RoundFigures.Median(figures.WorkersCpuSeconds):0.00} | {RoundFigures.Median(figures.BrokerCpuSeconds):0.00} | "
                 + $"{bytes / 1e6:0.0} | {needed:0.000} | {figures.AggregatorPeakBytes / 1e6:0} | {figures.TrainerPeakBytes / 1e6:0} | "
-                + $"{figures.Counted} | {RoundFigures.Median(figures.LoopbackPackets):0} | "
+                + $"{figures.Counted} | {RoundFigures.Median(figures.LoopbackPackets):0} | {figures.WrittenBytes / 1e6:0.00} | "
                 + $"{string.Join(" ", figures.Seconds.Select(second => second.ToString("0.00", CultureInfo.InvariantCulture)))} |"
         );
     }
