@@ -1,3 +1,4 @@
+using FlameEdge.State;
 using LiteDB;
 using LiteDB.Engine;
 using Microsoft.Win32.SafeHandles;
@@ -27,7 +28,7 @@ internal sealed class DatabaseFile : IDisposable
     /// <exception cref="IOException">The database cannot be written.</exception>
     public DatabaseFile(string path, Action<SafeFileHandle>? flush = null)
     {
-        flush ??= RandomAccess.FlushToDisk;
+        flush ??= DurableFile.FlushData;
         _data = new DatabaseStream(path, _fault, flush);
         try
         {

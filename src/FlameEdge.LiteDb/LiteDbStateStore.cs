@@ -144,6 +144,7 @@ public sealed partial class LiteDbStateStore : IStateStore
         _isDisposed = true;
         try
         {
+            _blobs.Values.ToList().ForEach(static blobs => blobs.Trim());
             _database?.Dispose();
         }
         finally

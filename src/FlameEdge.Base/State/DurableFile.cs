@@ -80,7 +80,27 @@ public static partial class DurableFile
         }
     }
 
-    private static StateException Unwritable(string path, Exception error) =>
+    /// <summary>Waits until a file's content and length are on the disk. On Linux it saves the write of the file's times.</summary>
+    internal static void FlushData(SafeFileHandle file)
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            RandomAccess.FlushToDisk(file);
+            return;
+        }
+
+        // EINVAL and ENOTSUP: the file system has no flush.
+        const int interrupted = 4;
+        while (SyncData(file) != 0 && Marshal.GetLastPInvokeError() is not (22 or 95) and var error)
+        {
+            if (error != interrupted)
+            {
+                throw new IOException(Marshal.GetPInvokeErrorMessage(error), error);
+            }
+        }
+    }
+
+    internal static StateException Unwritable(string path, Exception error) =>
         new(
             $"{path} cannot be written: {error.Message.TrimEnd('.')}. Free space or give the process write access to the folder; a run goes on with --resume.",
             error
@@ -114,4 +134,7 @@ public static partial class DurableFile
 
     [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
     private static partial int Flush(int descriptor);
+
+    [LibraryImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
+    private static partial int SyncData(SafeFileHandle file);
 }

@@ -7,7 +7,7 @@ using Microsoft.Win32.SafeHandles;
 namespace FlameEdge.State;
 
 /// <summary>Blobs as files of one folder, each named by its SHA-256.</summary>
-/// <remarks>The folder of a worker also has its updates, whose names contain a faster checksum.</remarks>
+/// <remarks>The folder of a worker also has its updates, whose names contain a faster checksum. Small ones share a file.</remarks>
 public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 {
     // Below this size, a copy is cheaper than a memory mapping.
@@ -17,6 +17,7 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
     private const int PieceBytes = 64 * 1024;
 
     private readonly string _folder;
+    private readonly BlobPack _pack;
 
     /// <summary>Opens or creates the folder, and deletes the temporary files of interrupted writes.</summary>
     /// <exception cref="StateException">The folder cannot be created.</exception>
@@ -26,6 +27,7 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
         try
         {
             Directory.CreateDirectory(folder);
+            _pack = new(Path.Combine(folder, "updates"));
             foreach (var leftover in Directory.EnumerateFiles(folder, "*.tmp"))
             {
                 DurableFile.TryDelete(leftover);
@@ -42,11 +44,21 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
         new(Put(HashOf(content), content));
 
     ValueTask<string> IChecksumBlobStore.PutWithChecksumAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
-        new(Put(ChecksumName.New(MappedBody.Of(content)?.Checksum ?? ChecksumName.ChecksumOf(content)), content));
+        new(
+            _pack.TryAdd(content)?.ToString()
+                ?? Put(ChecksumName.New(MappedBody.Of(content)?.Checksum ?? ChecksumName.ChecksumOf(content)), content)
+        );
+
+    void IChecksumBlobStore.Flush() => _pack.Flush();
 
     /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken)
     {
+        if (PackedName.Parse(hash) is { } packed)
+        {
+            return _pack.Read(packed);
+        }
+
         try
         {
             var bytes = await File.ReadAllBytesAsync(PathOf(hash), cancellationToken);
@@ -68,6 +80,11 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
     /// <inheritdoc/>
     public async ValueTask<BlobContent?> OpenAsync(string hash, CancellationToken cancellationToken)
     {
+        if (PackedName.Parse(hash) is { } packed)
+        {
+            return _pack.Read(packed) is { } bytes ? new(new(bytes)) : null;
+        }
+
         var path = PathOf(hash);
         if (Opened(path) is not { } file)
         {
@@ -89,13 +106,24 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
     /// <inheritdoc/>
     public ValueTask DeleteAsync(string hash, CancellationToken cancellationToken)
     {
-        DurableFile.TryDelete(PathOf(hash));
+        if (PackedName.Parse(hash) is { } packed)
+        {
+            _pack.Delete(packed);
+        }
+        else
+        {
+            DurableFile.TryDelete(PathOf(hash));
+        }
+
         return ValueTask.CompletedTask;
     }
 
     /// <inheritdoc/>
     public ValueTask<IReadOnlyList<string>> ListAsync(CancellationToken cancellationToken) =>
-        new([.. Directory.EnumerateFiles(_folder).Select(path => Path.GetFileName(path)).Where(IsHash)]);
+        new([.. Directory.EnumerateFiles(_folder).Select(path => Path.GetFileName(path)).Where(IsHash), .. _pack.Names()]);
+
+    /// <summary>Frees the space that was kept for further updates.</summary>
+    internal void Trim() => _pack.Trim();
 
     private string Put(string name, ReadOnlySequence<byte> content)
     {

@@ -47,7 +47,7 @@ public sealed class FileBlobStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Two_updates_with_the_same_checksum_have_a_file_each()
+    public async Task Two_updates_with_the_same_checksum_have_a_name_each()
     {
         var store = new FileBlobStore(Blobs);
 

@@ -19,16 +19,21 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
 
     /// <summary>One aggregator over two middle aggregators over four trainers; everybody must be counted.</summary>
     /// <param name="rounds">Rounds to run.</param>
-    /// <param name="hasFiles">True for updates above 16 KiB, which are stored in files and not in rows.</param>
-    public static KillJob Tree(int rounds = 6, bool hasFiles = false) =>
+    /// <param name="hasFiles">True for updates above 16 KiB, which are stored in a shared file and not in rows.</param>
+    public static KillJob Tree(int rounds = 6, bool hasFiles = false) => hasFiles ? Tree(rounds, "64, 64", 2) : Tree(rounds, "12", 6);
+
+    /// <summary>The same tree with updates above 1 MiB, which get a file each.</summary>
+    public static KillJob WideTree() => Tree(6, "512, 512", 1);
+
+    public static KillJob Tree(int rounds, string hidden, int epochs) =>
         new(
             "kill-tree",
             Job(
                 "kill-tree",
                 TreeTopology,
                 Machines(4, windows: 150, "region", isOnDevices: false, "north", "north", "south", "south"),
-                hasFiles ? "\"hidden\": [64, 64]" : "\"hidden\": [12]",
-                epochs: hasFiles ? 2 : 6,
+                $"\"hidden\": [{hidden}]",
+                epochs,
                 rounds,
                 "all",
                 s_long

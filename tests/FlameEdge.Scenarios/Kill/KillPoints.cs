@@ -3,7 +3,13 @@ namespace FlameEdge.Scenarios.Kill;
 /// <summary>Every labelled point and who reaches it.</summary>
 internal static class KillPoints
 {
-    private static readonly string[] s_ofEverybody = ["file-before-rename", "state-before-commit", "state-after-commit"];
+    private static readonly string[] s_ofEverybody =
+    [
+        "file-before-rename",
+        "pack-before-flush",
+        "state-before-commit",
+        "state-after-commit",
+    ];
     private static readonly string[] s_ofUpperSides = ["update-blob-stored", "update-stored"];
 
     private static IReadOnlyList<(string Worker, string Label)> All { get; } =
@@ -16,9 +22,16 @@ internal static class KillPoints
         ),
     ];
 
-    /// <summary>The points of a job. With updates in rows only the top aggregator writes files.</summary>
+    /// <summary>The points of a job. With updates up to 1 MiB, only the top aggregator renames files.</summary>
     public static IEnumerable<(string Worker, string Label)> OfJob(bool hasFiles) =>
-        All.Where(point => hasFiles || point.Label != "file-before-rename" || point.Worker == KillJob.Aggregator);
+        All.Where(point =>
+            point.Label switch
+            {
+                "file-before-rename" => point.Worker == KillJob.Aggregator,
+                "pack-before-flush" => hasFiles,
+                _ => true,
+            }
+        );
 
     /// <summary>
     /// The turns of a point somebody dies at, one life after the other. State is written at the start already: its later turns fall into

@@ -47,6 +47,25 @@ public class ShortKillTests
         Undisturbed.RequireSame(expected, fleet);
     }
 
+    [Theory]
+    [InlineData(false, "pack-before-flush")]
+    [InlineData(true, "file-before-rename")]
+    public async Task A_kill_of_each_role_while_it_writes_an_update_changes_no_bit(bool isWide, string label)
+    {
+        var job = isWide ? KillJob.WideTree() : KillJob.Tree(hasFiles: true);
+        var expected = await Undisturbed.Of(job);
+        await using var broker = await Mosquitto.StartAsync();
+        await using var fleet = new FleetOfProcesses(job, broker.Port);
+        var lives = KillPoints.LivesOf(label);
+
+        await KillCycle.AtPointsAsync(
+            fleet,
+            [("trainer_1", lives), ("middle_0", lives), (KillJob.Aggregator, [.. lives, "update-stored:1"])]
+        );
+
+        Undisturbed.RequireSame(expected, fleet);
+    }
+
     [Fact]
     public async Task What_a_sparse_update_left_out_outlives_its_trainer_and_its_aggregator()
     {

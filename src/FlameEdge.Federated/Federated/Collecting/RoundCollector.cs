@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Parameters;
+using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
@@ -278,7 +279,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
                 }
 
                 // A large update is stored at once: a crash would cost a long transfer.
-                if (arrived.Message.Body.Length > UpdateBody.MaxBytesInRow)
+                if (arrived.Message.Body.Length > BlobPack.MaxBlobBytes)
                 {
                     await verdicts.ConfirmAsync(cancellationToken);
                 }

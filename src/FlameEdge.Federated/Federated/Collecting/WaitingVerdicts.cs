@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Collecting;
 /// <summary>Holds the verdicts of a round until their updates are stored. Updates that wait together share one commit.</summary>
 internal sealed class WaitingVerdicts(UpdateIntake intake, ModelDelivery delivery, CollectedRound round, TimeProvider time) : IDisposable
 {
-    // Limits a commit to about 1 MB, and limits how long a busy channel can delay it.
+    // Limits the rows of a commit to about 1 MB, and limits how long a busy channel can delay it.
     private const int MaxEvents = 64;
 
     private readonly List<(WorkerId Worker, int Round, VerdictHead Verdict)> _verdicts = [];

@@ -46,8 +46,8 @@ internal sealed class LastUpdateStore(IStateStore state, WorkerId owner)
 {
     public const string Collection = "outbox";
 
-    // The file of the update that this instance saved last; null if another document could refer to it.
-    private string? _ownFile;
+    // The blob of the update that this instance saved last; null if another document could refer to it.
+    private string? _ownBlob;
 
     /// <summary>The kept update with its bytes, if it answers exactly this request.</summary>
     public async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> FindAsync(
@@ -97,7 +97,9 @@ internal sealed class LastUpdateStore(IStateStore state, WorkerId owner)
             Carried = carry?.Carried,
             Report = report,
         };
-        await state.CommitAsync(
+        await UpdateBody.CommitAsync(
+            state,
+            owner,
             [new StateChange(Collection, owner.Value, FederatedJson.Write(entry, FederatedJson.Default.OutboxEntry)), .. also],
             cancellationToken
         );
@@ -109,12 +111,12 @@ internal sealed class LastUpdateStore(IStateStore state, WorkerId owner)
     private async Task DeleteFormerAsync(OutboxEntry entry, CancellationToken cancellationToken)
     {
         var blobs = state.BlobsOf(owner);
-        if (_ownFile is not null)
+        if (_ownBlob is not null && _ownBlob != entry.Blob)
         {
-            await blobs.DeleteAsync(_ownFile, cancellationToken);
+            await blobs.DeleteAsync(_ownBlob, cancellationToken);
         }
 
-        _ownFile = ChecksumName.Is(entry.Blob) ? entry.Blob : null;
+        _ownBlob = ChecksumName.Is(entry.Blob) || PackedName.Parse(entry.Blob) is not null ? entry.Blob : null;
         if ((await blobs.ListAsync(cancellationToken)).Any(blob => blob != entry.Blob))
         {
             await BlobSweep.RunAsync(state, owner, cancellationToken);

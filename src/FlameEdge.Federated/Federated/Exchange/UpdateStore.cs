@@ -121,7 +121,7 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
 
         StateChange[] rows = [.. _waiting];
         _waiting.Clear();
-        await state.CommitAsync(rows, cancellationToken);
+        await UpdateBody.CommitAsync(state, owner, rows, cancellationToken);
         Array.ForEach(rows, static _ => CrashPoint.Reach("update-stored"));
     }
 

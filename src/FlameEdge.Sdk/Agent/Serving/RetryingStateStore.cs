@@ -83,6 +83,9 @@ internal sealed partial class RetryingStateStore(IStateStore inner, TimeProvider
         public ValueTask<string> PutWithChecksumAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
             store.UntilDoneAsync(() => IChecksumBlobStore.PutAsync(blobs, content, cancellationToken), cancellationToken);
 
+        // A second flush could report success for lost bytes. A full disk already fails the write, which is retried.
+        public void Flush() => (blobs as IChecksumBlobStore)?.Flush();
+
         public ValueTask<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) => blobs.ReadAsync(hash, cancellationToken);
 
         public ValueTask<BlobContent?> OpenAsync(string hash, CancellationToken cancellationToken) =>
