@@ -11,15 +11,17 @@ round_floor() {
   "$floor_script" "$@"
 }
 
-# ./test long round-figures [--rounds N] [--huge] [--only PART] [--program PATH]
-# Counts N rounds of each case (5 by default). --huge adds 40 MB × 50, 400 MB × 2 and 1 GB × 2. PART is rounds, codecs, crowds or kill.
-# PATH is a published tests/FlameEdge.RoundWorker; without it one is published. State and the floor's files are in /dev/shm.
+# ./test long round-figures [--rounds N] [--huge] [--only PART] [--program PATH] [--other PATH]
+# Counts N rounds of each case (5 by default). --huge adds 40 MB × 50, 400 MB × 2 and 1 GB × 2.
+# PART is rounds, disk, codecs, crowds or kill. The part disk counts flushes with strace, and takes turns with the worker of --other.
+# PATH is a published tests/FlameEdge.RoundWorker; without it one is published.
+# State and the floor's files are under artifacts, on the disk of the checkout, or in FLAMEEDGE_ROUNDS_FOLDER.
 # As root it measures in its own network namespace, so that no other program's bytes are counted. Needs the clients of mosquitto.
 # Writes artifacts/reports/rounds.md. Fails if a case was not played. A missed target only appears in the report.
 round_figures() {
-  local rounds=5 huge='' only='' program='' failed=0 isolated=() before after
-  read_options '--rounds --only --program' --huge "$@"
-  require mosquitto mosquitto_sub
+  local rounds=5 huge='' only='' program='' other='' failed=0 isolated=() before after
+  read_options '--rounds --only --program --other' --huge "$@"
+  require mosquitto mosquitto_sub strace
   allow_many_connections
   use_native tests/FlameEdge.RoundWorker round-worker
   build tests/FlameEdge.Benchmarks
@@ -32,16 +34,22 @@ round_figures() {
   after=$(cut -d' ' -f1-3 /proc/loadavg)
   round_targets >"$work/targets"
   round_sections >"$work/sections"
-  write_report rounds rounds="$rounds" before="$before" after="$after" broker="$(broker_version)"
+  write_report rounds rounds="$rounds" before="$before" after="$after" broker="$(broker_version)" \
+    disk="$(df --output=fstype "${FLAMEEDGE_ROUNDS_FOLDER:-artifacts}" | tail -n 1)"
   sed -n '/^## Targets/,/^## Float32/p' artifacts/reports/rounds.md
   return "$failed"
 }
 
 play_parts() {
-  touch "$work"/{rounds,huge,codecs,crowds,trees,kill}
+  touch "$work"/{rounds,disk,huge,codecs,crowds,trees,kill}
   if [ "${only:-rounds}" = rounds ]; then
     play rounds rounds "$program" "$floor_script" "$rounds" 0.1x2 0.1x10 0.1x50 4x2 4x10 4x50 40x2 40x10 4x10/2 40x10/2
     [ -z "$huge" ] || play huge rounds "$program" "$floor_script" 1 40x50 400x2 1000x2
+  fi
+  if [ "${only:-disk}" = disk ]; then
+    play_disk 0.1x10 100 20
+    play_disk 4x10 10 4
+    play_disk 40x10 3 2
   fi
   if [ "${only:-codecs}" = codecs ]; then
     play codecs rounds "$program" "$floor_script" "$rounds" 4x10:float16 40x10:float16 4x10:int8 40x10:int8 40x10:top-k
@@ -62,6 +70,29 @@ play() {
     echo "$1: not every case was played"
     failed=1
   fi
+}
+
+# play_disk CASE ROUNDS TRACED: each worker plays three turns of ROUNDS, and the middle turn counts.
+# Two more runs differ by TRACED rounds, so the flushes of the start and the end cancel out.
+play_disk() {
+  local name flushes
+  rm -f "$work"/turns-*
+  for _ in 1 2 3; do
+    for name in program ${other:+other}; do
+      play turn rounds "${!name}" '' "$2" "$1"
+      cat "$work/turn" >>"$work/turns-$name"
+    done
+  done
+  for name in program ${other:+other}; do
+    flushes=$((($(count_flushes "${!name}" "$1" $(($3 + 1))) - $(count_flushes "${!name}" "$1" 1)) / $3))
+    sort -t'|' -k3n "$work/turns-$name" | sed -n "2s/^/| ${name/program/this} | $flushes /p" >>"$work/disk"
+  done
+}
+
+# count_flushes WORKER CASE ROUNDS
+count_flushes() {
+  strace -f -qq --seccomp-bpf -e trace=fsync,fdatasync -o "$work/flushes" dotnet "$benchmarks_dll" rounds "$1" '' "$3" "$2" >/dev/null &&
+    grep -c 'sync(' "$work/flushes"
 }
 
 round_targets() {
@@ -92,6 +123,7 @@ target_row() {
 
 round_sections() {
   section float32 rounds '1 2 3 4 5 6 7 8 9 10 11'
+  section disk disk '3 1 4 2 16'
   section huge huge '1 2 3 4 5 6 7 8 9 10 11'
   section codecs codecs '1 2 3 4 5 6 7 8 10 11'
   [ ! -s "$work/crowds" ] || cat "$work/trees" >>"$work/crowds"
