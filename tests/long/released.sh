@@ -2,6 +2,10 @@
 # Rows that use a released version. BASE is a built checkout of it.
 # shellcheck source=tests/long/common.sh
 . tests/long/common.sh
+# shellcheck source=tests/long/live.sh
+. tests/long/live.sh
+# shellcheck source=tests/long/service-checks.sh
+. tests/long/service-checks.sh
 
 # ./test long canoe-released [BASE]
 # After the first part the released agent is updated and goes on. Needs mosquitto. Takes three minutes.
@@ -136,4 +140,125 @@ collect_store() {
   sleep 2
   stop TERM "$pid"
   tar -czf "$1" -C "$work/state" agent
+}
+
+# ./test long operator-steps [--base BASE]
+# A gateway of 7779a861 borrows a fault. It is upgraded, goes back, is upgraded again, and moves to another folder and host name.
+# Fails if it loses its history, labels, borrowed fault, journal or a waiting message. Takes ten minutes.
+# Backup and restore are the commands of docs/backup.md; service-guest runs those of the service.
+# BASE is a built checkout of 7779a861; without it, one is built.
+operator_steps() {
+  local base='' gateway folder=$work/first device=flameedge/live/gw-2/pump/pump-2 moment past
+  read_options --base '' "$@"
+  require mosquitto mosquitto_pub mosquitto_sub jq socat
+  build src/FlameEdge.Cli
+  [ -n "$base" ] || build_release 7779a861 src/FlameEdge.Cli
+  base=$(realpath "${base:-$work/release}")
+  start_broker "$(random_port)"
+  borrow_with_release
+
+  back_up
+  run_gateway "$root" 'flame-edge watch'
+  has_all 'the upgrade'
+  stop TERM "$gateway"
+  restore_with "$base"
+  has_all 'going back'
+  stop TERM "$gateway"
+
+  run_gateway "$root" "flame-edge watch --notify http://127.0.0.1:$((port + 1))/hook"
+  raise_borrowed_alarm
+  mosquitto_pub -p "$port" -q 1 -t "$device/command" -m 'note greased'
+  check 'the journal has a note' has_note
+  back_up
+  start_webhook
+  restore_with "$root" unshare -ru bash -c 'hostname spare && exec "$@"' bash
+  has_all 'the move'
+  check 'the journal has moved' has_note
+  check 'the waiting alarm is sent' grep -qs 'looks like bearing' "$work/webhook"
+}
+
+# The helper is stopped at the end, so the gateway cannot borrow the fault again.
+borrow_with_release() {
+  local number helper
+  for number in 1 2; do
+    mkdir "$work/gw-$number"
+    send_pump "$number" | mosquitto_pub -p "$port" -l -t "hall/pump-$number/data" &
+  done
+  mkdir "$folder"
+  run_gateway "$base" "flame-edge watch 'hall/pump-2/#' --name gw-2 --broker $url --listen 5s"
+  wait_for 180 controller grep -q 'runs here' "$work/log"
+  in_gateway 1 watch 'hall/pump-1/#' --name gw-1 --broker "$url" --listen 5s --port 0 &
+  helper=$!
+  sleep 40
+  (cd "$folder" && dotnet "$base/$tool_dll" learn pump) || exit 1
+  sleep 60
+  mosquitto_pub -p "$port" -q 1 -t "$device/answer" -m ok
+  touch "$work/gw-1/worn"
+  sleep 65
+  mosquitto_pub -p "$port" -q 1 -t flameedge/live/gw-1/pump/pump-1/answer -m '{"class":"bearing","add":true,"before":"ok"}'
+  check 'the released gateway borrows the fault' has_borrowed
+  stop TERM "$helper"
+  moment=$(date -u +%FT%TZ)
+  past=$(read_past)
+}
+
+# run_gateway CHECKOUT COMMANDS [WRAPPER…]: removes the retained state first, so that only this run can pass a check.
+run_gateway() {
+  local tool="flame-edge() { exec dotnet '$1/$tool_dll' \"\$@\" --port 0; }"
+  mosquitto_pub -p "$port" -q 1 -r -n -t flameedge/fleet/gw-2/state
+  "${@:3}" bash -ec "$tool; cd '$folder'; $2" >"$work/log" 2>&1 &
+  gateway=$!
+}
+
+back_up() {
+  stop TERM "$gateway"
+  env -C "$folder" bash -ec "$(steps_of docs/backup.md 'Back up' 1)" || exit 1
+}
+
+# restore_with CHECKOUT [WRAPPER…]: the old folder is deleted, and only the backup comes along.
+restore_with() {
+  local machine
+  machine=$(mktemp -d -p "$work")
+  mv "$folder/../gateway.tar.gz" "$machine" && rm -r "$folder" || exit 1
+  folder=$machine/home
+  mkdir "$folder"
+  run_gateway "$1" "$(steps_of docs/backup.md Restore 1)" "${@:2}"
+  folder=$machine/restored
+}
+
+has_all() {
+  check "history and labels survive $1" has_past
+  check "the borrowed fault survives $1" has_borrowed
+}
+
+read_past() {
+  (sleep 1 && mosquitto_pub -p "$port" -q 1 -t "$device/command" -m "history 1h until $moment a1") &
+  mosquitto_sub -p "$port" -t "$device/history" -W 5 2>/dev/null | jq -sc '{ rows: [.[].rows[]?], labels: [.[].labels[]?] }'
+}
+
+# Only one window of each minute is stored.
+has_past() {
+  read_past | jq -e --argjson past "$past" '(.rows | length) > 1 and .rows - $past.rows == [] and .labels != [] and .labels == $past.labels'
+}
+
+has_borrowed() {
+  mosquitto_sub -p "$port" -t flameedge/fleet/gw-2/state -C 1 -W 5 | grep '"name":"bearing","rows":0,"from"'
+}
+
+has_note() {
+  dotnet "$tool_dll" alarms --broker "$url" --agent gw-2 | grep greased
+}
+
+# The site needs 25 usual windows first.
+raise_borrowed_alarm() {
+  has_all 'the second upgrade'
+  sleep 70
+  touch "$work/gw-2/worn"
+  wait_for 180 'borrowed alarm' grep -q 'ALARM.*looks like bearing' "$work/log"
+  rm "$work/gw-2/worn"
+}
+
+start_webhook() {
+  printf 'HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n' >"$work/reply"
+  env -C "$work" socat -t 5 "TCP-LISTEN:$((port + 1)),bind=127.0.0.1,fork,reuseaddr" SYSTEM:'timeout 2 cat >>webhook; cat reply' &
 }

@@ -49,3 +49,9 @@ has_history() {
 has_same_history() {
   history_minutes | grep -qxF "$(sed -n 1,2p "$work/history")"
 }
+
+# steps_of PAGE HEADING NUMBER: prints that block of commands.
+steps_of() {
+  awk -v heading="## $2" -v number="$3" '/^## / { here = $0 == heading } /^```/ { on = here && $0 == "```sh" && ++count == number; next }
+    on { print; found = 1 } END { if (!found) print "false" }' "$1"
+}

@@ -136,10 +136,26 @@ take_over() {
   check 'the archive goes on with a released folder' has_same_history
 }
 
+# follow HEADING NUMBER: runs a block of docs/backup.md.
+follow() {
+  bash -ec "$(steps_of backup.md "$1" "$2" | sed 's/^sudo //')"
+}
+
+# The service's user gets another number, as it would on another machine.
+replace_gateway() {
+  dpkg -P flame-edge || return
+  userdel "$unit"
+  useradd --system --user-group other && dpkg -i amd64/*.deb && follow 'A new gateway' 1
+}
+
 second_boot() {
   start_plant
   check 'the same address shows the same history after a reboot' has_same_history
   check 'the alarm is still on' shows 'Alarms: 2' flame-edge service status
+  survives 'a backup' follow 'Back up' 2
+  survives 'a restore' follow Restore 2
+  survives 'a move to a new gateway' replace_gateway
+  check 'the new gateway has the journal' shows 'leak is true' flame-edge alarms
   purge
   take_over
   must dpkg -P flame-edge-agent

@@ -23,6 +23,7 @@ service_guest() {
   mkdir "$guest/test"
   echo '127.0.0.1 localhost gw' >"$guest/etc/hosts"
   cp -r "$kept"/{amd64,released,agent} tests/long/service-{guest,checks}.sh src/FlameEdge.Cli/Package/*controller.service "$guest/test"
+  cp docs/backup.md "$guest/test"
   rm "$guest/etc/systemd/system/multi-user.target.wants/mosquitto.service"
   printf '%s\n' '[Unit]' 'Wants=multi-user.target' 'After=multi-user.target' 'FailureAction=poweroff' \
     '[Service]' 'ExecStart=/bin/bash /test/service-guest.sh' 'StandardOutput=tty' 'TTYPath=/dev/ttyS1' \

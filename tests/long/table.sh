@@ -43,6 +43,7 @@ live-year           table      A simulated year of live Canoe sites
 microcontroller     table      Flash, stack and instructions of C headers on an emulated Cortex-M4F, with real data
 mode-kills          kills      Kills workers in every topology and algorithm
 number-figures      learning   Errors of learned numbers, now and ahead in time
+operator-steps      released   Upgrade, going back, backup and a new gateway, with the commands of the manual
 packages            table      Builds each package into each template of the SDK, and updates projects of 0.1.0
 publish-profiles    profiles   Publishes, installs and removes every firmware profile
 reaction-times      table      How soon hosts stop, and how soon a full disk, a lost broker and a timeout are reported
@@ -71,9 +72,10 @@ workbook-memory     learning   Memory and time for 500 000 rows as .xlsx and as 
 
 # ./test long docs
 # Compares what the commands write with what the pages show. ./test all runs the fast ones. Needs mosquitto and its clients.
+# It ends with operator-steps.
 docs() {
   build FlameEdge.sln
-  run_explicit Cli.Tests -trait docs=slow
+  run_explicit Cli.Tests -trait docs=slow && ./test long operator-steps
 }
 
 # ./test long fleet-month
