@@ -98,7 +98,7 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
                 ProcessUse.CpuSecondsOf(broker.ProcessId),
                 bytes,
                 packets,
-                processes.Sum(static process => ProcessUse.WrittenBytesOf(process.Id)),
+                processes.Sum(static process => process.WrittenBytes),
                 int.Parse(line[3], CultureInfo.InvariantCulture),
                 line[6]
             );

@@ -50,7 +50,10 @@ internal sealed class WorkerProcess : IDisposable
     public int Id => _process.Id;
 
     /// <summary>Processor seconds so far.</summary>
-    public double CpuSeconds => ProcessUse.CpuSecondsOf(_process.Id);
+    public double CpuSeconds => field = Read(ProcessUse.CpuSecondsOf, field);
+
+    /// <summary>Bytes written to the disk so far.</summary>
+    public long WrittenBytes => field = Read(ProcessUse.WrittenBytesOf, field);
 
     /// <summary>The most memory it has held, in bytes; known once it has ended.</summary>
     public long PeakBytes { get; private set; }
@@ -87,5 +90,18 @@ internal sealed class WorkerProcess : IDisposable
         }
 
         _process.Dispose();
+    }
+
+    // A trainer may have ended before the last round is reported.
+    private T Read<T>(Func<int, T> count, T last)
+    {
+        try
+        {
+            return count(_process.Id);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return last;
+        }
     }
 }
