@@ -48,9 +48,6 @@ internal sealed class OwnScale
     /// <summary>Returns the z values of several windows.</summary>
     public float[][] Apply(IEnumerable<float[]> windows) => [.. windows.Select(window => Apply(window.AsSpan()))];
 
-    /// <summary>The number of spreads by which a value with this z lies above the centre.</summary>
-    public static double DeviationsOf(double z) => Bend * Math.Sinh(z / Bend);
-
     private static (double Centre, double Spread) Measure(double[] column)
     {
         var mean = column.Average();

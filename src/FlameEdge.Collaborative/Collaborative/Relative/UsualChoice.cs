@@ -23,7 +23,6 @@ internal sealed record UsualChoice(
     private const double Clear = 4;
     private const double RareShare = 0.2;
     private const double BetweenShare = 0.1;
-    private const double HalfwayReach = 0.1;
 
     /// <summary>The later mode that the device has not left since it first came; null for none.</summary>
     public DeviceMode? Present { get; init; }
@@ -82,18 +81,25 @@ internal sealed record UsualChoice(
     public IEnumerable<float[]> DoubtfulWithout(IReadOnlyList<float[]> fault)
     {
         var (value, shift) = ModeScale.Medians(Scale.Apply(fault)).Index().MaxBy(static one => one.Item);
-        var level = Quantiles.Of([.. fault.Select(Deviations)], 0.5);
-        var parts = Doubtful.Select(window => (Window: window, Part: Deviations(window) / level)).ToList();
-        var halfway = parts.Count(static one => Math.Abs(one.Part - 0.5) < HalfwayReach);
-        var isStep = shift >= Clear && halfway < BetweenShare * parts.Count(static one => one.Part > 0.5);
-        return isStep ? parts.Where(static one => one.Part <= 0.5).Select(static one => one.Window) : Doubtful;
-
-        // z compresses large shifts, so that half of a fault's z lies within the healthy noise.
-        double Deviations(float[] window) => OwnScale.DeviationsOf(Scale.Apply(window.AsSpan())[value]);
+        int[] thirds = [.. Doubtful.Select(window => (int)Math.Min(2, 3 * Math.Abs(Scale.Apply(window.AsSpan())[value]) / shift))];
+        var isStep = shift >= Clear && CountPassing(thirds) < BetweenShare * thirds.Count(static third => third == 2);
+        return isStep ? Doubtful.Where((_, index) => thirds[index] == 0) : Doubtful;
     }
 
     /// <summary>True if a mode has so few of the trusted windows that it may be a fault which nobody has marked.</summary>
     public static bool IsRare(DeviceMode mode, int trusted) => mode.Windows.Count < RareShare * trusted;
+
+    // Counts the middle third's windows on the way to or from the top third. Healthy noise reaches the middle too, but falls back.
+    private static int CountPassing(ReadOnlySpan<int> thirds)
+    {
+        var count = 0;
+        foreach (var raised in thirds.Split(0))
+        {
+            count += thirds[raised].Contains(2) ? thirds[raised].Count(1) : 0;
+        }
+
+        return count;
+    }
 
     // A few windows can lie close together by chance. Then the fault's rows give the better scale.
     private static bool Shows(DeviceMode mode, IReadOnlyList<float[]> fault) =>
