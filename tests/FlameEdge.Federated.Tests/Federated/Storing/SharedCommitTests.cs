@@ -32,9 +32,17 @@ public sealed class SharedCommitTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Each_large_update_is_stored_and_confirmed_at_once()
+    public async Task Twenty_updates_below_1_MiB_share_a_commit_too()
     {
         await CollectAsync(values: 5000);
+
+        Assert.Equal(["commit 20", .. Enumerable.Repeat("verdict", Trainers)], _steps);
+    }
+
+    [Fact]
+    public async Task Each_large_update_is_stored_and_confirmed_at_once()
+    {
+        await CollectAsync(values: 263_000);
 
         Assert.Equal(Enumerable.Repeat<string[]>(["commit 1", "verdict"], Trainers).SelectMany(steps => steps), _steps);
     }
@@ -51,6 +59,7 @@ public sealed class SharedCommitTests : IAsyncDisposable
     [Theory]
     [InlineData(100)]
     [InlineData(5000)]
+    [InlineData(263_000)]
     public async Task A_full_disk_confirms_nothing(int values)
     {
         _disk.RefusesCommits = true;
