@@ -4,7 +4,7 @@
 
 export PATH=$PATH:/usr/sbin
 root=$PWD
-shared=${FLAMEEDGE_DATA:-../shared}
+shared=$(realpath -m "${FLAMEEDGE_DATA:-../shared}")
 
 # Programs, relative to a built checkout.
 tool_dll=src/FlameEdge.Cli/bin/Release/net10.0/flame-edge.dll
