@@ -25,6 +25,9 @@ internal static class DocumentRow
     /// <summary>The key of a row.</summary>
     public static string Key(BsonDocument row) => row[Id].AsString;
 
+    /// <summary>The length of a row's document, in characters.</summary>
+    public static int Length(BsonDocument row) => row[Text].AsString.Length;
+
     /// <summary>The document of a row.</summary>
     /// <exception cref="InvalidDataException">The row does not match its checksum.</exception>
     public static byte[] Json(BsonDocument row)

@@ -98,7 +98,7 @@ public sealed partial class LiteDbStateStore : IStateStore
     {
         using var held = await _writer.EnterAsync(cancellationToken);
         ObjectDisposedException.ThrowIf(_isDisposed, this);
-        var rows = Opened().Database.GetCollection(collection).FindAll();
+        var rows = RowScan.Of(Opened().Database, collection);
         return [.. rows.Select(row => KeyValuePair.Create(DocumentRow.Key(row), DocumentRow.Json(row)))];
     }
 
@@ -164,16 +164,14 @@ public sealed partial class LiteDbStateStore : IStateStore
         if (names.Contains(AnswerRows.Collection))
         {
             _manifests.Keep(
-                file.Database.GetCollection(AnswerRows.Collection)
-                    .FindAll()
+                RowScan
+                    .Of(file.Database, AnswerRows.Collection)
                     .Select(static row => new StateChange(AnswerRows.Collection, DocumentRow.Key(row), DocumentRow.Json(row)))
                     .Where(answers => !_manifests.IsCurrent(answers))
             );
         }
 
-        _contents.Set(
-            names.Where(name => file.Database.GetCollection(name).FindAll().Any(row => !_manifests.Has(name, DocumentRow.Key(row))))
-        );
+        _contents.Set(names.Where(name => RowScan.Of(file.Database, name).Any(row => !_manifests.Has(name, DocumentRow.Key(row)))));
     }
 
     private void Write(IReadOnlyList<StateChange> changes)
@@ -282,7 +280,7 @@ public sealed partial class LiteDbStateStore : IStateStore
         {
             foreach (var collection in file.Database.GetCollectionNames().ToArray())
             {
-                foreach (var row in file.Database.GetCollection(collection).FindAll())
+                foreach (var row in RowScan.Of(file.Database, collection))
                 {
                     DocumentRow.Json(row);
                 }
