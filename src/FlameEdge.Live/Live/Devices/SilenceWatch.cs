@@ -32,6 +32,9 @@ internal sealed class SilenceWatch
     private Stored _stored;
     private bool _isStoredOutdated;
 
+    // When a value has ended a usual pause of which a part is stored.
+    private TimeSpan? _storedPauseEnd;
+
     /// <param name="terms">The limit and the fields.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
     /// <param name="now">The monitor's clock.</param>
@@ -205,14 +208,19 @@ internal sealed class SilenceWatch
     /// <remarks>A device that sends as usual causes no writes of its own, apart from one after each regular write.</remarks>
     public bool IsSaveDue(TimeSpan now)
     {
-        // For long limits and for rests the regular writes are enough.
-        if (_isStoredOutdated || IsSilent || Allowed >= OfEvents || ExpectedRest > _rule.Limit)
-        {
-            return _isStoredOutdated;
-        }
-
         // Devices with the same limit are written in the same turn.
         var step = TimeSpan.FromTicks(Math.Clamp(_rule.Limit.Ticks / SavesOfLimit, s_shortestStep.Ticks, s_longestStep.Ticks));
+        if (_isStoredOutdated || _storedPauseEnd?.Ticks / step.Ticks < now.Ticks / step.Ticks)
+        {
+            return true;
+        }
+
+        // For long limits and for rests the regular writes are enough.
+        if (IsSilent || Allowed >= OfEvents || ExpectedRest > _rule.Limit)
+        {
+            return false;
+        }
+
         var usual = _hasReceived ? _rule.Longest : TimeSpan.Zero;
         return now.Ticks / step.Ticks != _stored.At.Ticks / step.Ticks
             && (HasGrown(Lasted(now), _stored.Quiet) || HasGrown(_fields.Longest(~BlindFields, now), _stored.Gap));
@@ -225,6 +233,7 @@ internal sealed class SilenceWatch
     {
         _stored = StoredOf(now);
         _isStoredOutdated = false;
+        _storedPauseEnd = null;
         var sight = _fields.Save(now) with
         {
             QuietSeconds = Lasted(now).TotalSeconds,
@@ -261,8 +270,13 @@ internal sealed class SilenceWatch
             _pause = rest is { } from ? pause with { Rest = new(from, pause.Length.TotalSeconds, _quiet.IsConfirmed) } : pause;
         }
 
-        // After a kill, stored silence would be added to the next pause.
-        _isStoredOutdated |= _stored.Quiet > _rule.Limit / SavesOfLimit;
+        // After a kill, stored silence would be added to the next pause. If both stay within the limit, the write can wait for others.
+        if (_stored.Quiet > _rule.Limit / SavesOfLimit)
+        {
+            _storedPauseEnd ??= now;
+            _isStoredOutdated |= _stored.Quiet > _rule.Longest || _stored.Quiet + _rule.Longest > _rule.Limit;
+        }
+
         _quiet.Restart(now);
         _isInterrupted = false;
         _hasReceived = true;
