@@ -25,8 +25,14 @@ internal sealed class PlayedAgent
     private IntakeStore _store;
     private MonitorRun _run;
 
-    public PlayedAgent(TelemetrySettings dataset, MonitorSettings settings, Func<IWindowClassifier>? model = null)
+    public PlayedAgent(
+        TelemetrySettings dataset,
+        MonitorSettings settings,
+        Func<IWindowClassifier>? model = null,
+        IStateStore? state = null
+    )
     {
+        State = state ?? new MemoryStateStore();
         _dataset = dataset;
         _settings = settings;
         Model = model;
@@ -37,7 +43,7 @@ internal sealed class PlayedAgent
 
     public TestClock Time { get; } = new(new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero));
 
-    public MemoryStateStore State { get; } = new();
+    public IStateStore State { get; }
 
     public TestBoard Board { get; }
 
@@ -93,6 +99,9 @@ internal sealed class PlayedAgent
         _intake.Tick();
         return _run.TurnAsync(CancellationToken.None);
     }
+
+    /// <summary>Lets the devices with a new window take a turn, as the agent does between two whole turns.</summary>
+    public Task TurnFreshAsync() => _run.TurnFreshAsync(CancellationToken.None);
 
     /// <summary>Lets time pass in steps. After each step the sensors send, and the monitor takes a turn.</summary>
     public async Task PlayAsync(TimeSpan length, TimeSpan step, Action? send = null)

@@ -95,7 +95,8 @@ internal sealed class DeviceTurns(
         _isExcused = false;
         _turnedAt = now;
         TakenAt = now;
-        var (rows, causes) = Tick([.. devices.All], now, utc, isLast);
+        var rows = TakeRows(utc, isLast);
+        var causes = Tick([.. devices.All], now, utc);
         if (questions.Ask(utc) is { } asked)
         {
             rows.Add(asked);
@@ -126,9 +127,9 @@ internal sealed class DeviceTurns(
     public LiveOutput TakeFresh(TimeSpan now, DateTimeOffset utc)
     {
         List<WatchedDevice> fresh = [.. _fresh.Where(IsWatched)];
-        var (rows, causes) = Tick(fresh, now, utc, isLast: false);
+        var causes = Tick(fresh, now, utc);
         posts.UpdateOnly(fresh.Where(IsWatched), now, utc);
-        return new(devices.TakeMemories(isAll: false, isLast: false, now, utc), rows, posts.TakeDue())
+        return new(devices.TakeMemories(isAll: false, isLast: false, now, utc), [], posts.TakeDue())
         {
             Causes = causes,
             Journal = devices.Journal.Take(),
@@ -138,23 +139,27 @@ internal sealed class DeviceTurns(
 
     private bool IsWatched(WatchedDevice device) => devices.At(device.Level) == device;
 
-    private (List<(string, HistoryRow)> Rows, List<(string, DateTimeOffset, DateTimeOffset)> Causes) Tick(
-        List<WatchedDevice> due,
-        TimeSpan now,
-        DateTimeOffset utc,
-        bool isLast
-    )
+    // Only the turn of all devices takes the rows of a minute, so that they share one write.
+    private List<(string, HistoryRow)> TakeRows(DateTimeOffset utc, bool isLast)
     {
-        _fresh.Clear();
         var rows = new List<(string, HistoryRow)>();
-        var causes = new List<(string, DateTimeOffset, DateTimeOffset)>();
-        foreach (var device in due)
+        foreach (var device in devices.All)
         {
-            if (device.TakeRow(utc, isLast) is { } row)
+            while (device.TakeRow(utc, isLast) is { } row)
             {
                 rows.Add((device.Level, row));
             }
+        }
 
+        return rows;
+    }
+
+    private List<(string, DateTimeOffset, DateTimeOffset)> Tick(List<WatchedDevice> due, TimeSpan now, DateTimeOffset utc)
+    {
+        _fresh.Clear();
+        var causes = new List<(string, DateTimeOffset, DateTimeOffset)>();
+        foreach (var device in due)
+        {
             if (Tick(device, now, utc) is { } from)
             {
                 devices.Mark(device, from, utc, isUnusual: true);
@@ -172,7 +177,7 @@ internal sealed class DeviceTurns(
             }
         }
 
-        return (rows, causes);
+        return causes;
     }
 
     // Returns the start of the windows that led to a new alarm for a class. These windows are not usual either.

@@ -14,9 +14,13 @@ internal sealed class MinuteChoice(string device)
     private long _minute;
     private ulong _count;
 
+    // The window of a minute that is over. The next window can arrive before the monitor's turn takes it.
+    private HistoryRow? _due;
+
     /// <summary>Takes a window into the draw.</summary>
     public void Offer(HistoryRow row)
     {
+        Close(row.Time);
         if (_chosen is null)
         {
             _minute = MinuteOf(row.Time);
@@ -30,25 +34,32 @@ internal sealed class MinuteChoice(string device)
         }
     }
 
-    /// <summary>Marks the window that is not stored yet as unusual or usual, if it lies in this period.</summary>
+    /// <summary>Marks the windows that are not stored yet as unusual or usual, if they lie in this period.</summary>
     public void Mark(DateTimeOffset from, DateTimeOffset to, bool isUnusual)
     {
-        if (_chosen is { } row && row.Time >= from && row.Time <= to)
-        {
-            _chosen = row with { IsUnusual = isUnusual };
-        }
+        _due = Marked(_due);
+        _chosen = Marked(_chosen);
+
+        HistoryRow? Marked(HistoryRow? waiting) =>
+            waiting is { } row && row.Time >= from && row.Time <= to ? row with { IsUnusual = isUnusual } : waiting;
     }
 
-    /// <summary>The window of a minute that is over; null if there is none.</summary>
+    /// <summary>The oldest window of a minute that is over; null if there is none.</summary>
     public HistoryRow? TakeDue(DateTimeOffset now)
     {
-        if (_chosen is not { } row || MinuteOf(now) == _minute)
-        {
-            return null;
-        }
-
-        _chosen = null;
+        Close(now);
+        var row = _due;
+        _due = null;
         return row;
+    }
+
+    private void Close(DateTimeOffset now)
+    {
+        if (_due is null && MinuteOf(now) != _minute)
+        {
+            _due = _chosen;
+            _chosen = null;
+        }
     }
 
     private static long MinuteOf(DateTimeOffset time) => time.ToUnixTimeSeconds() / 60;
