@@ -132,7 +132,7 @@ canoe_regression() {
 # ./test long canoe-machines CASES.json
 # CASES.json is a list of { "set": NAME, "target": MACHINE, "helpers": [MACHINE, ...] }. The first helper is used.
 # A MACHINE has five lists of rows: usual, healthy, labelled, fault and other. A row is a list of numbers; NaN is a missing value.
-# Prints a table, which docs/reports/canoe-machines.md explains. 73 cases take half a minute on two cores.
+# Prints a table, which docs/reports/canoe-machines.md explains. 73 cases take a few minutes on two cores.
 canoe_machines() {
   local cases
   [ $# = 1 ] || usage

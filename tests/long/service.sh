@@ -87,12 +87,45 @@ service_arm64() {
 # 100 devices send a message a second, and a client follows the page. The state is on the disk of the checkout. Takes 13 minutes.
 # Fails above 100 MB of memory, or above 500 MB of writes a day.
 service_figures() {
-  local tool before memory daily
+  local memory daily
   read_options '' --built "$@"
   require mosquitto mosquitto_pub curl
+  use_disk data
+  measure_service
+  [ "$(verdict "$memory" 100) $(verdict "$daily" 500)" = 'met met' ]
+}
+
+# ./test long service-week [--built]
+# Plays nine days of the same devices on a test clock, with a real database. Then it repeats service-figures with that state.
+# Fails above 500 MB of writes on any day. Takes half an hour.
+service_week() {
+  local memory daily
+  read_options '' --built "$@"
+  require mosquitto mosquitto_pub curl
+  keep week make_week
+  use_disk later
+  mkdir -p "$work/data/flame-edge/state"
+  cp -r "$kept/week" "$work/data/flame-edge/state/agent"
+  sync
+  measure_service
+  [ "$(verdict "$daily" 500)" = met ]
+}
+
+make_week() {
+  build tests/FlameEdge.Live.Tests
+  FLAMEEDGE_WEEK_FOLDER=$1 run_explicit Live.Tests -trait live=writes -showLiveOutput
+}
+
+# use_disk NAME: watch gets an empty folder on the disk of the checkout.
+use_disk() {
+  rm -rf "${kept:?}/$1"
+  mkdir -p "$kept/$1" && ln -s "$kept/$1" "$work/data"
+}
+
+# Sets $memory and $daily, in MB.
+measure_service() {
+  local tool before
   use_tool amd64
-  rm -rf "$kept/data"
-  mkdir "$kept/data" && ln -s "$kept/data" "$work/data"
   start_sensor 100
   start_watch "$work/bin/flame-edge"
   tool=$!
@@ -104,7 +137,6 @@ service_figures() {
   daily=$(megabytes "$(awk -v before="$before" '/^write_bytes/ { print ($2 - before) * 144 }' "/proc/$tool/io")")
   memory=$(megabytes "$(awk '/^VmHWM/ { print $2 * 1024 }' "/proc/$tool/status")")
   echo "$(grep -o 'pump-[0-9]*' "$work/stream" | sort -u | wc -l) devices: at most $memory MB resident, $daily MB written a day"
-  [ "$(verdict "$memory" 100) $(verdict "$daily" 500)" = 'met met' ]
 }
 
 # keep NAME COMMAND…: the command fills $kept/NAME, whose path is its last argument.

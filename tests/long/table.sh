@@ -58,6 +58,7 @@ service-arm64       service    The arm64 tool watches a sensor and serves its pa
 service-figures     service    Memory and writes of the native watch with its page and 100 devices
 service-guest       service    The packages under systemd in a Debian guest: install, kill, upgrade, reboot and purge
 service-image       service    Builds the image, and runs two containers on one volume
+service-week        service    Writes of 100 devices on each of nine simulated days, and the memory of watch with that history
 status-traffic      fleet      The bytes that a long job costs the device of the aggregator
 storage-figures     fleet      How often a small update waits for the disk
 takeovers           kills      Kills the active controller and the aggregator, and lets a standby take over
