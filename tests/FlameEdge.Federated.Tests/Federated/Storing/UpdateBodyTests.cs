@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text;
+using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Collecting;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Parameters;
@@ -27,17 +28,8 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     {
         var body = Body(length);
         var store = new UpdateStore(_state, s_owner);
-        var update = new StoredUpdate
-        {
-            Member = "trainer_0",
-            Round = 1,
-            Run = "run",
-            Base = "base",
-            Samples = 4,
-            Blob = string.Empty,
-        };
 
-        update = await store.AddAsync(update, new(body), Stop);
+        var update = await store.AddAsync(Update(), new(body), Stop);
         await store.CommitAsync(Stop);
         await BlobSweep.RunAsync(_state, s_owner, Stop);
 
@@ -94,6 +86,20 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task No_row_names_an_update_whose_file_cannot_be_flushed()
+    {
+        using var folder = new TemporaryFolder();
+        await using var state = new StateWithFiles(_state, new(folder.Path));
+        var store = new UpdateStore(state, s_owner);
+        await store.AddAsync(Update(), new(Body(20_000)), Stop);
+        File.Delete(Assert.Single(Directory.GetFiles(folder.Path)));
+
+        await Assert.ThrowsAsync<StateException>(async () => await store.CommitAsync(Stop));
+
+        Assert.Empty(await state.ListAsync(UpdateStore.Collection, Stop));
+    }
+
+    [Fact]
     public async Task A_small_update_that_a_released_version_has_put_into_a_file_is_read()
     {
         var body = Body(100);
@@ -105,6 +111,17 @@ public sealed class UpdateBodyTests : IAsyncDisposable
 
         Assert.Equal(body, Assert.Single(await LoadAsync()));
     }
+
+    private static StoredUpdate Update() =>
+        new()
+        {
+            Member = "trainer_0",
+            Round = 1,
+            Run = "run",
+            Base = "base",
+            Samples = 4,
+            Blob = string.Empty,
+        };
 
     private static byte[] Body(int length)
     {
