@@ -96,7 +96,7 @@ live_weeks() {
 
 # ./test long live-year [SITES]
 # Sites restart, come and go, sensors are replaced, and people answer late. ./test all has five sites and 60 days.
-# The default is thirty sites. With ten, each of the five seeds takes about ten minutes on a busy core.
+# The default is thirty sites. With ten, each of the five seeds takes about 40 minutes on two cores.
 # Prints what a site needs in each month, and how much better it is than without neighbours.
 # Fails if a month needs 5 % more than the first, or if a site is worse than alone by more than 0.01.
 live_year() {
