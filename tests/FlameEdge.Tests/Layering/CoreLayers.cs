@@ -32,13 +32,27 @@ internal static class CoreLayers
         ["FlameEdge"] = [.. CoreAssemblies.Parts],
     };
 
-    /// <summary>The top folders of these projects, each with its project.</summary>
+    /// <summary>The top folders of the core, each with its project. A project with only one is that folder itself.</summary>
     public static readonly Dictionary<string, string> Folders = (
         from project in Projects.Keys
-        from folder in new DirectoryInfo(Path.Combine(SourceTree.Root, "src", project)).EnumerateDirectories()
-        where folder.Name is not ("bin" or "obj")
-        select (folder.Name, project)
+        from folder in OnlyFolderOf(project) is { } only ? [only] : Inside(Path.Combine(SourceTree.Root, "src", project))
+        select (folder, project)
     ).ToDictionary(StringComparer.Ordinal);
 
     public static IEnumerable<Type> Types => CoreAssemblies.Load().SelectMany(static assembly => assembly.GetTypes());
+
+    /// <summary>The full path of a top folder.</summary>
+    public static string PathOf(string folder) =>
+        Path.Combine(SourceTree.Root, "src", Folders[folder], OnlyFolderOf(Folders[folder]) is null ? folder : "");
+
+    /// <summary>A source file's path from its top folder on, such as <c>Live/Devices/UsualWatch.cs</c>.</summary>
+    public static string PlaceOf(string project, string path) =>
+        Path.Combine(OnlyFolderOf(project) ?? "", Path.GetRelativePath(Path.Combine(SourceTree.Root, "src", project), path));
+
+    /// <summary>The names of the source folders in a folder.</summary>
+    public static IEnumerable<string> Inside(string path) =>
+        new DirectoryInfo(path).EnumerateDirectories().Select(static folder => folder.Name).Except(["bin", "obj"]);
+
+    private static string? OnlyFolderOf(string project) =>
+        project.Split('.') is [_, "Federated" or "Collaborative" or "Live" or "Control"] parts ? parts[1] : null;
 }

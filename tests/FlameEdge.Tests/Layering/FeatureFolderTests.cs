@@ -8,7 +8,7 @@ namespace FlameEdge.Tests.Layering;
 /// </summary>
 public partial class FeatureFolderTests
 {
-    private static readonly string s_federated = Path.Combine(SourceTree.Root, "src", "FlameEdge.Federated", "Federated");
+    private static readonly string s_federated = CoreLayers.PathOf("Federated");
 
     // A folder uses those of the lines above it. Those of the first line know each other, all others are strangers.
     private static readonly string[][] s_order =
@@ -86,10 +86,7 @@ public partial class FeatureFolderTests
     }
 
     [Fact]
-    public void Every_folder_has_its_place() =>
-        Assert.Empty(
-            Directory.EnumerateDirectories(s_federated).Select(path => Path.GetFileName(path)).Except(s_order.SelectMany(level => level))
-        );
+    public void Every_folder_has_its_place() => Assert.Empty(CoreLayers.Inside(s_federated).Except(s_order.SelectMany(level => level)));
 
     // Corrections and rules are part of the mathematics that they stand in.
     private static int? LevelOf(string folder) =>

@@ -31,7 +31,7 @@ public partial class FolderOrderTests
         let root = Path.Combine(SourceTree.Root, "src", project)
         from path in SourceTree.Files(root, "*.cs")
         from name in TypesOf(File.ReadAllText(path))
-        select (Name: name, Folder: Path.GetRelativePath(root, Path.GetDirectoryName(path)!))
+        select (Name: name, Folder: Path.GetDirectoryName(CoreLayers.PlaceOf(project, path))!)
     )
         .DistinctBy(type => type.Name)
         .ToDictionary(type => type.Name, type => type.Folder, StringComparer.Ordinal);
@@ -66,10 +66,7 @@ public partial class FolderOrderTests
     [MemberData(nameof(Large))]
     public void Every_folder_inside_has_its_place(string large)
     {
-        var inside = Directory
-            .EnumerateDirectories(Path.Combine(SourceTree.Root, "src", CoreLayers.Folders[large], large))
-            .Select(path => Path.GetFileName(path))
-            .Append(".");
+        var inside = CoreLayers.Inside(CoreLayers.PathOf(large)).Append(".");
 
         Assert.Equal(inside.Order(StringComparer.Ordinal), Ranks(large).Keys.Order(StringComparer.Ordinal));
     }

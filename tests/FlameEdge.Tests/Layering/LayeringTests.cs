@@ -191,7 +191,7 @@ public partial class LayeringTests
         foreach (var (rank, folder) in CoreLayers.All.SelectMany((layer, rank) => layer.Select(folder => (rank, folder))))
         {
             string[] forbidden = [.. CoreLayers.All.Skip(rank).SelectMany(layer => layer).Where(other => other != folder)];
-            var lines = SourceTree.Lines(CoreLayers.Folders[folder], folder).Where(line => !NamesKeptNamespace(line.Text));
+            var lines = SourceTree.Lines(CoreLayers.Folders[folder], CoreLayers.PathOf(folder)).Where(line => !NamesKeptNamespace(line.Text));
             broken.AddRange(
                 lines.Where(line => Used(line.Text).Any(forbidden.Contains)).Select(line => $"{line.Place}: {line.Text.Trim()}")
             );
@@ -220,7 +220,7 @@ public partial class LayeringTests
             .Select(path => (Path: path, Namespace: Namespace().Match(File.ReadAllText(path))))
             .Where(file => file.Namespace.Success && file.Namespace.Groups["name"].Value != Expected(file.Path))
             .Select(file =>
-                $"{Path.GetRelativePath(source, file.Path).Replace(Path.DirectorySeparatorChar, '/')}: {file.Namespace.Groups["name"].Value}"
+                $"{CoreLayers.PlaceOf(project, file.Path).Replace(Path.DirectorySeparatorChar, '/')}: {file.Namespace.Groups["name"].Value}"
             );
 
         Assert.Equal(
@@ -238,7 +238,8 @@ public partial class LayeringTests
         string Expected(string path) =>
             string.Join(
                 '.',
-                Path.GetRelativePath(source, path)
+                CoreLayers
+                    .PlaceOf(project, path)
                     .Split(Path.DirectorySeparatorChar)[..^1]
                     .Prepend(project == "FlameEdge.Sdk" || CoreLayers.Projects.ContainsKey(project) ? "FlameEdge" : project)
             );

@@ -99,7 +99,7 @@ public sealed class DailyChecksTests
     [InlineData(18, 13.1f, true)]
     public void What_the_third_release_has_learned_holds_in_any_time_zone(int hour, float current, bool isUnusual)
     {
-        var path = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Live.Tests", "Live", "Checks", "checks-7779a861.bin");
+        var path = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Live.Tests", "Checks", "checks-7779a861.bin");
         var settings = new DetectorSettings { Zone = TimeZoneInfo.FindSystemTimeZoneById("America/Chicago") };
         var checks = DailyChecks.Of(settings, ["oil mean", "current mean"], "|1", File.ReadAllBytes(path));
         var step = TimeSpan.FromHours(1);
