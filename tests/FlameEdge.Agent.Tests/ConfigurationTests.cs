@@ -119,7 +119,7 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("""{ "broker": { "ur": "mqtt://x" } }""", "did you mean 'broker.url'")]
     [InlineData("""{ "broker": { "url": "mqtt://user:secret@x" } }""", "broker.passwordFile")]
     [InlineData("""{ "limits": { "threads": "many" } }""", "limits.threads is 'many', but must be a whole number from 1 to 1024")]
-    [InlineData("""{ "limits": { "trainingWindows": ["22-06"] } }""", "such as [\"22:00-06:00\"]")]
+    [InlineData("""{ "limits": { "trainingWindows": ["22-06"] } }""", "such as \"22:00-06:00\"")]
     [InlineData("""{ "name": "Not a name" }""", "1 to 36 of a-z")]
     [InlineData("""{ "peer": { "listen": "everywhere" } }""", "peer.listen is 'everywhere', but must be an address")]
     [InlineData("""{ "peer": { "ports": "47009-47000" } }""", "or a range such as 47000-47009")]

@@ -59,7 +59,7 @@ public sealed class ItemChangeTests : IDisposable
     }
 
     [Theory]
-    [InlineData("monitors.lathe.silentAfter", "\"soon\"", "monitors.lathe.silentAfter: 'soon'")]
+    [InlineData("monitors.lathe.silentAfter", "\"soon\"", "monitors.lathe: silentAfter is 'soon'")]
     [InlineData("monitors.lathe.modle", "\"cnc\"", "did you mean 'model'?")]
     [InlineData("monitors.late.model", "\"cnc\"", "monitors has no item 'late'; it has lathe, fan")]
     [InlineData("monitors.lathe.dataset", "\"fan\"", "is the item's name")]
@@ -75,7 +75,7 @@ public sealed class ItemChangeTests : IDisposable
         Assert.Contains(why, report.Refused[0].Why, StringComparison.Ordinal);
         Assert.Equal(TextOf(Local()), TextOf(whole));
 
-        static string TextOf(AgentConfiguration one) => string.Concat(ItemKey.Lists.Select(list => ConfigText.Json(one.Values[list].Node)));
+        static string TextOf(AgentConfiguration one) => Encoding.UTF8.GetString(ConfigLayer.Empty("all").With(one.Values).ToJson());
     }
 
     [Fact]

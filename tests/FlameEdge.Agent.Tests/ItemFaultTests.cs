@@ -24,10 +24,10 @@ public sealed class ItemFaultTests
         """;
 
     [Theory]
-    [InlineData("\"samples\": 1", "\"samples\": 1, \"stepp\": 1", 7, "telemetry[0].window.stepp")]
-    [InlineData("[\"power\"]", "5", 6, "telemetry[0].fields")]
+    [InlineData("\"samples\": 1", "\"samples\": 1, \"stepp\": 1", 7, "telemetry[0].window: unknown key 'stepp'")]
+    [InlineData("[\"power\"]", "5", 6, "telemetry[0]: fields is")]
     [InlineData("\"filter\": \"plugs/+\",", "", 3, "telemetry[0].filter")]
-    [InlineData("5m", "soon", 11, "monitors[0].silentAfter")]
+    [InlineData("5m", "soon", 11, "monitors[0]: silentAfter is")]
     [InlineData("\"dataset\": \"plugs", "\"dataset\": \"plug", 10, "monitors[0].dataset")]
     public void It_is_reported_once_with_its_line(string right, string wrong, int line, string key)
     {
@@ -36,6 +36,6 @@ public sealed class ItemFaultTests
         var fault = Assert.Single(new AgentConfiguration([ConfigLayer.OfJson("file", "agent.json", text)], new KindCatalog()).Faults);
 
         Assert.StartsWith(FormattableString.Invariant($"agent.json:{line}:"), fault, StringComparison.Ordinal);
-        Assert.Contains($": {key}: ", fault, StringComparison.Ordinal);
+        Assert.Contains($": {key}", fault, StringComparison.Ordinal);
     }
 }

@@ -73,7 +73,7 @@ internal static partial class ConfigurationPage
     {
         var place = new SpecPosition("any");
         var refusal = key.Apply(key.Path, key.IsTree ? new SpecScalar(place, "any") : new SpecMapping(place, []), new());
-        return Wanted().Match(refusal ?? string.Empty) is { Success: true } match
+        return Wanted().Match(refusal is [var first, ..] ? first.Message : string.Empty) is { Success: true } match
             ? match.Groups["what"].Value
             : throw new InvalidOperationException($"{key.Path} takes what it cannot be, or does not tell what it must be");
     }

@@ -21,6 +21,34 @@ canoe_released() {
   FLAMEEDGE_RELEASED_AGENT=$base/$agent_dll run_explicit Scenarios -trait long=canoe-released
 }
 
+# ./test long config-released [COMMIT…]
+# An agent of each release must put in force what fleet config posts for the spellings of job files. By default all releases.
+# Needs mosquitto and the whole history. Building a release takes about a minute.
+config_released() {
+  local release item releases=("$@") tool=(dotnet "$tool_dll")
+  local sensor='{"//":"a","name":"plugs","filter":"plugs/+","fields":["power"],"format":"JSON","classes":["a","b"],
+    "label":{"field":"state"},"window":{"samples":"4.0"},"reservoir":{"balanced":"yes"}}'
+  [ $# != 0 ] || releases=(6f28c15 59fe7813 7779a861 3d9c7400)
+  build src/FlameEdge.Cli
+  start_broker "$(random_port)"
+  for release in "${releases[@]}"; do
+    build_release "$release" src/FlameEdge.Agent
+    mv "$work/release" "$work/$release"
+    dotnet "$work/$release/$agent_dll" serve --name "gw-$release" --broker "$url" --state "$work/$release/state" >"$work/log" 2>&1 &
+    timeout 60 mosquitto_sub -p "$port" -t "flameedge/fleet/gw-$release/state" -C 1 >/dev/null || fail "$(cat "$work/log")"
+    set -- limits.isMetered=no limits.memoryBytes=512MB logLevel=Warning "telemetry=[$sensor]"
+
+    # The first release has no monitors, and the second one cannot change a single item.
+    [ "$release" = 6f28c15 ] || set -- "$@" 'monitors=[{"//":"a","dataset":"plugs","silentAfter":"5 m"}]'
+    [[ $release =~ 6f28c15|59fe7813 ]] || set -- "$@" monitors.plugs.peers=yes monitors.plugs.silentAfter=Never
+    for item; do
+      "${tool[@]}" fleet config "gw-$release" --broker "$url" --timeout 60 --set "$item" >"$work/answer" || fail "$(cat "$work/answer")"
+    done
+    echo "$(cat "$work/answer"): $(mosquitto_sub -p "$port" -t "flameedge/fleet/gw-$release/config" -C 1)"
+    stop TERM $!
+  done
+}
+
 # ./test long released-surface COMMIT [BASE]
 # Writes a list for each assembly into tests/FlameEdge.Reference.Tests/Released/COMMIT. Commit them once, and never edit them.
 # BASE is a checkout of COMMIT in which all of src is built. Without it, that commit is built in a temporary folder.

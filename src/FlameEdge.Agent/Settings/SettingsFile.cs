@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Settings;
@@ -17,7 +18,7 @@ internal static class SettingsFile
     /// <summary>Reads the values, each with its position.</summary>
     /// <param name="named">The file that the user named; null for the default file in the current folder, if it exists.</param>
     /// <exception cref="TopologyException">
-    /// The named file is missing, or the file has an unknown key or a value that is not a text.
+    /// The named file is missing, or the file has an unknown key or a wrong value.
     /// </exception>
     public static IReadOnlyDictionary<ClientSetting, SettingValue> Read(string? named)
     {
@@ -28,11 +29,26 @@ internal static class SettingsFile
         }
 
         var mapping = ReadMapping(path);
+        string[] keys = [.. ClientSetting.All.Select(static setting => setting.Key)];
+        var values = new Dictionary<ClientSetting, SettingValue>();
 
         // A job file may also have the default name. Such a file has none of the setting keys, and is ignored.
-        return named is null && !mapping.Entries.Any(entry => Find(entry.Key.Text) is not null)
-            ? new Dictionary<ClientSetting, SettingValue>()
-            : mapping.Entries.Where(entry => !SpecMapping.IsComment(entry.Key.Text)).Select(entry => Read(entry, path)).ToDictionary();
+        if (named is null && !Array.Exists(keys, key => mapping[key] is not null))
+        {
+            return values;
+        }
+
+        var fields = new Fields(mapping, string.Empty, keys, new());
+        foreach (var setting in ClientSetting.All)
+        {
+            if (fields.Given(setting.Key) is { } value && TextOf(value) is { } text)
+            {
+                var folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? "/";
+                values[setting] = new(setting.IsFile ? Path.GetFullPath(text, folder) : text, value.Node.Position.ToString());
+            }
+        }
+
+        return fields.Problems.IsEmpty ? values : throw new TopologyException(string.Join("; ", fields.Problems.All));
     }
 
     private static SpecMapping ReadMapping(string path)
@@ -57,30 +73,11 @@ internal static class SettingsFile
         }
     }
 
-    private static KeyValuePair<ClientSetting, SettingValue> Read(SpecEntry entry, string path)
-    {
-        var key = entry.Key.Text;
-        if (Find(key) is not { } setting)
+    private static string? TextOf(FieldValue value) =>
+        value.Key switch
         {
-            var nearest = NearestName.Of(key, ClientSetting.All.Select(known => known.Key));
-            throw new TopologyException(
-                $"{entry.Key.Position}: there is no setting '{key}'"
-                    + $"{(nearest is null ? string.Empty : $" (did you mean '{nearest}'?)")}; "
-                    + $"use {string.Join(", ", ClientSetting.All.Select(known => known.Key))}"
-            );
-        }
-
-        if (entry.Value is not SpecScalar { IsNull: false, Text.Length: > 0 } value)
-        {
-            throw new TopologyException($"{entry.Value.Position}: {key} is {entry.Value.Kind}, but must be a text");
-        }
-
-        var text = HomeFolder.Resolve(value.Text);
-        return new(
-            setting,
-            new(setting.IsFile ? Path.GetFullPath(text, Path.GetDirectoryName(Path.GetFullPath(path))!) : text, value.Position.ToString())
-        ); // The full path of a file always has a folder, so the directory name is not null.
-    }
-
-    private static ClientSetting? Find(string key) => ClientSetting.All.FirstOrDefault(setting => setting.Key == key);
+            "cluster" => value.Flag()?.ToString().ToLowerInvariant(),
+            "protocol" => value.OneOf(["auto", "5", "3.1.1"]),
+            _ => value.Text(isFit: static text => text.Length > 0) is { } text ? HomeFolder.Resolve(text) : null,
+        };
 }

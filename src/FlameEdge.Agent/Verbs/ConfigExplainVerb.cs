@@ -9,6 +9,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Agent.Verbs;
@@ -68,7 +69,7 @@ internal static class ConfigExplainVerb
 
     // A faulty list of webhooks or a faulty heartbeat may contain an address instead of a file name, so it is hidden.
     private static string TextOf(AgentConfiguration configuration, string key) =>
-        key is NotifyKey.Name or HeartbeatKey.Name && configuration.Problems.Any(problem => problem.Key == key)
+        ConfigKeys.Find(key) is { IsSecret: true } && configuration.Problems.Any(problem => problem.Key == key)
             ? "***"
             : Passwords.Hide(ConfigText.Plain(configuration.Values[key].Node));
 

@@ -8,20 +8,24 @@ namespace FlameEdge.Topology;
 internal sealed class Fields
 {
     private readonly SpecMapping _node;
-    private readonly string[] _keys;
+    private readonly string[]? _keys;
 
-    public Fields(SpecMapping node, string element, string[] keys, SpecProblems problems)
+    /// <param name="element">The mapping's name in messages; empty for the top of a program's settings.</param>
+    /// <param name="keys">The known keys; null if any name is allowed.</param>
+    /// <param name="isSecret">True if no problem may quote a value or an unknown key.</param>
+    public Fields(SpecMapping node, string element, string[]? keys, SpecProblems problems, bool isSecret = false)
     {
         _node = node;
         _keys = keys;
         Element = element;
         Problems = problems;
-        foreach (var entry in node.Entries)
+        IsSecret = isSecret;
+        foreach (var (key, _) in node.Entries)
         {
-            var key = entry.Key.Text;
-            if (Array.IndexOf(keys, key) < 0 && !SpecMapping.IsComment(key))
+            if (keys is not null && !keys.Contains(key.Text, node.KeyComparer) && !SpecMapping.IsComment(key.Text))
             {
-                problems.Add(entry.Key, $"{element}: unknown key '{key}'; known are {string.Join(", ", keys)}{problems.Hint(key, keys)}");
+                var known = $"known are {string.Join(", ", keys)}{problems.Hint(key.Text, keys)}";
+                Report(key, isSecret ? "*" : key.Text, isSecret ? $"unknown key; {known}" : $"unknown key '{key.Text}'; {known}");
             }
         }
     }
@@ -32,15 +36,29 @@ internal sealed class Fields
 
     public SpecProblems Problems { get; }
 
+    public bool IsSecret { get; }
+
+    /// <summary>All values but the comments, in the order of the file.</summary>
+    public IEnumerable<FieldValue> Values =>
+        from entry in _node.Entries
+        where !SpecMapping.IsComment(entry.Key.Text)
+        select new FieldValue(this, entry.Key.Text, entry.Value);
+
     /// <summary>The node of a key; null if the key is absent or its value is null.</summary>
-    public SpecNode? this[string key]
+    public SpecNode? this[string key] => Value(key)?.Node;
+
+    /// <summary>The value of a key; null if the key is absent or its value is null.</summary>
+    public FieldValue? Value(string key) => Given(key) is { Node: not SpecScalar { IsNull: true } } value ? value : null;
+
+    /// <summary>The value of a key for which null is a wrong value; null if the key is absent.</summary>
+    public FieldValue? Given(string key)
     {
-        get
-        {
-            Debug.Assert(_keys.Contains(key), $"'{key}' is not a key of {Element}");
-            return _node[key] is var value and not SpecScalar { IsNull: true } ? value : null;
-        }
+        Debug.Assert(_keys?.Contains(key) != false, $"'{key}' is not a key of {Element}");
+        return _node[key] is { } value ? new(this, key, value) : null;
     }
+
+    /// <summary>The element's name and the key, with a dot between them.</summary>
+    public string PathOf(string key) => Element.Length == 0 ? key : $"{Element}.{key}";
 
     public SpecScalar? Scalar(string key) => As<SpecScalar>(key, "a single value");
 
@@ -67,81 +85,20 @@ internal sealed class Fields
     }
 
     /// <summary>True if the key's value is this word, ignoring case.</summary>
-    public bool Is(string key, string word) => this[key] is SpecScalar scalar && NormalizeCase(scalar, [word]).Text == word;
+    public bool Is(string key, string word) => Value(key)?.Is(word) == true;
 
-    public bool Flag(string key)
-    {
-        if (Scalar(key) is not { } scalar)
-        {
-            return false;
-        }
+    public bool Flag(string key) => Value(key)?.Flag() == true;
 
-        scalar.Text = scalar.Text.ToLowerInvariant() switch
-        {
-            "true" or "yes" or "on" => "true",
-            "false" or "no" or "off" => "false",
-            _ => scalar.Text,
-        };
-        return scalar.Text is "true" || (scalar.Text is not "false" && Wrong(scalar, key, "true or false"));
-    }
+    public int? Whole(string key, int atLeast, int atMost = int.MaxValue) => Value(key)?.Whole(atLeast, atMost);
 
-    public int? Whole(string key, int atLeast, int atMost = int.MaxValue)
-    {
-        if (Scalar(key) is not { } scalar)
-        {
-            return null;
-        }
+    public long? Bytes(string key) => Value(key)?.Bytes();
 
-        if (
-            int.TryParse(Digits(scalar), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value)
-            && value >= atLeast
-            && value <= atMost
-        )
-        {
-            return value;
-        }
+    public double? Number(string key, Func<double, bool>? isFit = null, string range = "a number") => Value(key)?.Number(isFit, range);
 
-        Wrong(scalar, key, atMost == int.MaxValue ? $"a whole number of at least {atLeast}" : $"a whole number from {atLeast} to {atMost}");
-        return null;
-    }
-
-    public double? Number(string key, Func<double, bool>? isFit = null, string range = "a number")
-    {
-        if (Scalar(key) is not { } scalar)
-        {
-            return null;
-        }
-
-        if (TryNumber(scalar, out var value) && (isFit is null || isFit(value)))
-        {
-            return value;
-        }
-
-        Wrong(scalar, key, scalar.Text.Contains(',', StringComparison.Ordinal) ? $"{range}, with a decimal point" : range);
-        return null;
-    }
-
-    public TimeSpan? Duration(string key, TimeSpan? most = null)
-    {
-        if (Scalar(key) is not { } scalar)
-        {
-            return null;
-        }
-
-        if (Durations.TryParse(scalar.Text = scalar.Text.Replace(" ", "", StringComparison.Ordinal), out var value) && !(value > most))
-        {
-            return value;
-        }
-
-        Wrong(
-            scalar,
-            key,
-            most is { } longest
-                ? $"a time such as 500ms, 60s, 2m or 1h, of at most {longest.TotalHours:0}h"
-                : "a time such as 500ms, 60s, 2m or 1h"
-        );
-        return null;
-    }
+    public TimeSpan? Duration(string key, TimeSpan? most = null) =>
+        most is { } longest
+            ? Value(key)?.Duration(time => time <= longest, $"a time such as 500ms, 60s, 2m or 1h, of at most {longest.TotalHours:0}h")
+            : Value(key)?.Duration();
 
     /// <summary>The scalars of a list; a single scalar counts as a list of one.</summary>
     public IReadOnlyList<SpecScalar> Scalars(string key)
@@ -181,27 +138,23 @@ internal sealed class Fields
     /// <summary>
     /// Reads one of the known words. Returns null if the key is absent, or reports a problem and returns null if the word is unknown.
     /// </summary>
-    public string? OneOf(string key, IReadOnlyCollection<string> known)
-    {
-        if (Scalar(key) is not { } scalar || known.Contains(NormalizeCase(scalar, known).Text))
-        {
-            return Scalar(key)?.Text;
-        }
-
-        Problems.Add(
-            scalar,
-            $"{Element}: unknown {key} '{scalar.Text}'; use {string.Join(", ", known)}{Problems.Hint(scalar.Text, known)}"
-        );
-        return null;
-    }
+    public string? OneOf(string key, IReadOnlyCollection<string> known) => Value(key)?.OneOf(known);
 
     /// <summary>
     /// Reports that <paramref name="at"/> is not a valid value for the key. Always returns false, for use in expressions.
     /// </summary>
     public bool Wrong(SpecNode at, string key, string wanted)
     {
-        Problems.Add(at, $"{Element}: {key} is {at.Kind}, but must be {wanted}");
+        Report(at, key, IsSecret ? $"{key} is not valid, but must be {wanted}" : $"{key} is {at.Kind}, but must be {wanted}");
         return false;
+    }
+
+    /// <summary>Reports a problem of a key.</summary>
+    public void Report(SpecNode at, string key, string why)
+    {
+        // A wrong item of a list inside an element has the key of that list.
+        var path = PathOf(Element.Length > 0 && key.EndsWith(']') ? key.Split('[')[0] : key);
+        Problems.Add(new SpecProblem(at.Position, Element.Length == 0 ? why : $"{Element}: {why}") { Key = path, Why = why });
     }
 
     public static bool TryNumber(SpecScalar scalar, out double value) =>

@@ -1,4 +1,3 @@
-using System.Globalization;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
@@ -30,41 +29,29 @@ public sealed class KindSettings
 
     /// <summary>Reads a number. The key is required if there is no default.</summary>
     public double Number(string key, double atLeast, double atMost, double? usual = null) =>
-        Value(
-            key,
-            usual,
-            atLeast,
-            (string text, out double value) =>
-                double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value) && value >= atLeast && value <= atMost,
-            FormattableString.Invariant($"a number from {atLeast} to {atMost}")
-        );
+        Value(key, isRequired: usual is null)?.Number(atLeast, atMost) ?? usual ?? atLeast;
 
     /// <summary>Reads a whole number. The key is required if there is no default.</summary>
     public int Whole(string key, int atLeast, int atMost, int? usual = null) =>
-        Value(
-            key,
-            usual,
-            atLeast,
-            (string text, out int value) =>
-                int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value)
-                && value >= atLeast
-                && value <= atMost,
-            FormattableString.Invariant($"a whole number from {atLeast} to {atMost}")
-        );
+        Value(key, isRequired: usual is null)?.Whole(atLeast, atMost) ?? usual ?? atLeast;
 
     /// <summary>Reads a time such as <c>500ms</c>, <c>2m</c> or <c>1h</c>. The key is required if there is no default.</summary>
     public TimeSpan Duration(string key, TimeSpan? usual = null) =>
-        Value(key, usual, TimeSpan.FromSeconds(1), Durations.TryParse, "a time such as 500ms, 60s, 2m or 1h");
+        Value(key, isRequired: usual is null)?.Duration() ?? usual ?? TimeSpan.FromSeconds(1);
 
     /// <summary>Reads a text. The key is required if there is no default.</summary>
-    public string Text(string key, string? usual = null)
-    {
-        _read.Add(key);
-        return Scalar(key)?.Text ?? usual ?? Missing(key, string.Empty);
-    }
+    public string Text(string key, string? usual = null) =>
+        Value(key, isRequired: usual is null) is { } value && (usual is null || value.Node is SpecScalar { IsNull: false })
+            ? value.Text() ?? string.Empty
+            : usual ?? string.Empty;
 
     /// <summary>Reads <c>true</c> or <c>false</c>; false if the key is absent.</summary>
-    public bool Flag(string key) => Value<bool>(key, false, false, bool.TryParse, "true or false");
+    public bool Flag(string key)
+    {
+        // The reader would change "True" to "true", but the written text is part of a stored run's fingerprint.
+        var value = Value(key, isRequired: false);
+        return bool.TryParse((value?.Node as SpecScalar)?.Text, out var flag) ? flag : value?.Flag() == true;
+    }
 
     /// <summary>The settings as they were written, in the order of the file.</summary>
     public override string ToString() =>
@@ -92,41 +79,19 @@ public sealed class KindSettings
             }
         }
 
-        foreach (var (key, _) in _node.Entries.Where(entry => !_read.Contains(entry.Key.Text) && !SpecMapping.IsComment(entry.Key.Text)))
-        {
-            _problems.Add(
-                key,
-                $"{_element}: unknown key '{key.Text}'; known are {string.Join(", ", _read)}{_problems.Hint(key.Text, _read)}"
-            );
-        }
+        // The constructor reports the unknown keys.
+        _ = new Fields(_node, _element, [.. _read], _problems);
     }
 
-    private SpecScalar? Scalar(string key) => _node[key] is SpecScalar { IsNull: false } scalar ? scalar : null;
-
-    private T Value<T>(string key, T? usual, T fallback, TryRead<T> tryRead, string wanted)
-        where T : struct
+    private FieldValue? Value(string key, bool isRequired)
     {
         _read.Add(key);
-        if (_node[key] is null)
+        var value = new Fields(_node, _element, keys: null, _problems).Given(key);
+        if (value is null && isRequired)
         {
-            return usual ?? Missing(key, fallback);
+            _problems.Add(_node, $"{_element}: {key} is missing");
         }
 
-        if (Scalar(key) is { } scalar && tryRead(scalar.Text, out var value))
-        {
-            return value;
-        }
-
-        // The condition above has checked that the node is not null.
-        _problems.Add(_node[key]!, $"{_element}: {key} is {_node[key]!.Kind}, but must be {wanted}");
-        return usual ?? fallback;
+        return value;
     }
-
-    private T Missing<T>(string key, T fallback)
-    {
-        _problems.Add(_node, $"{_element}: {key} is missing");
-        return fallback;
-    }
-
-    private delegate bool TryRead<T>(string text, out T value);
 }

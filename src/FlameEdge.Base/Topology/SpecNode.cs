@@ -31,6 +31,9 @@ public sealed class SpecScalar(SpecPosition position, string text, bool isQuoted
     /// <summary>True if the value was quoted, so it is always a text.</summary>
     public bool IsQuoted { get; } = isQuoted;
 
+    /// <summary>The JSON of a number or truth value that a reader has found in a text, such as <c>true</c> for "yes"; else null.</summary>
+    internal string? Json { get; set; }
+
     /// <summary>True for <c>null</c>, <c>~</c> and an empty value.</summary>
     public bool IsNull { get; } = isNull;
 
@@ -72,6 +75,9 @@ public sealed class SpecMapping : SpecNode
     /// <inheritdoc/>
     public override string Kind => "a mapping";
 
+    /// <summary>Compares the keys. Those of .NET's configuration may have any case.</summary>
+    internal StringComparer KeyComparer { get; init; } = StringComparer.Ordinal;
+
     /// <summary>The value of <paramref name="key"/>; null if the key is absent.</summary>
     public SpecNode? this[string key] => IndexOf(key) is var at and >= 0 ? _entries[at].Value : null;
 
@@ -98,7 +104,7 @@ public sealed class SpecMapping : SpecNode
         {
             for (var at = 0; at < _entries.Count; at++)
             {
-                if (_entries[at].Key.Text == key)
+                if (KeyComparer.Equals(_entries[at].Key.Text, key))
                 {
                     return at;
                 }
@@ -109,7 +115,7 @@ public sealed class SpecMapping : SpecNode
 
         if (_index is null)
         {
-            _index = new(_entries.Count, StringComparer.Ordinal);
+            _index = new(_entries.Count, KeyComparer);
             for (var at = 0; at < _entries.Count; at++)
             {
                 _index.TryAdd(_entries[at].Key.Text, at);

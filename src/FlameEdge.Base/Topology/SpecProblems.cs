@@ -5,6 +5,12 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>A fault in a job file, with its position and a message that includes the remedy.</summary>
 public sealed record SpecProblem(SpecPosition Position, string Message)
 {
+    /// <summary>The path of the key, such as <c>monitors[0].peers</c>; empty if the problem is not about one key.</summary>
+    internal string Key { get; init; } = string.Empty;
+
+    /// <summary>The message without the name of the key's element.</summary>
+    internal string Why { get; init; } = string.Empty;
+
     /// <inheritdoc/>
     public override string ToString() => $"{Position}: {Message}";
 }
@@ -20,7 +26,7 @@ public sealed class SpecProblems
 
     private readonly List<SpecProblem> _problems = [];
     private readonly List<string> _notes = [];
-    private readonly HashSet<SpecProblem> _known = [];
+    private readonly HashSet<(SpecPosition, string)> _known = [];
 
     /// <summary>The problems, in the order they were found.</summary>
     public IReadOnlyList<SpecProblem> All => _problems;
@@ -44,10 +50,17 @@ public sealed class SpecProblems
     public void Add(SpecNode at, string message) => Add(at.Position, message);
 
     /// <summary>Reports a problem at a position. A repeated problem is ignored.</summary>
-    public void Add(SpecPosition at, string message)
+    public void Add(SpecPosition at, string message) => Add(new SpecProblem(at, message));
+
+    internal void Add(SpecProblem found)
     {
-        var problem = new SpecProblem(at with { File = Plain(at.File) }, Excerpt.InQuotes(Plain(message)));
-        if (!_known.Add(problem))
+        var problem = found with
+        {
+            Position = found.Position with { File = Plain(found.Position.File) },
+            Message = Excerpt.InQuotes(Plain(found.Message)),
+            Why = Excerpt.InQuotes(Plain(found.Why)),
+        };
+        if (!_known.Add((problem.Position, problem.Message)))
         {
             return;
         }

@@ -64,7 +64,7 @@ internal sealed class ConfigChange
         }
 
         PostedItems.RequireValid(root, _steps.Select(step => ItemKey.Of(step.Path)).OfType<ItemKey>(), agent);
-        return Encoding.UTF8.GetBytes(ConfigText.Json(root));
+        return Encoding.UTF8.GetBytes(ConfigText.Json(PostedSpelling.Of(root)));
     }
 
     private static void RequireKey(string option, string path)
@@ -94,21 +94,15 @@ internal sealed class ConfigChange
         }
 
         var settings = new AgentSettings();
-        var fault = layer
-            .Problems.Select(problem => problem.Message)
-            .Concat(node is not null && ConfigKeys.Find(path)?.Apply(path, node, settings) is { } why ? [$"--set {path} {why}"] : [])
-            .Concat(settings.Telemetry.Refused.Select(item => $"--set {item.Key}: {item.Why}"))
-            .Concat(settings.Monitors.Refused.Select(item => $"--set {item.Key}: {item.Why}"));
-        // The node is not null here, because a missing node always comes with a problem.
-        return fault.FirstOrDefault() is { } first ? throw new TopologyException(first) : AsWritten(path, node!);
+        string[] faults =
+        [
+            .. layer.Problems.Select(static problem => problem.Message),
+            .. (node is null ? null : ConfigKeys.Find(path)?.Apply(path, node, settings))?.Select(static problem => $"{problem}") ?? [],
+            .. settings.Telemetry.Refused.Select(static item => item.Text),
+            .. settings.Monitors.Refused.Select(static item => item.Text),
+        ];
+        return node is not null && faults.Length == 0 ? node : throw new TopologyException(string.Join("; ", faults));
     }
-
-    private static SpecNode AsWritten(string path, SpecNode node) =>
-        node is SpecScalar { Text: var text }
-        && !path.StartsWith("labels.", StringComparison.Ordinal)
-        && (text is "true" or "false" || (long.TryParse(text, out var number) && $"{number}" == text))
-            ? new SpecScalar(node.Position, text)
-            : node;
 
     // A key may be written as nested members, or with dots in its name.
     private static SpecMapping Without(SpecMapping mapping, string above, string path)

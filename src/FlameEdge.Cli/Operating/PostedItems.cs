@@ -19,7 +19,7 @@ internal static class PostedItems
         if (root[key.List] is SpecSequence list)
         {
             var items = new NamedItems(key.List, list);
-            Require(items.Change(key, value), agent);
+            Require(items.Change(key, value), $"{agent}: ");
             changed.Set(new SpecScalar(default, key.List), items.Node);
         }
         else if (value is not null)
@@ -49,7 +49,8 @@ internal static class PostedItems
         }
 
         var items = new NamedItems(key.List, null);
-        Require(items.Change(key, value) ?? items.FaultOf(key.Name, new()), $"--set {key.Item}");
+        Require(items.Change(key, value), $"--set {key.Item}: ");
+        Require(items.FaultOf(key.Name, new()), string.Empty);
         return items.Node.Items[0];
     }
 
@@ -59,15 +60,15 @@ internal static class PostedItems
     {
         foreach (var key in changed)
         {
-            Require(new NamedItems(key.List, root[key.List]).FaultOf(key.Name, new()), agent);
+            Require(new NamedItems(key.List, root[key.List]).FaultOf(key.Name, new()), $"{agent}: ");
         }
     }
 
-    private static void Require(string? fault, string place)
+    private static void Require(string? fault, string prefix)
     {
         if (fault is not null)
         {
-            throw new TopologyException($"{place}: {fault}. Nothing was posted");
+            throw new TopologyException($"{prefix}{fault}. Nothing was posted");
         }
     }
 }

@@ -1,3 +1,4 @@
+using FlameEdge.Agent.Settings;
 using FlameEdge.Cli.Output;
 using FlameEdge.Mqtt;
 
@@ -14,24 +15,13 @@ internal static class WatchCommand
     /// <param name="isStandby">True if another controller may be active. The tool then finds the active one by itself.</param>
     public static string Of(MqttOptions options, string controller, bool isStandby = false)
     {
-        (string Option, string? Value)[] given =
+        (string Option, string? Text)[] given =
         [
-            ("--broker", string.Join(',', options.Brokers.Addresses)),
-            ("--cluster", options.IsBalanced ? "true" : null),
-            ("--ca-file", FullPath(options.CaFile)),
-            ("--cert-file", FullPath(options.CertificateFile)),
-            ("--key-file", FullPath(options.KeyFile)),
-            ("--user", options.User ?? (options.PasswordFile is null ? null : controller)),
-            ("--password-file", FullPath(options.PasswordFile)),
-            ("--prefix", options.Prefix == "flameedge" ? null : options.Prefix),
-            ("--protocol", options.Protocol == "auto" ? null : options.Protocol),
-            ("--broker-profile", FullPath(options.BrokerProfile)),
+            .. ClientSetting.Of(options).Select(static value => (value.Setting.Option, value.Text)),
+            ("--user", options is { User: null, PasswordFile: not null } ? controller : null),
             ("--controller", controller == "controller" || isStandby ? null : controller),
         ];
-        // Options without a value are filtered out before they are quoted.
-        var words = given.Where(item => item.Value is not null).Select(item => $"{item.Option} {ShellWord.Of(item.Value!)}");
+        var words = from item in given where item.Text is not null select $"{item.Option} {ShellWord.Of(item.Text)}";
         return $"flame-edge job list {string.Join(' ', words)}";
     }
-
-    private static string? FullPath(string? file) => file is null ? null : Path.GetFullPath(file);
 }

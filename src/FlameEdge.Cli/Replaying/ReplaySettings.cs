@@ -31,24 +31,23 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
     /// <summary>Reads the dataset's settings. Each call returns a new object.</summary>
     /// <exception cref="TopologyException">An agent would refuse the settings.</exception>
     public TelemetrySettings ReadDataset() =>
-        TelemetryReading.Read(ListOf(Telemetry)) is var reading && reading.Sources is [var dataset]
+        TelemetryReading.Read(SettingsItem.Parse(ListOf(Telemetry)), $"{TelemetryList}.{Name}") is var reading
+        && reading.Sources is [var dataset]
             ? dataset
-            : throw Refusal(TelemetryList, reading.Refused.Select(static key => (key.Key, key.Why)));
+            : throw Refusal(reading.Refused.Select(static key => key.Text));
 
     /// <summary>Reads the monitor's settings, and checks its rules against its dataset if that is given.</summary>
     /// <exception cref="TopologyException">An agent would refuse the settings.</exception>
     public MonitorSettings ReadMonitor(params IReadOnlyList<TelemetrySettings> datasets) =>
-        MonitorReading.Read(ListOf(Monitor)).Fitting(datasets) is var reading && reading.Monitors is [var monitor]
+        MonitorReading.Read(SettingsItem.Parse(ListOf(Monitor)), $"{MonitorList}.{Name}").Fitting(datasets) is var reading
+        && reading.Monitors is [var monitor]
             ? monitor
-            : throw Refusal(MonitorList, reading.Refused.Select(static key => (key.Key, key.Why)));
+            : throw Refusal(reading.Refused.Select(static key => key.Text));
 
     private static byte[] ListOf(JsonObject item) => Encoding.UTF8.GetBytes($"[{item.ToJsonString()}]");
 
-    private TopologyException Refusal(string list, IEnumerable<(string Key, string Why)> keys) =>
-        new(
-            string.Join("; ", keys.Select(key => $"{key.Key.Replace($"{list}[0]", $"{list}.{Name}", StringComparison.Ordinal)}: {key.Why}"))
-                + ". Change it with --set; docs/reference/configuration.md lists the keys"
-        );
+    private static TopologyException Refusal(IEnumerable<string> faults) =>
+        new($"{string.Join("; ", faults)}. Change it with --set; docs/reference/configuration.md lists the keys");
 
     private ReplaySettings With(string change)
     {
@@ -96,7 +95,7 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
             return ItemKey.Of(path == first && text.StartsWith('[') ? $"{path}.{Name}" : path);
         }
 
-        var isOfMonitor = MonitorJson.Default.MonitorSettings.Properties.Any(property => property.Name == first);
+        var isOfMonitor = MonitorKeys.All.Contains(first);
         return ItemKey.Of($"{(isOfMonitor ? MonitorList : TelemetryList)}.{Name}.{path}");
     }
 }

@@ -70,9 +70,9 @@ internal sealed class ServiceFolder(ServiceMachine machine, WatchRequest request
         JsonNode?[] entries = [.. settings[NotifyKey.Name] as JsonArray ?? [], settings[HeartbeatKey.Name]];
         foreach (var (number, entry) in entries.OfType<JsonObject>().Index())
         {
-            if ($"{entry[AddressEntry.UrlFile]}" is var path && path.Contains('/', StringComparison.Ordinal))
+            if ($"{entry[NotifyKey.UrlFile]}" is var path && path.Contains('/', StringComparison.Ordinal))
             {
-                entry[AddressEntry.UrlFile] = $"address-{number}";
+                entry[NotifyKey.UrlFile] = $"address-{number}";
                 File.Copy(
                     Path.Combine(request.Folder.Root, HomeFolder.Resolve(path)),
                     Path.Combine(machine.Folder.Root, $"address-{number}")

@@ -55,10 +55,9 @@ internal sealed class ServiceSettings(string folder)
     public string[] Write(WatchRequest request, string next)
     {
         var client = new JsonObject();
-        foreach (var value in BrokerValue.Of(request.Mqtt))
+        foreach (var (setting, text) in ClientSetting.Of(request.Mqtt))
         {
-            var isFile = ClientSetting.All.Any(setting => setting.Option == value.Option && setting.IsFile);
-            client[value.ClientKey] = isFile ? Copy(value.Option, value.Text, next) : value.Text;
+            client[setting.Key] = setting.IsFile ? Copy(setting.Option, text, next) : text;
         }
 
         Set("--name", request.Name ?? ValueOf("--name"));

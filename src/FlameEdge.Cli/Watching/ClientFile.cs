@@ -16,7 +16,7 @@ internal static class ClientFile
         if (!File.Exists(path))
         {
             var settings = new JsonObject(
-                BrokerValue.Of(mqtt).Select(static one => KeyValuePair.Create(one.ClientKey, (JsonNode?)one.Text))
+                ClientSetting.Of(mqtt).Select(static one => KeyValuePair.Create(one.Setting.Key, (JsonNode?)one.Text))
             );
             File.WriteAllText(path, $"{settings.ToJsonString(s_indented)}\n");
             return null;

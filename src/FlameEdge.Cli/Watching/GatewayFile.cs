@@ -4,6 +4,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Configuration;
+using FlameEdge.Agent.Settings;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.State;
@@ -174,6 +175,6 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
     }
 
     private IEnumerable<(string Key, string Text, string Place)> BrokerKeys() =>
-        from setting in BrokerValue.Of(mqtt)
-        select (setting.AgentKey, setting.Text, setting.Option);
+        from value in ClientSetting.Of(mqtt)
+        select (value.Setting.AgentKey, value.Text, value.Setting.Option);
 }

@@ -66,7 +66,10 @@ internal sealed class NotifyArguments
             throw new TopologyException("--notify and --notify-file both name the webhook; remove one of them");
         }
 
-        if (parsed.GetValue(_repeat) is { } repeat and not NotifyKey.Off && NotifyKey.RepeatTimeOf(repeat) is null)
+        if (
+            parsed.GetValue(_repeat) is { } repeat and not NotifyKey.Off
+            && !(Durations.TryParse(repeat, out var time) && NotifyKey.IsRepeatTime(time))
+        )
         {
             throw new TopologyException($"--notify-repeat needs {NotifyKey.RepeatTimes}");
         }

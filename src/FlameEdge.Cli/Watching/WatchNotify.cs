@@ -24,7 +24,7 @@ internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScr
     {
         if (request.HeartbeatFile is { } heartbeat)
         {
-            file.Change(settings => (settings[HeartbeatKey.Name] ??= new JsonObject())[AddressEntry.UrlFile] = heartbeat);
+            file.Change(settings => (settings[HeartbeatKey.Name] ??= new JsonObject())[NotifyKey.UrlFile] = heartbeat);
             screen.Line($"The heartbeat goes to {AddressIn(heartbeat)?.Host}.");
         }
 
@@ -102,7 +102,7 @@ internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScr
     {
         var list = (settings[NotifyKey.Name] ??= new JsonArray()).AsArray();
         if (
-            list.OfType<JsonObject>().FirstOrDefault(entry => known is not null && entry[AddressEntry.UrlFile]?.ToString() == known.Name) is
+            list.OfType<JsonObject>().FirstOrDefault(entry => known is not null && entry[NotifyKey.UrlFile]?.ToString() == known.Name) is
             { } found
         )
         {
@@ -114,7 +114,7 @@ internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScr
             throw new TopologyException($"{file.Path} has {list.Count} webhooks, which is the limit; remove one");
         }
 
-        var added = new JsonObject { [AddressEntry.UrlFile] = known?.Name };
+        var added = new JsonObject { [NotifyKey.UrlFile] = known?.Name };
         list.Add((JsonNode)added);
         return added;
     }
@@ -123,7 +123,7 @@ internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScr
     {
         if (request.Address is not null)
         {
-            entry[AddressEntry.UrlFile] = request.File is { } path && path != OwnFile ? path : Path.GetFileName(OwnFile);
+            entry[NotifyKey.UrlFile] = request.File is { } path && path != OwnFile ? path : Path.GetFileName(OwnFile);
         }
 
         Set(entry, NotifyKey.Format, format);

@@ -92,7 +92,7 @@ internal static class SensorProfileChecks
         }
 
         var refused = TelemetryReading.Read(Encoding.UTF8.GetBytes(list.GetRawText())).Refused;
-        return refused is [var first, ..] ? $"settings.{first.Key}: {first.Why}" : null;
+        return refused is [var first, ..] ? $"settings.{first.Text}" : null;
     }
 
     private static string? Known(string key, long value, long least, long most) => value == 0 ? null : Within(key, value, least, most);

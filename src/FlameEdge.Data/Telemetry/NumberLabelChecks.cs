@@ -48,23 +48,13 @@ internal static class NumberLabelChecks
             (label.Mean is null) == (label.Deviation is null) && (label.Mean is null || label.Field is not null),
             "for the scale of a 'field', give both 'mean' and 'deviation', or neither"
         );
-        yield return ("label.mean", double.IsFinite(label.Mean ?? 0), "it must be a number");
-        yield return ("label.deviation", label.Deviation is null or (> 0 and < double.PositiveInfinity), "it must be above 0");
+        yield return ("label.deviation", label.Deviation is null or > 0, "it must be above 0");
         yield return (
             "reservoir.balanced",
             !settings.Reservoir.Balanced,
             "it balances classes, but this dataset has measured values; remove it"
         );
-        yield return (
-            "ahead",
-            settings.Ahead is null || NumberLabelRules.TimeOf(settings.Ahead) is not null,
-            "it must be a time such as 15m or 1h, up to 366d"
-        );
-        yield return (
-            "lags",
-            settings.Lags.Count <= MaxLags && settings.Lags.TrueForAll(static lag => NumberLabelRules.TimeOf(lag) is not null),
-            $"they must be at most {MaxLags} times such as 15m or 1h, up to 366d"
-        );
+        yield return ("lags", settings.Lags.Count <= MaxLags, $"name at most {MaxLags} times");
         var terms = NumberLabelRules.Of(settings)!; // The labels are measured values, so the rules are not null.
         yield return (
             "fields",

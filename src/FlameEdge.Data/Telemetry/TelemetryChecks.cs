@@ -1,12 +1,10 @@
-using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Checks the settings of a telemetry dataset.</summary>
+/// <summary>Checks the rules between the keys of a telemetry dataset.</summary>
 internal static class TelemetryChecks
 {
     /// <summary>The maximum number of fields, and of columns, in a dataset.</summary>
@@ -22,38 +20,6 @@ internal static class TelemetryChecks
     /// <summary>Returns each problem, with its key relative to the dataset and the reason.</summary>
     public static IEnumerable<(string Key, string Why)> Of(TelemetrySettings settings)
     {
-        if (settings.States?.Exists(static name => name is null) == true)
-        {
-            yield return ("states", "the list holds null; write the name of a field, or leave it out");
-            yield break;
-        }
-
-        if (HoldsNull(settings))
-        {
-            yield return ("*", "a list or 'topics' holds null; write a text, or leave it out");
-            yield break;
-        }
-
-        foreach (
-            var (where, keys, type) in new (string, Dictionary<string, JsonElement>?, JsonTypeInfo)[]
-            {
-                ("", settings.Unknown, TelemetryJson.Default.TelemetrySettings),
-                ("window.", settings.Window.Unknown, TelemetryJson.Default.TelemetryWindow),
-                ("label.", settings.Label.Unknown, TelemetryJson.Default.TelemetryLabel),
-                ("reservoir.", settings.Reservoir.Unknown, TelemetryJson.Default.TelemetryReservoirSettings),
-            }
-        )
-        {
-            foreach (var key in keys?.Keys ?? Enumerable.Empty<string>())
-            {
-                var known = type.Properties.Where(static property => !property.IsExtensionData).Select(static property => property.Name);
-                yield return (
-                    $"{where}{key}",
-                    NearestName.Of(key, known) is { } near ? $"there is no such key; did you mean '{near}'?" : "there is no such key"
-                );
-            }
-        }
-
         var labels = settings.LearnsNumbers
             ? NumberLabelChecks.Of(settings)
             : Labels(settings).Concat(NumberLabelChecks.OfClasses(settings));
@@ -67,27 +33,6 @@ internal static class TelemetryChecks
         }
     }
 
-    // The JSON reader accepts null as an item of a list or a map of texts.
-    private static bool HoldsNull(TelemetrySettings settings)
-    {
-        IEnumerable<object?>[] lists =
-        [
-            settings.Fields,
-            settings.Columns,
-            settings.Features,
-            settings.Classes,
-            settings.Topics.Values,
-            settings.Except ?? [],
-            settings.Lags,
-            settings.Counters,
-            settings.DeviceFields,
-            settings.Label.Fields,
-            settings.Label.Units,
-            settings.Label.Rules,
-        ];
-        return Array.Exists(lists, static items => items.Any(static item => item is null));
-    }
-
     private static IEnumerable<(string Key, bool IsSound, string Why)> General(TelemetrySettings settings)
     {
         yield return (
@@ -95,7 +40,6 @@ internal static class TelemetryChecks
             SafeName.IsSafe(settings.Name),
             $"it must be 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}"
         );
-        yield return ("format", settings.Format is "json" or "csv" or "influx" or "sparkplug", "it must be json, csv, influx or sparkplug");
         yield return (
             "fields",
             (settings.Fields.Count is > 0 and <= MaximumFields || settings.HasOnlyStates)
@@ -119,19 +63,7 @@ internal static class TelemetryChecks
             settings.Format != "sparkplug" || settings.TimeField is null or "timestamp",
             "Sparkplug messages have their own time; remove this key"
         );
-        yield return (
-            "timeUnitSeconds",
-            settings.TimeUnitSeconds is > 0 and <= 86_400,
-            "it must be above 0, such as 0.001 for milliseconds"
-        );
         yield return ("rebirth", settings.Format == "sparkplug" || !settings.Rebirth, "it needs the format sparkplug; remove this key");
-        yield return ("rateHz", settings.RateHz is null or (>= 0.0001 and <= 1e6), "it must be from 0.0001 to 1000000");
-        yield return ("maximumRate", settings.MaximumRate is > 0 and <= 10_000, "it must be above 0 and at most 10000 messages a second");
-        yield return (
-            "maxDevices",
-            settings.Places is >= 1 and <= DeviceLimit.Largest,
-            $"it must be from 1 to {DeviceLimit.Largest} devices"
-        );
     }
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> States(TelemetrySettings settings)
@@ -192,7 +124,7 @@ internal static class TelemetryChecks
         var count = filters.Select(static filter => filter.EndsWith('#') ? int.MaxValue : filter.Split('/').Length).DefaultIfEmpty().Min();
         yield return (
             "deviceLevel",
-            levels.TrueForAll(level => level >= 0 && level < count),
+            levels.TrueForAll(level => level < count),
             "it must be a level that the topics have; the first level is 0"
         );
         yield return (
@@ -248,13 +180,9 @@ internal static class TelemetryChecks
             "label.rules",
             label.Rules.Count <= 64
                 && label.Rules.TrueForAll(rule =>
-                    rule.Unknown is null
-                    && IsName(rule.Field)
-                    && double.IsFinite(rule.Above ?? rule.Below ?? double.NaN)
-                    && double.IsFinite(rule.Below ?? 0)
-                    && settings.Classes.Contains(rule.Class)
+                    IsName(rule.Field) && (rule.Above ?? rule.Below) is not null && settings.Classes.Contains(rule.Class)
                 ),
-            "each rule needs 'field', 'above' or 'below', and a 'class' from 'classes', and takes no other key"
+            "each rule needs 'field', 'above' or 'below', and a 'class' from 'classes'"
         );
         yield return (
             "label.otherwise",
@@ -268,20 +196,15 @@ internal static class TelemetryChecks
         var reservoir = settings.Reservoir;
         yield return (
             "reservoir.capacity",
-            reservoir.Capacity is >= 1 and <= 100_000
-                && (long)reservoir.Capacity * WindowFeatures.CountOf(settings) * sizeof(float) <= MaximumReservoirBytes,
-            "it must be from 1 to 100000 rows and at most 64 MB of features"
+            (long)reservoir.Capacity * WindowFeatures.CountOf(settings) * sizeof(float) <= MaximumReservoirBytes,
+            "the rows may have at most 64 MB of features; lower it"
         );
         yield return (
             "reservoir.capacity",
             !reservoir.Balanced || reservoir.Capacity >= settings.Classes.Count,
             "a balanced reservoir needs room for at least one row of each class"
         );
-        yield return (
-            "reservoir.least",
-            reservoir.Least >= 1 && reservoir.Least <= reservoir.Capacity,
-            "it must be from 1 to the capacity"
-        );
+        yield return ("reservoir.least", reservoir.Least <= reservoir.Capacity, "it must be from 1 to the capacity");
     }
 
     /// <summary>All fields that are read from the messages on the filter's topics.</summary>

@@ -16,69 +16,61 @@ public sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, 
     /// <summary>Reads the list. Errors are returned in the result, and an invalid item does not affect the others.</summary>
     public static TelemetryReading Read(ReadOnlySpan<byte> json)
     {
-        var sources = new List<TelemetrySettings>();
-        var refused = new List<TelemetryRefusal>();
         try
         {
-            using var document = JsonDocument.Parse(JsonFile.ToStrict(json));
-            if (document.RootElement.ValueKind != JsonValueKind.Array)
-            {
-                return new([], [new("telemetry", "it must be a list of datasets")]);
-            }
-
-            var index = 0;
-            foreach (var item in document.RootElement.EnumerateArray())
-            {
-                ReadItem(item, $"telemetry[{index}]", index++, sources, refused);
-            }
+            return Read(SettingsItem.Parse(json));
         }
         catch (JsonException error)
         {
-            refused.Add(new("telemetry", error.Message.TrimEnd('.')));
+            return new([], [new("telemetry", error.Message.TrimEnd('.'))]);
+        }
+    }
+
+    /// <param name="name">The name in messages of the list's only item; by default items are numbered.</param>
+    internal static TelemetryReading Read(SpecNode list, string? name = null)
+    {
+        if (SettingsItem.AllOf(list, index => name ?? $"telemetry[{index}]") is not { } items)
+        {
+            return new([], [new(SettingsItem.ProblemOf(list, "telemetry", "it must be a list of datasets"))]);
+        }
+
+        var sources = new List<TelemetrySettings>();
+        var refused = new List<TelemetryRefusal>();
+        foreach (var (index, item) in items.Index())
+        {
+            if (index >= MaximumCount)
+            {
+                item.Report([(string.Empty, $"an agent collects at most {MaximumCount} datasets")]);
+            }
+            else if (TelemetryKeys.Read(item.Value) is { } settings)
+            {
+                item.Report(TelemetryChecks.Of(settings));
+                if (item.Problems.Count == 0 && sources.Exists(other => other.Name == settings.Name))
+                {
+                    item.Report([("name", $"'{settings.Name}' is taken by another item")]);
+                }
+
+                sources.AddRange(item.Problems.Count == 0 ? [settings] : []);
+            }
+
+            refused.AddRange(item.Problems.Select(static problem => new TelemetryRefusal(problem)));
         }
 
         return new(sources, refused);
-    }
-
-    private static void ReadItem(JsonElement item, string key, int index, List<TelemetrySettings> sources, List<TelemetryRefusal> refused)
-    {
-        if (index >= MaximumCount)
-        {
-            refused.Add(new(key, $"an agent collects at most {MaximumCount} datasets"));
-            return;
-        }
-
-        try
-        {
-            var settings = item.Deserialize(TelemetryJson.Default.TelemetrySettings);
-            TelemetryRefusal[] problems = settings is null
-                ? [new(key, "it must be an object")]
-                : [.. TelemetryChecks.Of(settings).Select(problem => new TelemetryRefusal($"{key}.{problem.Key}", problem.Why))];
-            // Null settings count as a problem, so these are not null.
-            if (problems.Length == 0 && sources.Exists(other => other.Name == settings!.Name))
-            {
-                problems = [new($"{key}.name", $"'{settings!.Name}' is taken by another item")];
-            }
-
-            refused.AddRange(problems);
-            if (problems.Length == 0)
-            {
-                sources.Add(settings!); // Null settings count as a problem, so these are not null.
-            }
-        }
-        catch (JsonException error)
-        {
-            var path = error.Path?.TrimStart('$');
-            var value = path is ['.', ..] && new JsonPath(path[1..]).Find(item) is { } found ? $" {found.GetRawText()}" : string.Empty;
-            refused.Add(new($"{key}{path}", $"its value{value} is of the wrong kind"));
-        }
     }
 }
 
 /// <summary>An invalid key in a dataset's settings.</summary>
 /// <param name="Key">Its path, such as <c>telemetry[0].window.samples</c>.</param>
 /// <param name="Why">What is wrong and what would be right.</param>
-public sealed record TelemetryRefusal(string Key, string Why);
+public sealed record TelemetryRefusal(string Key, string Why)
+{
+    internal TelemetryRefusal(SpecProblem problem)
+        : this(problem.Key, problem.Why) => Text = SettingsItem.TextOf(problem);
+
+    /// <summary>The whole message, with the line and the column if they are known.</summary>
+    internal string Text { get; } = $"{Key}: {Why}";
+}
 
 /// <summary>JSON of the settings, source-generated.</summary>
 [JsonSourceGenerationOptions(

@@ -63,9 +63,7 @@ internal static class WindowChecks
         var bands = settings.Bands;
         yield return (
             "features",
-            features.Count + bands.Count > 0
-                && features.TrueForAll(WindowSpec.Known.Contains)
-                && features.Distinct().Count() == features.Count,
+            features.Count + bands.Count > 0 && features.Distinct().Count() == features.Count,
             $"name some of {string.Join(", ", WindowSpec.Known)}, each once"
         );
         yield return (
@@ -96,11 +94,6 @@ internal static class WindowChecks
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> OfReadings(TelemetrySettings settings)
     {
-        yield return (
-            "hold",
-            settings.Hold is null || NumberLabelRules.TimeOf(settings.Hold) is not null,
-            "it must be a time such as 30m or 12h, up to 366d"
-        );
         yield return (
             "counters",
             settings.Counters.TrueForAll(settings.NumberFields.Contains),

@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Settings;
 
-/// <summary>Reads and checks a monitor's <c>alarm.when</c> and <c>limits</c>.</summary>
+/// <summary>Checks a monitor's <c>alarm.when</c> and <c>limits</c>.</summary>
 internal static class FixedRules
 {
     /// <summary>The valid rules of <c>alarm.when</c>.</summary>
@@ -34,14 +34,14 @@ internal static class FixedRules
     }
 
     /// <summary>The states and fields that a monitor names and its dataset lacks.</summary>
-    public static IEnumerable<MonitorRefusal> Misfits(MonitorSettings settings, TelemetrySettings dataset)
+    public static IEnumerable<(string Key, string Why)> Misfits(MonitorSettings settings, TelemetrySettings dataset)
     {
         var states = StatesOf(settings)
             .Select(rule => (Key: $"alarm.when.{rule.Field}", Why: Missing(rule.Field, dataset.States ?? [], "states")));
         var limits = (settings.Limits ?? []).Select(
             (limit, at) => (Key: $"limits[{at}].field", Why: Missing(limit.Field, dataset.Fields, "fields"))
         );
-        return from one in states.Concat(limits) where one.Why is not null select new MonitorRefusal($"{settings.Key}.{one.Key}", one.Why);
+        return from one in states.Concat(limits) where one.Why is not null select (one.Key, one.Why);
     }
 
     /// <summary>Explains a name that is not in a list of the dataset; null if it is there.</summary>
@@ -56,12 +56,10 @@ internal static class FixedRules
         return $"{ReceivedText.Quote(name)} is not in the dataset's '{key}'; {advice}";
     }
 
-    private static string? ProblemOf(LimitSettings? limit, HashSet<string> earlier) =>
+    private static string? ProblemOf(LimitSettings limit, HashSet<string> earlier) =>
         limit switch
         {
-            { Unknown.Count: > 0 } => $"there is no key '{limit.Unknown.Keys.First()}'; a limit has 'field', 'above' and 'below'",
-            null or { Field: "" } or { Above: null, Below: null } => "write a limit such as {\"field\": \"oil\", \"above\": 80}",
-            _ when !double.IsFinite(limit.Above ?? 0) || !double.IsFinite(limit.Below ?? 0) => "'above' and 'below' must be numbers",
+            { Field: "" } or { Above: null, Below: null } => "write a limit such as {\"field\": \"oil\", \"above\": 80}",
             _ when !earlier.Add(limit.Field) => $"'{limit.Field}' has a limit already; write 'above' and 'below' into one",
             _ => FieldLimit.Of(limit).Problem,
         };

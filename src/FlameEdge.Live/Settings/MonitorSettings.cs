@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Settings;
 
@@ -54,9 +55,9 @@ public sealed class MonitorSettings
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Unknown { get; set; }
 
-    /// <summary>The monitor's path in the configuration, such as <c>monitors[0]</c>.</summary>
+    /// <summary>The monitor as it is written in the configuration; null if code has made it.</summary>
     [JsonIgnore]
-    internal string Key { get; set; } = string.Empty;
+    internal SettingsItem? Item { get; set; }
 }
 
 /// <summary>The causes and timing of alarms.</summary>
@@ -111,13 +112,3 @@ public sealed class AlarmSettings
     [JsonIgnore]
     internal bool HasClearAfter { get; private set; }
 }
-
-/// <summary>JSON of the settings, source-generated.</summary>
-[JsonSourceGenerationOptions(
-    GenerationMode = JsonSourceGenerationMode.Metadata,
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    RespectNullableAnnotations = true,
-    NumberHandling = JsonNumberHandling.AllowReadingFromString
-)]
-[JsonSerializable(typeof(MonitorSettings))]
-internal sealed partial class MonitorJson : JsonSerializerContext;

@@ -20,7 +20,11 @@ internal static class MonitorList
                 new SpecProblems()
             )!
         ); // The JSON was just serialized, so Read does not return null.
-        return new(new SpecSequence(default, [.. configured?.Node is SpecSequence list ? list.Items : [], .. items]), "code", "AddMonitor");
+        return new(
+            new SpecSequence(new("AddMonitor"), [.. configured?.Node is SpecSequence list ? list.Items : [], .. items]),
+            "code",
+            "AddMonitor"
+        );
     }
 }
 

@@ -62,7 +62,7 @@ public class OverrideTests
     [InlineData("rounds.cuont", "--set rounds.cuont=1: rounds: unknown key 'cuont'", "did you mean 'count'?")]
     [InlineData("topology.roles.aa.replica", "--set topology.roles.aa.replica=1: no item is named 'aa'", "did you mean 'a'?")]
     [InlineData("job.x", "--set job.x=1: 'x' cannot be set inside 'x-${site}'", "name a key of a mapping")]
-    [InlineData("rounds.count.x", "--set rounds.count.x=1: rounds: count is a mapping", "must be a single value")]
+    [InlineData("rounds.count.x", "--set rounds.count.x=1: rounds: count is a mapping", "must be a whole number")]
     public void An_unknown_path_is_refused(string path, string fault, string remedy)
     {
         var (job, found) = JobTexts.Read(Text, null, JobTexts.Set(path, "1"));

@@ -82,7 +82,7 @@ public class BadJobTests
             [],
             ExitCode.BadJob,
             "settings of role 'trainer': batchSize is a list",
-            "a single value"
+            "a whole number"
         ),
         new("no model", Edit("model: { kind: softmax }\n", ""), [], ExitCode.BadJob, "names no model", "kind: softmax"),
         new("a quorum nobody can reach", bench => { }, ["--set", "rounds.quorum=5"], ExitCode.BadJob, "quorum is 5", "lower it"),

@@ -83,7 +83,7 @@ public sealed class GatewayFileTests : IDisposable
 
         Assert.EndsWith("need --broker mqtt://test.example", warning, StringComparison.Ordinal);
         Assert.Equal(
-            """{"broker":"mqtt://plant.example:1884","prefix":"works","user":"line"}""",
+            """{"broker":"mqtt://plant.example:1884","user":"line","prefix":"works"}""",
             JsonNode.Parse(File.ReadAllText(path))!.ToJsonString()
         );
     }

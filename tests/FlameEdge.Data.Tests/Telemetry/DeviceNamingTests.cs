@@ -98,7 +98,7 @@ public sealed class DeviceNamingTests
     [InlineData("\"deviceField\":\"id\",\"topics\":{\"x\":\"a/x\"}", "deviceField")]
     [InlineData("\"deviceField\":\"id\",\"format\":\"csv\",\"columns\":[\"x\"]", "deviceField")]
     [InlineData("\"deviceLevels\":[1]", "deviceLevels")]
-    [InlineData("\"counters\":[null]", "*")]
+    [InlineData("\"counters\":[null]", "counters")]
     public void A_wrong_key_is_named(string keys, string key) =>
         Assert.Contains($"telemetry[0].{key}", PlayedReader.SettingsOf($"\"fields\":[\"x\"],{keys}").Refused.Select(static one => one.Key));
 

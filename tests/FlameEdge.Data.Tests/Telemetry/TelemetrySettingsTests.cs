@@ -22,7 +22,7 @@ public sealed class TelemetrySettingsTests
         Assert.Equal("press-1", Assert.Single(reading.Sources).Name);
         Assert.Contains(reading.Refused, refusal => refusal.Key == "telemetry[1].name");
         Assert.Contains(reading.Refused, refusal =>
-            refusal.Key == "telemetry[2]" && refusal.Why.Contains("wrong kind", StringComparison.Ordinal)
+            refusal.Key == "telemetry[2]" && refusal.Why.Contains("must be a mapping", StringComparison.Ordinal)
         );
         Assert.Contains(reading.Refused, refusal => refusal.Key == "telemetry[3].name");
         Assert.Contains(reading.Refused, refusal =>
@@ -63,14 +63,18 @@ public sealed class TelemetrySettingsTests
     [Fact]
     public void A_value_of_the_wrong_kind_is_shown() =>
         Assert.Equal(
-            new("telemetry[0].deviceLevel", "its value 1.5 is of the wrong kind"),
-            Assert.Single(
-                TelemetryReading
-                    .Read(
-                        Encoding.UTF8.GetBytes($"[{Sound.Replace("\"deviceLevel\": 1", "\"deviceLevel\": 1.5", StringComparison.Ordinal)}]")
-                    )
-                    .Refused
-            )
+            "deviceLevel is '1.5', but must be a whole number of at least 0",
+            Assert
+                .Single(
+                    TelemetryReading
+                        .Read(
+                            Encoding.UTF8.GetBytes(
+                                $"[{Sound.Replace("\"deviceLevel\": 1", "\"deviceLevel\": 1.5", StringComparison.Ordinal)}]"
+                            )
+                        )
+                        .Refused
+                )
+                .Why
         );
 
     [Fact]
@@ -92,11 +96,11 @@ public sealed class TelemetrySettingsTests
     [InlineData("filter", "\"+/fleet/+/state\"", "filter")]
     [InlineData("filter", "\"+/+/+/+/event\"", "filter")]
     [InlineData("filter", "\"+/+/+/+/+/+/+\"", "filter")]
-    [InlineData("fields", "[null]", "*")]
+    [InlineData("fields", "[null]", "fields")]
     [InlineData("fild", "\"x\"", "fild")]
     [InlineData("topics", "{ \"vibration.x\": \"#\" }", "topics.vibration.x")]
     [InlineData("topics", "{ \"temperature\": \"home/t\" }", "topics.temperature")]
-    [InlineData("topics", "{ \"vibration.x\": null }", "*")]
+    [InlineData("topics", "{ \"vibration.x\": null }", "topics.vibration.x")]
     [InlineData("filter", "\"plant/x+/y\"", "filter")]
     [InlineData("filter", "\"plant/#/y\"", "filter")]
     [InlineData("filter", "\"$SYS/x\"", "filter")]
@@ -122,7 +126,11 @@ public sealed class TelemetrySettingsTests
     [InlineData("label", "{ \"field\": \"\" }", "label.field")]
     [InlineData("label", "{ \"topic\": \"a/b\", \"otherwise\": \"ugly\" }", "label.otherwise")]
     [InlineData("label", "{ \"rules\": [ { \"field\": \"x\", \"class\": \"bad\" } ] }", "label.rules")]
-    [InlineData("label", "{ \"rules\": [ { \"field\": \"x\", \"class\": \"bad\", \"above\": 1, \"below\": \"NaN\" } ] }", "label.rules")]
+    [InlineData(
+        "label",
+        "{ \"rules\": [ { \"field\": \"x\", \"class\": \"bad\", \"above\": 1, \"below\": \"NaN\" } ] }",
+        "label.rules[0].below"
+    )]
     [InlineData("reservoir", "{ \"capacity\": 0 }", "reservoir.capacity")]
     [InlineData("reservoir", "{ \"capacity\": 100001 }", "reservoir.capacity")]
     [InlineData("reservoir", "{ \"capacity\": 1, \"balanced\": true }", "reservoir.capacity")]
@@ -147,7 +155,7 @@ public sealed class TelemetrySettingsTests
     [InlineData("label", "{ \"field\": \"power\", \"topic\": \"a/b\" }", "label")]
     [InlineData("label", "{ \"field\": \"power\", \"fields\": [\"speed\"] }", "label.fields")]
     [InlineData("label", "{ \"fields\": [\"a\", \"b\", \"c\", \"d\", \"e\", \"f\", \"g\", \"h\", \"i\"] }", "label.fields")]
-    [InlineData("label", "{ \"fields\": [\"power\", null] }", "*")]
+    [InlineData("label", "{ \"fields\": [\"power\", null] }", "label.fields")]
     [InlineData("label", "{ \"field\": \"power\", \"unit\": \"kilowatts per hour\" }", "label.unit")]
     [InlineData("label", "{ \"fields\": [\"power\"], \"units\": [\"kW\", \"W\"] }", "label.units")]
     [InlineData("label", "{ \"field\": \"power\", \"mean\": 3 }", "label.mean")]

@@ -104,7 +104,7 @@ public sealed class StateAndLimitTests
     [InlineData("'limits':{'field':'oil'}", "limits")]
     [InlineData("'limits':[null]", "limits[0]")]
     [InlineData("'limits':[{'field':'oil'}]", "limits[0]")]
-    [InlineData("'limits':[{'field':'oil','over':1}]", "limits[0]")]
+    [InlineData("'limits':[{'field':'oil','over':1}]", "limits[0].over")]
     [InlineData("'limits':[{'field':'oil','above':1,'below':2}]", "limits[0]")]
     [InlineData("'limits':[{'field':'oil','above':'hot'}]", "limits[0].above")]
     [InlineData("'limits':[{'field':'leak','above':1}]", "limits[0].field")]

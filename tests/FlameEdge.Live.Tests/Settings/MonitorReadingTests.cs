@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json;
 using FlameEdge.Live.Settings;
 
 namespace FlameEdge.Tests.Live.Settings;
@@ -31,26 +32,30 @@ public sealed class MonitorReadingTests
     [InlineData(
         """[{ "dataset": "presses", "silentAfter": "soon" }]""",
         "monitors[0].silentAfter",
-        "'soon' is not a time; write one such as 30s, 5m, 8h or 7d, or never"
+        "silentAfter is 'soon', but must be a time such as 500ms, 60s, 2m or 1h, or never"
     )]
-    [InlineData("""[{ "dataset": "presses", "alarm": { "raiseAfter": "never" } }]""", "monitors[0].alarm.raiseAfter", "is not a time")]
+    [InlineData("""[{ "dataset": "presses", "alarm": { "raiseAfter": "never" } }]""", "monitors[0].alarm.raiseAfter", "must be a time")]
     [InlineData(
         """[{ "dataset": "presses", "alarm": { "falseAlarmsPerWeek": 9 } }]""",
         "monitors[0].alarm.falseAlarmsPerWeek",
         "from 0.05 to 5"
     )]
-    [InlineData("""[{ "dataset": "presses", "alarm": { "classes": [""] } }]""", "monitors[0].alarm.classes", "name classes")]
-    [InlineData("""[{ "dataset": "presses", "model": "machines.h5" }]""", "monitors[0].model", "'machines.h5' is not a model; name a job")]
+    [InlineData(
+        """[{ "dataset": "presses", "alarm": { "classes": [""] } }]""",
+        "monitors[0].alarm.classes",
+        "must be a class of the model"
+    )]
+    [InlineData("""[{ "dataset": "presses", "model": "machines.h5" }]""", "monitors[0].model", "'machines.h5', but must be a job")]
     [InlineData("""[{ "dataset": "presses", "discovery": "hass/#" }]""", "monitors[0].discovery", "such as homeassistant")]
     [InlineData("""[{ "dataset": "presses", "discoveryId": "Hall 1" }]""", "monitors[0].discoveryId", "a name like an agent's")]
     [InlineData("""[{ "dataset": "presses", "silentAfter": 300 }]""", "monitors[0].silentAfter", "write \"300s\"")]
     [InlineData("""[{ "dataset": "presses", "alarm": { "raiseAfter": 1.5 } }]""", "monitors[0].alarm.raiseAfter", "write \"1.5s\"")]
     [InlineData("""[{ "dataset": "presses", "alarm": { "clearAfter": "90" } }]""", "monitors[0].alarm.clearAfter", "write \"90s\"")]
-    [InlineData("""[{ "dataset": "presses", "alarm": { "acceptAfter": true } }]""", "monitors[0].alarm.acceptAfter", "a time in quotes")]
-    [InlineData("""[{ "dataset": "presses", "alarm": 3 }]""", "monitors[0].alarm", "wrong kind")]
+    [InlineData("""[{ "dataset": "presses", "alarm": { "acceptAfter": true } }]""", "monitors[0].alarm.acceptAfter", "must be a time")]
+    [InlineData("""[{ "dataset": "presses", "alarm": 3 }]""", "monitors[0].alarm", "must be a mapping")]
     [InlineData("""[{ "dataset": "presses" }, { "dataset": "presses" }]""", "monitors[1].dataset", "has a monitor already")]
     [InlineData("""[{ "dataset": "presses", "questionsPerDay": 100 }]""", "monitors[0].questionsPerDay", "from 0 to 24")]
-    [InlineData("""[null]""", "monitors[0]", "must be an object")]
+    [InlineData("""[null]""", "monitors[0]", "must be a mapping")]
     [InlineData("[", "monitors", "")]
     public void What_cannot_be_is_refused_with_its_key_and_what_would_be_right(string json, string key, string why)
     {
@@ -69,6 +74,20 @@ public sealed class MonitorReadingTests
         Assert.Equal(
             ("monitors[1].dataset", "the section telemetry has no dataset 'pumbs'; did you mean 'pumps'?"),
             (reading.Refused[0].Key, reading.Refused[0].Why)
+        );
+    }
+
+    [Fact]
+    public void The_reader_knows_each_key_of_the_public_settings_of_a_monitor()
+    {
+        var written = JsonSerializer.SerializeToElement(
+            new MonitorSettings { FirstSilentAfter = "1m", Limits = [] },
+            JsonSerializerOptions.Web
+        );
+
+        Assert.Equal(
+            written.EnumerateObject().Select(static key => key.Name).Order(StringComparer.Ordinal),
+            MonitorKeys.All.Order(StringComparer.Ordinal)
         );
     }
 

@@ -65,6 +65,7 @@ public partial class LayeringTests
         ["Telemetry/TelemetryReading.cs"] = "Models.Telemetry",
         ["Telemetry/TelemetrySettings.cs"] = "Models.Telemetry",
         ["Telemetry/WindowFeatures.cs"] = "Models.Telemetry",
+        ["Topology/ByteSizes.cs"] = "Topology.Reading",
         ["Topology/Checks/JobReader.cs"] = "Topology.Reading",
         ["Topology/Durations.cs"] = "Topology.Reading",
         ["Topology/JobKeys.cs"] = "Topology.Reading",
@@ -191,7 +192,9 @@ public partial class LayeringTests
         foreach (var (rank, folder) in CoreLayers.All.SelectMany((layer, rank) => layer.Select(folder => (rank, folder))))
         {
             string[] forbidden = [.. CoreLayers.All.Skip(rank).SelectMany(layer => layer).Where(other => other != folder)];
-            var lines = SourceTree.Lines(CoreLayers.Folders[folder], CoreLayers.PathOf(folder)).Where(line => !NamesKeptNamespace(line.Text));
+            var lines = SourceTree
+                .Lines(CoreLayers.Folders[folder], CoreLayers.PathOf(folder))
+                .Where(line => !NamesKeptNamespace(line.Text));
             broken.AddRange(
                 lines.Where(line => Used(line.Text).Any(forbidden.Contains)).Select(line => $"{line.Place}: {line.Text.Trim()}")
             );

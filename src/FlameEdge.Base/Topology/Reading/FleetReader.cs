@@ -54,12 +54,12 @@ internal static class FleetReader
         var fields = new Fields(node, "needs", JobKeys.Needs, problems);
         return new()
         {
-            MemoryBytes = Bytes(fields, "memory"),
-            StorageBytes = Bytes(fields, "storage"),
+            MemoryBytes = fields.Bytes("memory"),
+            StorageBytes = fields.Bytes("storage"),
             Threads = fields.Whole("threads", 1, 1024),
             Architecture = fields.OneOf("architecture", s_architectures),
             Power = fields.OneOf("power", s_powers),
-            DailyBytes = Bytes(fields, "dailyBytes"),
+            DailyBytes = fields.Bytes("dailyBytes"),
             Labels = fields.Mapping("labels") is { } labels
                 ? TopologyReader
                     .Texts(fields, "labels", labels)
@@ -67,22 +67,5 @@ internal static class FleetReader
                     .ToDictionary(entry => entry.Key.Text, entry => entry.Value.Text, StringComparer.Ordinal)
                 : new Dictionary<string, string>(StringComparer.Ordinal),
         };
-    }
-
-    /// <summary>A number of bytes: <c>65536</c>, <c>512MB</c>.</summary>
-    internal static long? Bytes(Fields fields, string key)
-    {
-        if (fields.Scalar(key) is not { } scalar)
-        {
-            return null;
-        }
-
-        if (ByteSizes.TryParse(scalar.Text, out var bytes))
-        {
-            return bytes;
-        }
-
-        fields.Wrong(scalar, key, "a number of bytes such as 65536, 512MB or 2GiB");
-        return null;
     }
 }

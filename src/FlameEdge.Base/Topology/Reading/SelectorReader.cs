@@ -66,7 +66,7 @@ internal sealed class SelectorReader(string channel, KindCatalog kinds, SpecProb
                         ?? usual.OverSelect,
                     Of = fields.Whole("of", 1, 1_000_000) ?? 0,
                     Within = fields.Duration("within"),
-                    Bytes = FleetReader.Bytes(fields, "bytes") ?? 0,
+                    Bytes = fields.Bytes("bytes") ?? 0,
                     Rate = fields.Number("rate", value => value is > 0 and <= 1, "a number above 0, at most 1") ?? 0,
                     Exploration = fields.Number("exploration", value => value is >= 0 and <= 1, Share) ?? usual.Exploration,
                     ExplorationDecay = fields.Number("explorationDecay", value => value is > 0 and <= 1, "a number above 0, at most 1")

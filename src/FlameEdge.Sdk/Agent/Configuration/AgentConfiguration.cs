@@ -24,10 +24,9 @@ internal sealed class AgentConfiguration
         foreach (var (path, value) in Values.OrderBy(value => value.Key == "datasets"))
         {
             // Layers hold only known keys, so Find does not return null.
-            if (ConfigKeys.Find(path)!.Apply(path, value.Node, Settings) is { } fault)
-            {
-                problems.Add(new(path, $"{value.Place}: {path} {fault}"));
-            }
+            problems.AddRange(
+                ConfigKeys.Find(path)!.Apply(path, value.Node, Settings).Select(fault => new ConfigProblem(path, $"{fault}"))
+            );
         }
 
         if (host is not null)
@@ -64,7 +63,16 @@ internal sealed class AgentConfiguration
     public IReadOnlyList<ConfigProblem> Problems { get; }
 
     /// <summary>A message for each problem, and for each invalid sensor or monitor.</summary>
-    public IReadOnlyList<string> Faults => [.. Problems.Select(problem => problem.Message), .. ItemFaults.Of(Settings, Values)];
+    public IReadOnlyList<string> Faults =>
+        [
+            .. Problems.Select(static problem => problem.Message),
+            .. Settings.Telemetry.Refused.Select(static item => item.Text),
+            // A mistake in a dataset is not reported again for its monitor.
+            .. Settings
+                .Monitors.Fitting(Settings.Telemetry.Sources)
+                .For([.. new NamedItems("telemetry", Values.GetValueOrDefault("telemetry")?.Node).Names])
+                .Refused.Select(static item => item.Text),
+        ];
 
     /// <summary>Returns this configuration with another layer on top.</summary>
     public AgentConfiguration With(ConfigLayer above) => new([.. _layers, above], Settings.Kinds, _host);

@@ -1,3 +1,4 @@
+using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
@@ -6,8 +7,8 @@ namespace FlameEdge.Agent.Configuration;
 /// <param name="Path">The key's path, such as <c>broker.url</c>. <c>labels.*</c> matches every key below <c>labels</c>.</param>
 /// <param name="Default">The default, as readable text.</param>
 /// <param name="Meaning">The key's description, with its unit.</param>
-/// <param name="Apply">Takes a path, a value and the settings, and stores the value. Returns an error text, or null.</param>
-internal sealed record ConfigKey(string Path, string Default, string Meaning, Func<string, SpecNode, AgentSettings, string?> Apply)
+/// <param name="Read">Puts a value into the settings.</param>
+internal sealed record ConfigKey(string Path, string Default, string Meaning, Action<FieldValue, AgentSettings> Read)
 {
     /// <summary>True if the retained <c>config</c> topic may set the key.</summary>
     public bool IsRemote { get; init; }
@@ -17,6 +18,17 @@ internal sealed record ConfigKey(string Path, string Default, string Meaning, Fu
 
     /// <summary>True for a key whose value is a list or a mapping, taken from one layer as a whole.</summary>
     public bool IsTree { get; init; }
+
+    /// <summary>True if the value may be a secret, which no message may show.</summary>
+    public bool IsSecret { get; init; }
+
+    /// <summary>Puts a value into the settings, and returns its problems. Those of single sensors and monitors are in the settings.</summary>
+    public IReadOnlyList<SpecProblem> Apply(string path, SpecNode node, AgentSettings to)
+    {
+        var problems = new SpecProblems();
+        Read(FieldValue.Of(path, node, problems, IsSecret), to);
+        return problems.All;
+    }
 
     /// <summary>True if <paramref name="path"/> matches this key.</summary>
     public bool Is(string path) =>

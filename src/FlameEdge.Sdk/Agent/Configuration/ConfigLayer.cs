@@ -85,14 +85,14 @@ internal sealed class ConfigLayer
         OfHost("command line", options);
 
     /// <summary>Reads a section of the hosting program's configuration.</summary>
-    public static ConfigLayer OfConfiguration(IConfigurationSection section)
-    {
-        var layer = new ConfigLayer("host");
-        if (HostedNode.Of(section, string.Empty) is SpecMapping mapping)
-        {
-            layer.Take(mapping, string.Empty);
-        }
+    public static ConfigLayer OfConfiguration(IConfigurationSection section) =>
+        HostedNode.Of(section, string.Empty) is SpecMapping mapping ? Of("host", mapping) : Empty("host");
 
+    /// <summary>Takes the values of a tree.</summary>
+    public static ConfigLayer Of(string name, SpecMapping root)
+    {
+        var layer = new ConfigLayer(name);
+        layer.Take(root, string.Empty);
         return layer;
     }
 

@@ -1,5 +1,4 @@
-using FlameEdge.Live.Notifying;
-using FlameEdge.Topology.Reading;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Configuration;
 
@@ -7,27 +6,16 @@ namespace FlameEdge.Agent.Configuration;
 internal static class HeartbeatKey
 {
     public const string Name = "heartbeat";
-    private const string Every = "every";
 
-    /// <summary>Puts the heartbeat into the settings. Returns the fault, or null.</summary>
-    public static string? Apply(string _, SpecNode node, AgentSettings to)
+    /// <summary>Puts the heartbeat into the settings.</summary>
+    public static void Read(FieldValue value, AgentSettings to)
     {
-        var entry = new AddressEntry(node);
-        if (entry.File() is not { } file)
+        if (NotifyKey.Open(value, NotifyKey.UrlFile, "every") is var (fields, _, path))
         {
-            return $"is not valid, but must be an object with '{AddressEntry.UrlFile}'; the address is a secret and belongs in that file";
+            var every = NotifyKey.TimeOf(fields.Given("every"), IsFit, "a time from 10s to 24h, such as 5m");
+            to.Heartbeat = new(path, every ?? TimeSpan.FromMinutes(1));
         }
-
-        if (
-            !Durations.TryParse(entry.Word(Every) ?? "1m", out var every)
-            || every < TimeSpan.FromSeconds(10)
-            || every > TimeSpan.FromDays(1)
-        )
-        {
-            return $"has a wrong '{Every}'; write a time from 10s to 24h, such as 5m";
-        }
-
-        to.Heartbeat = new(file.Path, every);
-        return entry.OtherThan(AddressEntry.UrlFile, Every);
     }
+
+    private static bool IsFit(TimeSpan every) => every >= TimeSpan.FromSeconds(10) && every <= TimeSpan.FromDays(1);
 }

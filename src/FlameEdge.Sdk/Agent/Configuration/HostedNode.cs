@@ -43,7 +43,10 @@ internal static class HostedNode
                         new SpecScalar(new(item.Item.Path), item.Path[(path.Length > 0 ? path.Length + 1 : 0)..]),
                         Of(item.Item, item.Path)
                     ))
-            );
+            )
+            {
+                KeyComparer = StringComparer.OrdinalIgnoreCase,
+            };
     }
 
     private static bool IsNumbered(IConfigurationSection item) =>

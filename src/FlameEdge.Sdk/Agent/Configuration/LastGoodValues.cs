@@ -51,10 +51,7 @@ internal static class LastGoodValues
     private static SpecSequence? Sensors(SpecSequence now, HashSet<string> refused, SpecSequence before)
     {
         var names = now.Items.Select(NameOf).ToHashSet(StringComparer.Ordinal);
-        var good = TelemetryReading
-            .Read(System.Text.Encoding.UTF8.GetBytes(ConfigText.Json(before)))
-            .Sources.Select(source => source.Name)
-            .ToHashSet(StringComparer.Ordinal);
+        var good = TelemetryReading.Read(before).Sources.Select(source => source.Name).ToHashSet(StringComparer.Ordinal);
         var items = now.Items.ToList();
         var taken = items.Where((_, index) => !IsRefused(index)).Select(NameOf).ToHashSet(StringComparer.Ordinal);
         for (var index = 0; index < items.Count; index++)

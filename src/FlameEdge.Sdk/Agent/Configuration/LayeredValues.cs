@@ -35,7 +35,7 @@ internal static class LayeredValues
             {
                 if (Apply([.. item], values, kinds) is { } fault)
                 {
-                    problems.AddRange(item.Select(change => new ConfigProblem(change.Path, $"{change.Value.Place}: {fault}")));
+                    problems.AddRange(item.Select(change => new ConfigProblem(change.Path, fault)));
                 }
             }
         }
@@ -49,7 +49,9 @@ internal static class LayeredValues
         var (_, key, first) = changes[0];
         var below = values.GetValueOrDefault(key.List);
         var items = new NamedItems(key.List, below?.Node);
-        var fault = changes.Select(change => items.Change(change.Key, change.Value.Node)).FirstOrDefault(static why => why is not null)
+        var fault = changes
+            .Select(change => items.Change(change.Key, change.Value.Node) is { } why ? $"{change.Value.Place}: {why}" : null)
+            .FirstOrDefault(static why => why is not null)
             ?? items.FaultOf(key.Name, kinds);
         if (fault is null)
         {

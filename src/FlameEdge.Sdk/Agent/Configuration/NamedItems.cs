@@ -1,3 +1,5 @@
+using FlameEdge.Live.Settings;
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -19,7 +21,7 @@ internal sealed class NamedItems
     }
 
     /// <summary>The list with all changes.</summary>
-    public SpecSequence Node => new(default, [.. _items]);
+    public SpecSequence Node => new(new(string.Empty), [.. _items]);
 
     public IEnumerable<string> Names => _items.Select(NameOf).OfType<string>();
 
@@ -64,7 +66,7 @@ internal sealed class NamedItems
         return null;
     }
 
-    /// <summary>The reason why an agent would reject an item. Null if the item is valid or does not exist.</summary>
+    /// <summary>The reasons why an agent would reject an item, each with its place. Null if the item is valid or does not exist.</summary>
     public string? FaultOf(string name, KindCatalog kinds)
     {
         if (_items.Find(item => NameOf(item) == name) is not { } item)
@@ -72,20 +74,22 @@ internal sealed class NamedItems
             return null;
         }
 
-        var settings = new AgentSettings { Kinds = kinds };
-        // Each list is a known key, so Find does not return null.
-        var fault = ConfigKeys.Find(_list)!.Apply(_list, new SpecSequence(default, [item]), settings);
-        var refused = settings
-            .Telemetry.Refused.Select(one => $"{one.Key}: {one.Why}")
-            .Concat(settings.Monitors.Refused.Select(one => $"{one.Key}: {one.Why}"));
-        return fault ?? refused.FirstOrDefault()?.Replace($"{_list}[0]", $"{_list}.{name}", StringComparison.Ordinal);
+        SpecSequence alone = new(item.Position, [item]);
+        var faults = _list switch
+        {
+            "telemetry" => TelemetryReading.Read(alone, $"{_list}.{name}").Refused.Select(static one => one.Text),
+            "monitors" => MonitorReading.Read(alone, $"{_list}.{name}").Refused.Select(static one => one.Text),
+            _ => ConfigKeys.Find(_list)?.Apply(_list, alone, new() { Kinds = kinds }).Select(SettingsItem.TextOf) ?? [],
+        };
+        return string.Join("; ", faults) is { Length: > 0 } text ? text : null;
     }
 
     private static SpecMapping Put(SpecNode? parent, IReadOnlyList<string> path, SpecNode? value)
     {
-        var mapping = parent as SpecMapping ?? new SpecMapping(default, []);
+        var mapping = parent as SpecMapping ?? new SpecMapping(value?.Position ?? new(string.Empty), []);
         var inner = path.Count == 1 ? value : Put(mapping[path[0]], [.. path.Skip(1)], value);
-        var changed = new SpecMapping(mapping.Position, mapping.Entries.Where(entry => inner is not null || entry.Key.Text != path[0]));
+        var kept = mapping.Entries.Where(entry => inner is not null || !mapping.KeyComparer.Equals(entry.Key.Text, path[0]));
+        var changed = new SpecMapping(mapping.Position, kept) { KeyComparer = mapping.KeyComparer };
         if (inner is not null)
         {
             changed.Set(new SpecScalar(inner.Position, path[0]), inner);

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Notifying;
+using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
@@ -9,6 +10,7 @@ namespace FlameEdge.Agent.Configuration;
 internal static class NotifyKey
 {
     public const string Name = "notify";
+    public const string UrlFile = "urlFile";
     public const string Format = "format";
     public const string Questions = "questions";
     public const string RepeatAfter = "repeatAfter";
@@ -17,68 +19,77 @@ internal static class NotifyKey
 
     // The status of every webhook must fit into the agent's birth message.
     public const int MaxWebhooks = 4;
-    private const string Example = """such as [{ "urlFile": "notify-url" }]""";
 
-    /// <summary>Puts the webhooks into the settings. Returns the fault, or null.</summary>
-    public static string? Apply(string _, SpecNode node, AgentSettings to)
+    /// <summary>Puts the webhooks into the settings.</summary>
+    public static void Read(FieldValue value, AgentSettings to)
     {
-        if (node is not SpecSequence list || list.Items.Count > MaxWebhooks)
-        {
-            return $"is not valid, but must be a list of at most {MaxWebhooks} webhooks; write one {Example}";
-        }
-
+        var wanted = $$"""a list of at most {{MaxWebhooks}} webhooks; write one such as [{ "urlFile": "notify-url" }]""";
+        var items = value.Node is SpecSequence { Items.Count: > MaxWebhooks } ? value.Refuse<FieldValue[]>(wanted) : value.Items(wanted);
         var webhooks = new List<WebhookSettings>();
-        foreach (var item in list.Items)
+        foreach (var item in items ?? [])
         {
-            if (Read(new(item), webhooks) is { } fault)
+            if (Open(item, UrlFile, Format, Questions, RepeatAfter) is not var (fields, name, path))
             {
-                return $"is not valid: webhook {webhooks.Count + 1} {fault}";
+                continue;
             }
+
+            if (webhooks.Exists(webhook => webhook.UrlFile == path))
+            {
+                fields.Report(item.Node, UrlFile, "an earlier webhook has the same file; remove one");
+            }
+
+            webhooks.Add(
+                new(path, fields.Given(Format)?.OneOf(WebhookBody.Formats))
+                {
+                    Name = name,
+                    SendsQuestions = fields.Given(Questions)?.Flag() ?? false,
+                    RepeatAfter = fields.Is(RepeatAfter, Off) ? null : TimeOf(fields.Given(RepeatAfter), IsRepeatTime, RepeatTimes),
+                }
+            );
         }
 
-        to.Notify = webhooks;
-        return null;
+        to.Notify = value.Owner.Problems.IsEmpty ? webhooks : [];
     }
 
-    /// <summary>Reads a value of <see cref="RepeatAfter"/>; null if it is not one of <see cref="RepeatTimes"/>.</summary>
-    public static TimeSpan? RepeatTimeOf(string? text) =>
-        Durations.TryParse(text ?? string.Empty, out var time) && time >= TimeSpan.FromMinutes(1) && time <= TimeSpan.FromDays(7)
-            ? time
-            : null;
+    /// <summary>True for one of <see cref="RepeatTimes"/>, apart from <see cref="Off"/>.</summary>
+    public static bool IsRepeatTime(TimeSpan time) => time >= TimeSpan.FromMinutes(1) && time <= TimeSpan.FromDays(7);
 
-    private static string? Read(AddressEntry entry, List<WebhookSettings> webhooks)
+    /// <summary>Opens a webhook or the heartbeat, whose keys may have any case; null if it names no file.</summary>
+    /// <returns>The keys, the file as it is written, and its full path.</returns>
+    public static (Fields Fields, string Name, string Path)? Open(FieldValue value, params string[] keys)
     {
-        if (entry.File() is not { } file)
+        const string Secret = "the address is a secret and belongs in that file";
+        var node = value.Node is SpecMapping given
+            ? new SpecMapping(given.Position, given.Entries) { KeyComparer = StringComparer.OrdinalIgnoreCase }
+            : value.Node;
+        if ((value with { Node = node }).Mapping(keys, $"a mapping with '{UrlFile}'; {Secret}") is not { } fields)
         {
-            return $"needs '{AddressEntry.UrlFile}' with the path of a file; the address is a secret and belongs in that file";
+            return null;
         }
 
-        if (FaultOf(entry) is { } fault)
+        var file = fields.Given(UrlFile) ?? new(fields, UrlFile, node);
+        if (file.Text($"the path of a file; {Secret}", IsPath) is not { } name)
         {
-            return fault;
+            return null;
         }
 
-        if (webhooks.Exists(webhook => webhook.UrlFile == file.Path))
-        {
-            return "has the same file as an earlier one; remove it";
-        }
-
-        webhooks.Add(
-            new(file.Path, entry.Word(Format))
-            {
-                Name = file.Name,
-                SendsQuestions = entry.Word(Questions) == "true",
-                RepeatAfter = RepeatTimeOf(entry.Word(RepeatAfter)),
-            }
-        );
-        return null;
+        // A relative path is relative to the configuration file, so that both files can be copied together.
+        var place = file.Node.Position.File;
+        var folder = Path.IsPathFullyQualified(place) ? Path.GetDirectoryName(place) ?? string.Empty : string.Empty;
+        return (fields, name, Path.GetFullPath(Path.Combine(folder, HomeFolder.Resolve(name, folder))));
     }
 
-    private static string? FaultOf(AddressEntry entry) =>
-        entry.Word(Format) is { } format && !WebhookBody.Formats.Contains(format)
-            ? $"has an unknown '{Format}'; write one of {string.Join(", ", WebhookBody.Formats)}, or leave it out"
-        : entry.Word(Questions) is not (null or "true" or "false") ? $"has a wrong '{Questions}'; write true or false"
-        : entry.Word(RepeatAfter) is { } time and not Off && RepeatTimeOf(time) is null
-            ? $"has a wrong '{RepeatAfter}'; write {RepeatTimes}"
-        : entry.OtherThan(AddressEntry.UrlFile, Format, Questions, RepeatAfter);
+    /// <summary>Reads a time whose unit may be in capitals.</summary>
+    public static TimeSpan? TimeOf(FieldValue? value, Func<TimeSpan, bool> isFit, string wanted)
+    {
+        if (value?.Node is SpecScalar scalar)
+        {
+            scalar.Text = scalar.Text.ToLowerInvariant();
+        }
+
+        return value?.Duration(isFit, wanted);
+    }
+
+    private static bool IsPath(string text) =>
+        text.Length > 0 && !WebhookSettings.IsAddress(text) && !text.Contains('\0', StringComparison.Ordinal);
 }

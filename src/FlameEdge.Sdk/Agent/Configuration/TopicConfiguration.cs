@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Files;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
@@ -77,11 +78,11 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         refused.AddRange(whole.Problems.Select(problem => new RefusedKey(problem.Key, problem.Message)));
         refused.AddRange(FilesOutside(layer, whole, folder));
         layer = layer.Without(refused.Select(key => key.Key));
-        refused.AddRange(local.With(layer).Settings.Telemetry.Refused.Select(item => new RefusedKey(item.Key, item.Why)));
+        refused.AddRange(local.With(layer).Settings.Telemetry.Refused.Select(item => new RefusedKey(item.Key, item.Text)));
         var accepted =
             refused.Count == 0 || before.IsEmpty ? layer : LastGoodValues.Fill(layer, refused, Of(local, started, policy, before).Accepted);
         whole = local.With(accepted);
-        refused.AddRange(whole.Settings.Watched.Refused.Select(item => new RefusedKey(item.Key, item.Why)));
+        refused.AddRange(whole.Settings.Watched.Refused.Select(item => new RefusedKey(item.Key, item.Text)));
         if (
             refused.Count > 0
             && Of(local, started, policy, before) is var running

@@ -17,7 +17,7 @@ internal static class TelemetryFile
         return reading.Refused.Count == 0
             ? reading.Sources
             : throw new TopologyException(
-                $"{path}: {string.Join("; ", reading.Refused.Select(refusal => $"{refusal.Key}: {refusal.Why}"))}. "
+                $"{path}: {string.Join("; ", reading.Refused.Select(static refusal => refusal.Text))}. "
                     + "docs/reference/configuration.md lists the keys."
             );
     }

@@ -1,11 +1,10 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
-using FlameEdge.Topology.Reading;
 
-namespace FlameEdge.Agent.Configuration;
+namespace FlameEdge.Topology.Reading;
 
-/// <summary>Converts a configuration value back to text.</summary>
+/// <summary>Converts a configuration value back to text. A value that has been read gets the spelling that all versions accept.</summary>
 internal static class ConfigText
 {
     public static string Json(SpecNode node)
@@ -29,8 +28,8 @@ internal static class ConfigText
             case SpecScalar { IsNull: true }:
                 writer.WriteNullValue();
                 break;
-            case SpecScalar { IsQuoted: false } scalar:
-                writer.WriteRawValue(scalar.Text);
+            case SpecScalar scalar when !scalar.IsQuoted || scalar.Json is not null:
+                writer.WriteRawValue(scalar.Json ?? scalar.Text);
                 break;
             case SpecScalar scalar:
                 writer.WriteStringValue(scalar.Text);

@@ -1,0 +1,150 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Telemetry;
+
+/// <summary>Reads the keys of a telemetry dataset. <see cref="TelemetryChecks"/> has the rules between them.</summary>
+internal static class TelemetryKeys
+{
+    private const string SomeFields = """["temperature", "vibration.x"]""";
+    private const string SomeTopics = """["plant/hall-1/#"]""";
+
+    private static readonly string[] s_formats = ["json", "csv", "influx", "sparkplug"];
+    private static readonly string[] s_keys =
+    [
+        .. TelemetryJson
+            .Default.TelemetrySettings.Properties.Where(static key => key is { IsExtensionData: false, Get: not null })
+            .Select(static key => key.Name),
+    ];
+
+    /// <summary>Reads an item of <c>telemetry</c>; null if it is no mapping. A wrong value is reported, and its key has the default.</summary>
+    public static TelemetrySettings? Read(FieldValue item)
+    {
+        if (item.Mapping(s_keys, "a mapping with name, filter, fields and window") is not { } fields)
+        {
+            return null;
+        }
+
+        var usual = new TelemetrySettings();
+        return new()
+        {
+            Name = fields.Given("name")?.Quoted("a name such as presses") ?? usual.Name,
+            Filter = fields.Given("filter")?.Quoted("a topic filter such as plant/+/state") ?? usual.Filter,
+            Except = fields.Value("except")?.Texts(SomeTopics),
+            Only = fields.Value("only")?.Texts(SomeTopics),
+            Format = fields.Given("format")?.OneOf(s_formats) ?? usual.Format,
+            Fields = fields.Given("fields")?.Texts(SomeFields) ?? [],
+            States = fields.Value("states")?.Texts("""["water_leak"]"""),
+            Topics = TopicsOf(fields.Given("topics")?.Mapping(null, """a mapping such as { "temperature": "home/+/temperature" }""")),
+            Mixed = fields.Given("mixed")?.Flag() ?? false,
+            OnlyChanges = fields.Given("onlyChanges")?.Flag() ?? false,
+            Columns = fields.Given("columns")?.Texts(SomeFields) ?? [],
+            TimeField = fields.Value("timeField")?.Quoted(),
+            GivenTimeUnitSeconds = fields.Number(
+                "timeUnitSeconds",
+                static unit => unit is > 0 and <= 86_400,
+                "above 0 and at most 86400, such as 0.001 for milliseconds"
+            ),
+            RateHz = fields.Value("rateHz")?.Number(0.0001, 1e6),
+            DeviceLevels = [.. OneOrList(fields.Value("deviceLevel")).Select(static level => level.Whole(0, int.MaxValue)).OfType<int>()],
+            DeviceFields = [.. OneOrList(fields.Value("deviceField")).Select(static field => field.Quoted()).OfType<string>()],
+            DevicesIn = fields.Value("devicesIn")?.Quoted(),
+            Window = WindowOf(fields.Given("window")),
+            Features = fields.Given("features")?.Texts("""["mean", "std"]""", static one => one.OneOf(WindowSpec.Known)) ?? usual.Features,
+            Bands =
+            [
+                .. fields.Given("bands")?.Items("a list such as [10, 50, 200]")?.Select(static one => one.Number()).OfType<double>() ?? [],
+            ],
+            Classes = fields.Given("classes")?.Texts("""["ok", "worn"]""") ?? [],
+            Label = LabelOf(fields.Given("label")),
+            Ahead = TimeOf(fields.Value("ahead")),
+            Lags = fields.Given("lags")?.Texts("""["15m", "1h"]""", static lag => TimeOf(lag)) ?? [],
+            Hold = TimeOf(fields.Value("hold")),
+            Counters = fields.Given("counters")?.Texts("""["energy"]""") ?? [],
+            OfflineTopic = fields.Value("offlineTopic")?.Quoted("a topic filter such as +/status"),
+            Rebirth = fields.Given("rebirth")?.Flag() ?? false,
+            Reservoir = ReservoirOf(fields.Given("reservoir")),
+            MaximumRate = fields
+                .Given("maximumRate")
+                ?.Number(static rate => rate is > 0 and <= 10_000, "above 0 and at most 10000 messages a second")
+                ?? usual.MaximumRate,
+            MaxDevices = fields.Whole("maxDevices", 1, DeviceLimit.Largest),
+        };
+    }
+
+    // A time stays as it is written, because stored readings are kept only for settings with the same text.
+    private static string? TimeOf(FieldValue? value) =>
+        value?.Node is SpecScalar { Text: var text } && NumberLabelRules.TimeOf(text) is not null ? text : value?.DurationText();
+
+    private static IReadOnlyList<FieldValue> OneOrList(FieldValue? value) =>
+        value is not { } one ? []
+        : one.Node is SpecSequence ? one.Items("a list") ?? []
+        : [one];
+
+    private static Dictionary<string, string> TopicsOf(Fields? topics)
+    {
+        var read = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var topic in topics?.Values ?? [])
+        {
+            read[topic.Key] = topic.Quoted("a topic filter such as home/+/temperature") ?? string.Empty;
+        }
+
+        return read;
+    }
+
+    private static TelemetryWindow WindowOf(FieldValue? value) =>
+        value?.Mapping(["samples", "seconds", "step"], """a mapping such as { "samples": 256 }""") is not { } fields
+            ? new()
+            : new()
+            {
+                Samples = fields.Whole("samples", 1, WindowChecks.MaximumSamples),
+                Seconds = fields.Number("seconds"),
+                Step = fields.Number("step"),
+            };
+
+    private static TelemetryLabel LabelOf(FieldValue? value)
+    {
+        string[] keys = ["topic", "field", "fields", "unit", "units", "mean", "deviation", "rules", "otherwise"];
+        return value?.Mapping(keys, """a mapping such as { "field": "status" }""") is not { } fields
+            ? new()
+            : new()
+            {
+                Topic = fields.Value("topic")?.Quoted("a topic filter such as plant/+/label"),
+                Field = fields.Value("field")?.Quoted(),
+                Fields = fields.Given("fields")?.Texts(SomeFields) ?? [],
+                Unit = fields.Value("unit")?.Quoted(),
+                Units = fields.Given("units")?.Texts("""["kW", "bar"]""") ?? [],
+                Mean = fields.Number("mean"),
+                Deviation = fields.Number("deviation"),
+                Rules = [.. fields.Given("rules")?.Items("a list of rules")?.Select(RuleOf) ?? []],
+                Otherwise = fields.Value("otherwise")?.Quoted(),
+            };
+    }
+
+    private static TelemetryRule RuleOf(FieldValue value) =>
+        value.Mapping(["field", "above", "below", "class"], """a rule such as { "field": "oil", "above": 80, "class": "hot" }""")
+            is not { } fields
+            ? new()
+            : new()
+            {
+                Field = fields.Given("field")?.Quoted() ?? string.Empty,
+                Above = fields.Number("above"),
+                Below = fields.Number("below"),
+                Class = fields.Given("class")?.Quoted() ?? string.Empty,
+            };
+
+    private static TelemetryReservoirSettings ReservoirOf(FieldValue? value)
+    {
+        var usual = new TelemetryReservoirSettings();
+        return value?.Mapping(["capacity", "balanced", "least", "seed"], """a mapping such as { "capacity": 5000 }""") is not { } fields
+            ? usual
+            : new()
+            {
+                Capacity = fields.Given("capacity")?.Whole(1, 100_000) ?? usual.Capacity,
+                Balanced = fields.Given("balanced")?.Flag() ?? false,
+                Least = fields.Given("least")?.Whole(1, 100_000) ?? usual.Least,
+                Seed = fields.Given("seed")?.Whole(0UL, ulong.MaxValue) ?? usual.Seed,
+            };
+    }
+}
