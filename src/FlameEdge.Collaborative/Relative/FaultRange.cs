@@ -1,3 +1,5 @@
+using FlameEdge.Parameters;
+
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>The z that each value can have during a fault. A standstill moves values that the fault never did, and lies outside.</summary>

@@ -1,3 +1,4 @@
+using FlameEdge.Parameters;
 using FlameEdge.Telemetry.Modes;
 
 namespace FlameEdge.Collaborative.Relative;

@@ -1,3 +1,5 @@
+using FlameEdge.Parameters;
+
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>Measures each value against a device's own usual windows: z = 3 · asinh((x − centre) / (3 · spread)).</summary>

@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Directory;
+using FlameEdge.Parameters;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;

@@ -1,4 +1,5 @@
 using FlameEdge.Collaborative.Snapshots;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Relative;
 

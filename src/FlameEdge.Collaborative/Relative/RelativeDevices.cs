@@ -1,3 +1,4 @@
+using FlameEdge.Parameters;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;

@@ -1,6 +1,7 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Relative;
 

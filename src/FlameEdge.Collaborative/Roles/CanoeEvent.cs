@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Files;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Roles;
@@ -79,17 +80,7 @@ public sealed record CanoeEvent
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, CanoeJson.Default.CanoeEvent);
 
     /// <summary>Reads an event. Returns null if the bytes are not an event.</summary>
-    public static CanoeEvent? Read(ReadOnlySpan<byte> json)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(json, CanoeJson.Default.CanoeEvent);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public static CanoeEvent? Read(ReadOnlySpan<byte> json) => CanoeJson.Default.CanoeEvent.TryRead(json);
 }
 
 /// <summary>A site that can help.</summary>

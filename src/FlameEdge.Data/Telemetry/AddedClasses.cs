@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using FlameEdge.Files;
 using FlameEdge.State;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -160,17 +161,7 @@ internal sealed class AddedClasses
         && !s_reserved.Contains(name, StringComparer.OrdinalIgnoreCase);
 
     // A damaged document must not stop the agent. The rows stay, and count again when their class is added again.
-    private static T[] Read<T>(byte[]? json, JsonTypeInfo<T[]> type)
-    {
-        try
-        {
-            return json is null ? [] : [.. (JsonSerializer.Deserialize(json, type) ?? []).OfType<T>()];
-        }
-        catch (JsonException)
-        {
-            return [];
-        }
-    }
+    private static T[] Read<T>(byte[]? json, JsonTypeInfo<T[]> type) => [.. (type.TryRead(json) ?? []).OfType<T>()];
 }
 
 /// <summary>JSON of added classes, source-generated.</summary>

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Federated.Agreement;
@@ -59,17 +60,8 @@ internal static class DataMessage
         };
 
     /// <summary>The head of a message; null if it is not a readable data message.</summary>
-    public static DataHead? HeadOf(Message message)
-    {
-        try
-        {
-            return message.Kind == MessageKind.Data ? JsonSerializer.Deserialize(message.Head.Span, AgreementJson.Default.DataHead) : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    public static DataHead? HeadOf(Message message) =>
+        message.Kind == MessageKind.Data ? AgreementJson.Default.DataHead.TryRead(message.Head.Span) : null;
 
     /// <summary>The reports in a message.</summary>
     /// <exception cref="PayloadException">There are none, or one exceeds a limit.</exception>

@@ -1,6 +1,8 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Files;
 
 namespace FlameEdge.Live.Answers;
 
@@ -42,14 +44,7 @@ internal sealed record AnswerText
             return string.IsNullOrWhiteSpace(text) ? null : new() { Class = text.Trim().Trim('"').Trim() };
         }
 
-        try
-        {
-            return JsonSerializer.Deserialize(text, AnswerJson.Default.AnswerText);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
+        return AnswerJson.Default.AnswerText.TryRead(Encoding.UTF8.GetBytes(text));
     }
 
     /// <summary>True if the answer names a period.</summary>

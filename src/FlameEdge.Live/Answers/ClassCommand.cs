@@ -1,4 +1,6 @@
+using System.Text;
 using System.Text.Json;
+using FlameEdge.Files;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
@@ -28,16 +30,9 @@ internal sealed record ClassCommand
     /// <summary>Parses a command; null if the text is not one.</summary>
     public static ClassCommand? Read(string text)
     {
-        try
-        {
-            var command = JsonSerializer.Deserialize(text, AnswerJson.Default.ClassCommand);
-            var isOne = command is { Rename: not null, To: not null, Remove: null } or { Rename: null, To: null, Remove: not null };
-            return isOne && command?.Id is null or { Length: > 0 and <= ClassChange.LongestId } ? command : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
+        var command = AnswerJson.Default.ClassCommand.TryRead(Encoding.UTF8.GetBytes(text));
+        var isOne = command is { Rename: not null, To: not null, Remove: null } or { Rename: null, To: null, Remove: not null };
+        return isOne && command?.Id is null or { Length: > 0 and <= ClassChange.LongestId } ? command : null;
     }
 
     /// <summary>The change that the command asks for.</summary>

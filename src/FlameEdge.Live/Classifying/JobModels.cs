@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
@@ -95,15 +96,5 @@ public sealed class JobModels(IStateStore state)
     }
 
     // A damaged record is rebuilt from what the controller offers.
-    private static ModelMemory? Read(byte[]? json)
-    {
-        try
-        {
-            return json is null ? null : JsonSerializer.Deserialize(json, ModelMemoryJson.Default.ModelMemory);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private static ModelMemory? Read(byte[]? json) => ModelMemoryJson.Default.ModelMemory.TryRead(json);
 }

@@ -1,3 +1,5 @@
+using FlameEdge.Parameters;
+
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>The limit of <see cref="Check.Range"/>, from the highest score of each day.</summary>

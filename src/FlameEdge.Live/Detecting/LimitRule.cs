@@ -1,3 +1,5 @@
+using FlameEdge.Parameters;
+
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>Finds a check's limit, so that a day's highest score exceeds it only at the configured rate of false alarms.</summary>

@@ -1,3 +1,5 @@
+using FlameEdge.Parameters;
+
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>One way in which a machine runs, such as idle or load: the range in which each value of a window usually lies.</summary>

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Channels;
+using FlameEdge.Files;
 using FlameEdge.State;
 
 namespace FlameEdge.Live.History;
@@ -118,22 +119,12 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     // The keys form a ring of eight days, so a new day overwrites the oldest one.
     private string KeyOf(string level, long number) => $"{dataset}.{level}.{number % Days}";
 
-    private async Task<StatesOfDay?> ReadAsync(string level, long number, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return
-                await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken) is { } json
-                && JsonSerializer.Deserialize(json, StateHistoryJson.Default.StatesOfDay) is { States: not null } day
-                && day.Number == number
-                ? day
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null; // A damaged day counts as unknown.
-        }
-    }
+    private async Task<StatesOfDay?> ReadAsync(string level, long number, CancellationToken cancellationToken) =>
+        StateHistoryJson.Default.StatesOfDay.TryRead(await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken))
+            is { States: not null } day
+        && day.Number == number
+            ? day
+            : null;
 }
 
 /// <summary>The stored states of one device on one day.</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.State;
 using FlameEdge.Waiting;
 
@@ -128,7 +129,7 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
             await archive.LoadAsync(cancellationToken);
             _rows.AddRange(
                 from row in await state.ListAsync(Collection, cancellationToken)
-                let entry = JournalJson.Read(row.Value, JournalJson.Default.JournalEntry)
+                let entry = JournalJson.Default.JournalEntry.TryRead(row.Value)
                 where entry is not null
                 orderby entry.Number
                 select new JournalLine(entry.Number, entry.Time, row.Value)

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.State;
 
 namespace FlameEdge.Live.Journal;
@@ -46,7 +47,7 @@ internal sealed class JournalArchive(IBlobStore files, TimeProvider time, long m
         {
             if (
                 await LinesAsync(name, cancellationToken) is [var head, ..] lines
-                && JournalJson.Read(head.Span, JournalJson.Default.JournalSegment) is { } segment
+                && JournalJson.Default.JournalSegment.TryRead(head.Span) is { } segment
             )
             {
                 _segments.Add(segment with { Blob = name, Bytes = lines.Sum(static line => line.Length + 1) });

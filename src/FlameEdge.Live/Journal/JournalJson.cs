@@ -16,19 +16,4 @@ namespace FlameEdge.Live.Journal;
 )]
 [JsonSerializable(typeof(JournalPage))]
 [JsonSerializable(typeof(JournalSegment))]
-internal sealed partial class JournalJson : JsonSerializerContext
-{
-    /// <summary>Reads a value; null if the bytes are something else.</summary>
-    public static T? Read<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
-        where T : class
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(json, type);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
-}
+internal sealed partial class JournalJson : JsonSerializerContext;

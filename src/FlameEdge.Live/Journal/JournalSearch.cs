@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Files;
 
 namespace FlameEdge.Live.Journal;
 
@@ -65,7 +66,7 @@ internal sealed class JournalSearch(LiveTopic topic, JournalRequest request, Dat
     {
         for (var index = (int)Math.Min(lines.Count, _before - segment.First) - 1; index >= 0; index--)
         {
-            if (JournalJson.Read(lines[index].Span, JournalJson.Default.JournalEntry) is not { } entry || !IsAskedFor(entry))
+            if (JournalJson.Default.JournalEntry.TryRead(lines[index].Span) is not { } entry || !IsAskedFor(entry))
             {
                 continue;
             }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.State;
 using FlameEdge.Waiting;
 
@@ -153,15 +154,13 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
     private T? Read<T>(string key, byte[] json, JsonTypeInfo<T> type)
         where T : class
     {
-        try
-        {
-            return JsonSerializer.Deserialize(json, type);
-        }
-        catch (JsonException)
+        var value = type.TryRead(json);
+        if (value is null)
         {
             log.LogDamaged(key);
             _damaged++;
-            return null;
         }
+
+        return value;
     }
 }

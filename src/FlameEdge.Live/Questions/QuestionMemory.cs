@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Files;
 using FlameEdge.State;
 
 namespace FlameEdge.Live.Questions;
@@ -26,21 +27,8 @@ internal sealed class QuestionStore(IStateStore state, string dataset)
     private const string Collection = "live_questions";
 
     /// <summary>Loads the state of an earlier run.</summary>
-    public async Task<QuestionMemory> LoadAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            return
-                await state.ReadAsync(Collection, dataset, cancellationToken) is { } json
-                && JsonSerializer.Deserialize(json, QuestionJson.Default.QuestionMemory) is { } memory
-                ? memory
-                : new();
-        }
-        catch (JsonException)
-        {
-            return new();
-        }
-    }
+    public async Task<QuestionMemory> LoadAsync(CancellationToken cancellationToken) =>
+        QuestionJson.Default.QuestionMemory.TryRead(await state.ReadAsync(Collection, dataset, cancellationToken)) ?? new();
 
     /// <summary>Stores the state; durable on completion.</summary>
     public async Task SaveAsync(QuestionMemory memory, CancellationToken cancellationToken) =>

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Live.Questions;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using FlameEdge.Channels;
+using FlameEdge.Files;
 using FlameEdge.Live.Journal;
 using FlameEdge.State;
 using FlameEdge.Telemetry;
@@ -43,7 +44,7 @@ internal sealed class LastAnswers(IStateStore state, string dataset)
         [
             .. from row in await state.ListAsync(Collection, cancellationToken)
             where level == LiveTopic.All ? row.Key.StartsWith(KeyOf(string.Empty), StringComparison.Ordinal) : row.Key == KeyOf(level)
-            let answer = JournalJson.Read(row.Value, StoredAnswerJson.Default.LastAnswer)
+            let answer = StoredAnswerJson.Default.LastAnswer.TryRead(row.Value)
             where answer is not null
             orderby answer.ReceivedAt
             select answer,

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using FlameEdge.Files;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Journal;
 using FlameEdge.State;
@@ -39,7 +40,7 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
             let json = checks.GetValueOrDefault(device.Key)
             select memory with
             {
-                Checks = json is null ? null : Read(json, DeviceJson.Default.ByteArray),
+                Checks = json is null ? null : DeviceJson.Default.ByteArray.TryRead(json),
             },
         ];
     }
@@ -48,7 +49,7 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
     public async Task<Dictionary<string, DatasetMemory>> LoadDatasetsAsync(CancellationToken cancellationToken) =>
         (await state.ListAsync(Datasets, cancellationToken)).ToDictionary(
             static entry => entry.Key,
-            static entry => Read(entry.Value, DeviceJson.Default.DatasetMemory) ?? DatasetMemory.Empty,
+            static entry => DeviceJson.Default.DatasetMemory.TryRead(entry.Value) ?? DatasetMemory.Empty,
             StringComparer.Ordinal
         );
 
@@ -118,19 +119,5 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
 
     private static byte[] Write(DeviceMemory memory) => JsonSerializer.SerializeToUtf8Bytes(memory, DeviceJson.Default.DeviceMemory);
 
-    private static DeviceMemory? Read(byte[] json) => Read(json, DeviceJson.Default.DeviceMemory);
-
-    // A damaged entry is ignored, and its content is learned again.
-    private static T? Read<T>(byte[] json, JsonTypeInfo<T> type)
-        where T : class
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(json, type);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private static DeviceMemory? Read(byte[] json) => DeviceJson.Default.DeviceMemory.TryRead(json);
 }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.HomeAssistant;
 
@@ -39,7 +40,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
     public async Task LoadAsync(CancellationToken cancellationToken)
     {
         _stored = await host.State.ReadAsync(Collection, Key, cancellationToken) ?? _stored;
-        foreach (var (name, dataset) in Read(_stored, PostedJson.Default.Datasets) ?? [])
+        foreach (var (name, dataset) in PostedJson.Default.Datasets.TryRead(_stored) ?? [])
         {
             _entities[name] = new(dataset.Entities);
             if (dataset.Discovery is { } prefix)
@@ -59,7 +60,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
         board.Suspect(retained.Select(static message => message.Topic));
         foreach (var list in retained.Where(static message => message.Topic.Kind == LiveKind.Devices))
         {
-            var devices = Read(list.Payload.Span, LiveJson.Default.LiveDeviceList)?.Devices() ?? [];
+            var devices = LiveJson.Default.LiveDeviceList.TryRead(list.Payload.Span)?.Devices() ?? [];
             board.Suspect(devices.SelectMany(device => TopicsOf(device.Dataset, device.Level)));
         }
     }
@@ -114,19 +115,6 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
         catch (StateException exception)
         {
             host.Tell($"the list of watched devices cannot be stored: {exception.Message}");
-        }
-    }
-
-    private static T? Read<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
-        where T : class
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(json, type);
-        }
-        catch (JsonException)
-        {
-            return null;
         }
     }
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Channels;
+using FlameEdge.Files;
 
 namespace FlameEdge.Mqtt.Renewal;
 
@@ -23,17 +24,7 @@ internal sealed partial class RenewalJson : JsonSerializerContext
 
     /// <summary>Reads a message; null if it is of another kind, malformed or too long.</summary>
     public static T? Read<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> kind)
-        where T : class
-    {
-        try
-        {
-            return json.Length is 0 or > BulletinTopic.MaximumRetainedBytes ? null : JsonSerializer.Deserialize(json, kind);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+        where T : class => json.Length <= BulletinTopic.MaximumRetainedBytes ? kind.TryRead(json) : null;
 
     /// <summary>A text from a message, cut and made safe for logs and terminals.</summary>
     public static string Plain(string text) =>

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Files;
 
 namespace FlameEdge.Mqtt.Signing;
 
@@ -66,17 +67,7 @@ internal static class SignedText
             """
         );
 
-    private static SignedMember? Read(ReadOnlySpan<byte> json)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize(json, SigningJson.Default.SignedMember);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+    private static SignedMember? Read(ReadOnlySpan<byte> json) => SigningJson.Default.SignedMember.TryRead(json);
 
     private static bool IsObject(ReadOnlySpan<byte> text)
     {

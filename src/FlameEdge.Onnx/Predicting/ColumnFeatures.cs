@@ -93,7 +93,7 @@ internal sealed class ColumnFeatures
     private Value Compass(DescribedFeature feature)
     {
         // The last row of the table is for any text that is not a compass point.
-        var points = CompassPoints.Names.Count;
+        var points = CompassPoints.Names.Length;
         double[] table =
         [
             .. Enumerable

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Federated;
+using FlameEdge.Files;
 using FlameEdge.Hosting;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -42,16 +43,5 @@ internal static class EndedRunCheck
         throw new Diagnostics.ChannelException("the watch on the job's state ended with the connection");
     }
 
-    private static StateNotice? Read(ReadOnlySpan<byte> json)
-    {
-        try
-        {
-            return json.IsEmpty ? null : JsonSerializer.Deserialize(json, NoticeJson.Default.StateNotice);
-        }
-        catch (JsonException)
-        {
-            // A foreign message on this topic does not end the job.
-            return null;
-        }
-    }
+    private static StateNotice? Read(ReadOnlySpan<byte> json) => NoticeJson.Default.StateNotice.TryRead(json);
 }

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using FlameEdge.Channels;
+using FlameEdge.Files;
 using FlameEdge.Live;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Running;
@@ -102,14 +103,14 @@ internal sealed class JournalReader(ILiveBoard live, DeviceId source, TimeSpan t
 
     private string? RefusalOf(LiveMessage message) =>
         message.Topic.Kind == LiveKind.Refusal
-        && JournalJson.Read(message.Payload.Span, LiveJson.Default.LiveRefusal) is { Command: { } command } refusal
+        && LiveJson.Default.LiveRefusal.TryRead(message.Payload.Span) is { Command: { } command } refusal
         && command.EndsWith(_mark, StringComparison.Ordinal)
             ? refusal.Why
             : null;
 
     private JournalPage? NextPageOf(LiveMessage message) =>
         message.Topic == source.Topic(LiveKind.History)
-        && JournalJson.Read(message.Payload.Span, JournalJson.Default.JournalPage) is { } page
+        && JournalJson.Default.JournalPage.TryRead(message.Payload.Span) is { } page
         && page.Id == _mark
         && page.Before == _place.Before
         && !(page.Next >= page.Before)

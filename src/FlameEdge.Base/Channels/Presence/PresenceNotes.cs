@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Files;
 
 namespace FlameEdge.Channels.Presence;
 
@@ -90,15 +91,5 @@ public sealed partial class PresenceJson : JsonSerializerContext
     public static byte[] Write(GivenUpdate given) => JsonSerializer.SerializeToUtf8Bytes(given, Default.GivenUpdate);
 
     private static T? Read<T>(ReadOnlySpan<byte> json, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)
-        where T : class
-    {
-        try
-        {
-            return json.Length is > 0 and <= MaximumBytes ? JsonSerializer.Deserialize(json, type) : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
+        where T : class => json.Length <= MaximumBytes ? type.TryRead(json) : null;
 }

@@ -7,26 +7,6 @@ namespace FlameEdge.Data.Csv;
 /// <summary>The features that are made of one column of one table.</summary>
 internal abstract class FeatureColumn(int width)
 {
-    private static readonly string[] s_compass =
-    [
-        "N",
-        "NNE",
-        "NE",
-        "ENE",
-        "E",
-        "ESE",
-        "SE",
-        "SSE",
-        "S",
-        "SSW",
-        "SW",
-        "WSW",
-        "W",
-        "WNW",
-        "NW",
-        "NNW",
-    ];
-
     /// <summary>Number of features.</summary>
     public int Width => width;
 
@@ -82,7 +62,7 @@ internal abstract class FeatureColumn(int width)
         for (var code = 0; code < points.Length; code++)
         {
             var text = column!.Distinct[code]; // Without a column the array is empty, so the column is not null here.
-            points[code] = Array.FindIndex(s_compass, point => point.Equals(text, StringComparison.OrdinalIgnoreCase));
+            points[code] = Array.FindIndex(CompassPoints.Names, point => point.Equals(text, StringComparison.OrdinalIgnoreCase));
             if (points[code] < 0 && text.Length > 0)
             {
                 throw SourceFile.Fault(
@@ -145,7 +125,7 @@ internal abstract class FeatureColumn(int width)
             {
                 var point = column is null ? -1 : points[column.Code(rows[i])];
                 (into[i * stride], into[(i * stride) + 1]) =
-                    point < 0 ? (double.NaN, double.NaN) : Math.SinCos(2 * Math.PI * point / s_compass.Length);
+                    point < 0 ? (double.NaN, double.NaN) : Math.SinCos(2 * Math.PI * point / CompassPoints.Names.Length);
             }
         }
     }

@@ -9,26 +9,6 @@ internal abstract class FeatureColumn(int width)
 {
     private static readonly string[] s_kinds = ["value", "cycle", "compass"];
 
-    private static readonly string[] s_compass =
-    [
-        "N",
-        "NNE",
-        "NE",
-        "ENE",
-        "E",
-        "ESE",
-        "SE",
-        "SSE",
-        "S",
-        "SSW",
-        "SW",
-        "WSW",
-        "W",
-        "WNW",
-        "NW",
-        "NNW",
-    ];
-
     /// <summary>Number of features.</summary>
     public int Width => width;
 
@@ -78,7 +58,7 @@ internal abstract class FeatureColumn(int width)
         for (var code = 0; code < points.Length; code++)
         {
             var text = column.Distinct[code];
-            points[code] = Array.IndexOf(s_compass, text);
+            points[code] = Array.IndexOf(CompassPoints.Names, text);
             if (points[code] < 0 && text.Length > 0)
             {
                 throw SourceFile.Fault(
@@ -108,7 +88,8 @@ internal abstract class FeatureColumn(int width)
         public override void Read(int row, Span<double> features)
         {
             var point = points[column.Code(row)];
-            (features[0], features[1]) = point < 0 ? (double.NaN, double.NaN) : Math.SinCos(2 * Math.PI * point / s_compass.Length);
+            (features[0], features[1]) =
+                point < 0 ? (double.NaN, double.NaN) : Math.SinCos(2 * Math.PI * point / CompassPoints.Names.Length);
         }
     }
 }

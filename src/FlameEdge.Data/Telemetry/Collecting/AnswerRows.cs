@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using FlameEdge.Files;
 using FlameEdge.State;
 using FlameEdge.Topology.Reading;
 
@@ -167,30 +168,19 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
         ];
 
     /// <summary>Reads all answers. Damaged ones are left out, because they must not stop a monitor.</summary>
-    public async Task<StoredAnswers> LoadAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            return
-                await state.ReadAsync(Collection, dataset, cancellationToken) is { } json
-                && JsonSerializer.Deserialize(json, StoredAnswerJson.Default.StoredAnswers) is { } stored
-                ? stored with
-                {
-                    Answers =
-                    [
-                        .. stored.Answers.Where(answer =>
-                            stored.Forms.TryGetValue(answer.Form, out var known)
-                            && answer.Rows.Length == answer.Times.Length * known.Values.Length * sizeof(float)
-                        ),
-                    ],
-                }
-                : new([], []);
-        }
-        catch (JsonException)
-        {
-            return new([], []);
-        }
-    }
+    public async Task<StoredAnswers> LoadAsync(CancellationToken cancellationToken) =>
+        StoredAnswerJson.Default.StoredAnswers.TryRead(await state.ReadAsync(Collection, dataset, cancellationToken)) is { } stored
+            ? stored with
+            {
+                Answers =
+                [
+                    .. stored.Answers.Where(answer =>
+                        stored.Forms.TryGetValue(answer.Form, out var known)
+                        && answer.Rows.Length == answer.Times.Length * known.Values.Length * sizeof(float)
+                    ),
+                ],
+            }
+            : new([], []);
 }
 
 /// <summary>A row that people have labelled.</summary>

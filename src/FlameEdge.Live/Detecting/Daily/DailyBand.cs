@@ -1,3 +1,5 @@
+using FlameEdge.Parameters;
+
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The band in which one signal of each value stays on most days, and the limit for leaving it.</summary>

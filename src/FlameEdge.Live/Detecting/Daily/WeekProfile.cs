@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Live.Detecting.Daily;
 

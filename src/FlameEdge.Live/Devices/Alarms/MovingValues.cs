@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting;
+using FlameEdge.Parameters;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices.Alarms;

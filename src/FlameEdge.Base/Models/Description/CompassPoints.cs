@@ -1,10 +1,10 @@
-namespace FlameEdge.Onnx.Predicting;
+namespace FlameEdge.Models.Description;
 
 /// <summary>The 16 directions of the wind.</summary>
 internal static class CompassPoints
 {
     /// <summary>The names of the directions, clockwise from north in steps of 22.5 degrees.</summary>
-    public static readonly IReadOnlyList<string> Names =
+    public static readonly string[] Names =
     [
         "N",
         "NNE",

@@ -1,16 +1,25 @@
-namespace FlameEdge.Collaborative.Relative;
+using System.Numerics;
+
+namespace FlameEdge.Parameters;
 
 /// <summary>Centres and spreads that a few wrong values do not move.</summary>
 internal static class Quantiles
 {
-    /// <summary>The value below which this share of the values lies, interpolated between neighbours. Sorts the values.</summary>
+    /// <summary>The value below which this share of the sorted values lies, interpolated between neighbours.</summary>
+    public static double At<T>(ReadOnlySpan<T> sorted, double share)
+        where T : INumberBase<T>
+    {
+        var place = share * (sorted.Length - 1);
+        var below = (int)place;
+        var low = double.CreateTruncating(sorted[below]);
+        return low + ((place - below) * (double.CreateTruncating(sorted[Math.Min(below + 1, sorted.Length - 1)]) - low));
+    }
+
+    /// <summary>Sorts the values, and returns the one below which this share of them lies.</summary>
     public static double Of(Span<double> values, double share)
     {
         values.Sort();
-        var place = share * (values.Length - 1);
-        var below = (int)place;
-        var above = Math.Min(below + 1, values.Length - 1);
-        return values[below] + ((place - below) * (values[above] - values[below]));
+        return At<double>(values, share);
     }
 
     /// <summary>The median, and the distance from it within which this share of the values lies. Overwrites the values.</summary>
