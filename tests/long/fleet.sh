@@ -446,3 +446,39 @@ check_secured_fleet() {
   ! openssl x509 -checkend 0 -in fleet/identity/issued/press-4.pem >/dev/null || certificates_fail 'press-4 has a valid certificate.'
   grep -m1 "'sensor' asks for a certificate with a different name" controller.log || certificates_fail 'The request for another name was not refused.'
 }
+
+# ./test long halls
+# Twelve agents with random names get one of three halls as a label, through the broker. Each name ends with its hall.
+# Fails unless a job with groups by that label completes, and each hall's aggregator has run in its hall. Needs mosquitto and jq.
+halls() {
+  local number name hall worker halls=(north south east) tool=(dotnet "$tool_dll")
+  local job=(samples/three-machines/fleet.yaml --set model.kind=softmax
+    --set 'topology.roles=[{name: trainer, isDataConsumer: true}, {name: hall}, {name: plant}]'
+    --set 'topology.channels=[{name: up, pair: [trainer, hall], groupBy: {label: hall}}, {name: top, pair: [hall, plant]}]')
+  require jq
+  build src/FlameEdge.Cli
+  start_broker "$(random_port)"
+  export FLAMEEDGE_BROKER=$url
+  mosquitto_sub -p "$port" -t flameedge/job/presses/controller/event >"$work/events" &
+  "${tool[@]}" controller --state "$work/controller" >"$work/controller.log" 2>&1 &
+  for number in {0..11}; do
+    name=gw-$RANDOM-$number-${halls[number < 3 ? number : RANDOM % 3]}
+    dotnet "$agent_dll" serve --name "$name" --broker "$url" --state "$work/$name" --data samples/three-machines \
+      --set "datasets.log={\"path\":\"press-$((number % 3 + 1)).csv\",\"label\":\"state\"}" >"$work/$name.log" 2>&1 &
+  done
+  for _ in {1..60}; do
+    agents_are_ready "$tool_dll" 12 && break
+  done
+  for hall in "${halls[@]}"; do
+    "${tool[@]}" fleet config "*-$hall" --set "labels.hall=$hall" >/dev/null || exit 1
+  done
+  COLUMNS=200 "${tool[@]}" job plan "${job[@]}" >"$work/plan" || exit 1
+  "${tool[@]}" job submit "${job[@]}" --watch --no-events >"$work/progress" || fail "$(cat "$work/progress")"
+  tail -1 "$work/progress"
+  for hall in "${halls[@]}"; do
+    worker=$(awk -v group="up: $hall" '$1 ~ /^hall_/ && index($0, group) { print $1 }' "$work/plan")
+    name=$(jq -r --arg worker "$worker" 'select(.worker == $worker and .to) | .to' "$work/events")
+    echo "The aggregator of the $hall hall, $worker, ran on $name."
+    [[ $name = *-$hall ]] || exit 1
+  done
+}

@@ -30,6 +30,9 @@ public sealed record DatasetSpec
     /// <summary>The dataset's name on its agent, if it belongs to that agent alone; else null.</summary>
     internal string? NameOnDevice { get; init; }
 
+    /// <summary>A label by which the job forms groups, and which the dataset must get from its agent; null for none.</summary>
+    internal string? OpenLabel { get; init; }
+
     /// <summary>The part of the source's rows that forms this dataset; null for all rows.</summary>
     public PartSpec? Part { get; init; }
 

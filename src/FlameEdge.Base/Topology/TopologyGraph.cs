@@ -72,6 +72,9 @@ public sealed record ChannelSpec
     /// <summary>Chooses the workers of the lower side that take part in a round.</summary>
     public SelectorSpec Selector { get; init; } = SelectorSpec.Everybody;
 
+    /// <summary>The label whose values are the groups; null if the job lists them.</summary>
+    internal string? GroupLabel { get; init; }
+
     /// <summary>The role at the other end of the channel from <paramref name="role"/>.</summary>
     public RoleName OtherThan(RoleName role) => Pair.First == role ? Pair.Second : Pair.First;
 

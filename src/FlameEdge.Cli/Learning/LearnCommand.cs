@@ -58,7 +58,7 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
         var file = new LearnFile(Folder, dataset);
         var parcel = file.Prepare(isShared);
         await output.WriteLineAsync($"Job: {file.Path}{(file.IsChanged ? ", with your changes" : string.Empty)}");
-        FleetReading.WarnOfSharedNames(agents, parcel.Text, error);
+        FleetReading.WarnOfMembers(agents, parcel.Text, error);
         if (fleet.LeftOut is { } leftOut)
         {
             await error.WriteLineAsync($"warning: {leftOut}");

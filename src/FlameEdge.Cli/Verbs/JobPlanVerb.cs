@@ -47,7 +47,7 @@ internal static class JobPlanVerb
                     await using var session = await asking.ConnectAsync(parsed, cancellationToken);
                     var fleet = await FleetReading.ReadAsync(session, cancellationToken);
                     offers = FleetReading.Offers(fleet);
-                    FleetReading.WarnOfSharedNames(
+                    FleetReading.WarnOfMembers(
                         fleet,
                         JobParcel.Of(reading, job.Path(parsed), isWithData: false).Text,
                         parsed.InvocationConfiguration.Error
@@ -60,6 +60,13 @@ internal static class JobPlanVerb
                 }
 
                 var planned = FleetPlan.Of(plan, offers);
+                foreach (var worker in planned.Workers.Where(worker => worker.Outside is not null && asking.HasBroker(parsed)))
+                {
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync(
+                        $"warning: {worker.Worker.Id} would run on {worker.Agent}, {worker.Outside}"
+                    );
+                }
+
                 (asking.IsJson(parsed) ? (Action<TextWriter, JobPlan, FleetPlan>)WriteJson : WriteTable)(
                     parsed.InvocationConfiguration.Output,
                     plan,
@@ -71,22 +78,26 @@ internal static class JobPlanVerb
         return verb;
     }
 
-    // Replaces dataset patterns with the datasets that the fleet has on board now.
+    // Replaces dataset patterns with the datasets that the fleet has on board now, and adds the labels of agents.
     private static JobPlan Filled(JobPlan plan, Agent.Reading.JobReading reading, string path, IReadOnlyList<PlacementOffer> offers)
     {
-        if (!plan.Job.Datasets.Values.Any(dataset => dataset.OnBoard is not null))
+        if (!FleetReading.DependsOnFleet(plan.Job))
         {
             return plan;
         }
 
         var text = JobParcel.Of(reading, path, isWithData: false).Text;
-        return PatternFilling.Fill(text, offers.Select(offer => offer.Birth)) is { } job
-            ? Expansion.Expand(job)
-            : throw new TopologyException(
-                "no agent that is online has the datasets "
-                    + string.Join(", ", plan.Job.Datasets.Values.Select(dataset => dataset.OnBoard).OfType<string>())
-                    + " on board, or there are fewer than the quorum; the job would wait for them"
-            );
+        if (PatternFilling.Fill(text, offers.Select(offer => offer.Birth)) is { } job)
+        {
+            return Expansion.Expand(job);
+        }
+
+        var patterns = string.Join(", ", plan.Job.Datasets.Values.Select(dataset => dataset.OnBoard).OfType<string>().Distinct());
+        throw new TopologyException(
+            PatternFilling.Warning(text, offers.Select(offer => offer.Birth)) is not null
+                ? "the job would wait for the agents that the warning names"
+                : $"no agent that is online has the datasets {patterns} on board, or there are fewer than the quorum; the job would wait for them"
+        );
     }
 
     private static void WriteTable(TextWriter output, JobPlan plan, FleetPlan planned)

@@ -9,33 +9,36 @@ internal static class BoardMembers
 {
     /// <summary>Finds the datasets that stay in the job and the new ones.</summary>
     /// <param name="patterns">Patterns for the names of the datasets that the job takes.</param>
-    /// <returns>The datasets, and the agents that are left out because they need a unique dataset name.</returns>
-    public static (List<JoinedDataset> Joined, List<string> LeftOut) Of(JobRecord record, IReadOnlyList<string> patterns, FleetView fleet)
+    /// <returns>The datasets, and why others cannot join; null if all can.</returns>
+    public static (List<JoinedDataset> Joined, string? Warning) Of(JobRecord record, IReadOnlyList<string> patterns, FleetView fleet)
     {
         var isLive = JobText.IsLive(record.Text);
+        var labels = new GroupLabels(record.Text, new(record.Text, record.Replaced));
         var joined = record
             .Joined.Select(dataset => Marked(dataset, record, fleet))
-            .Where(dataset => !HasLeft(dataset, record, fleet, isLive))
+            .Where(dataset => !HasLeft(dataset, record, fleet, isLive) && labels.LackOf(dataset) is null)
             .ToList();
         var names = new DatasetNames(
             JobText.OwnDatasets(record.Text).Concat(record.UsedNames).Concat(record.Joined.Select(dataset => dataset.Id))
         );
         // A candidate always has a birth message.
         var births = fleet.Agents.Where(agent => agent.IsCandidate).Select(agent => agent.Birth!);
-        return Join(joined, names, patterns, isLive, births);
+        return Join(joined, names, patterns, isLive, labels, births);
     }
 
     /// <summary>Adds the matching datasets that agents have on board.</summary>
-    public static (List<JoinedDataset> Joined, List<string> LeftOut) Join(
+    public static (List<JoinedDataset> Joined, string? Warning) Join(
         List<JoinedDataset> joined,
         DatasetNames names,
         IReadOnlyList<string> patterns,
         bool isLive,
+        GroupLabels labels,
         IEnumerable<AgentBirth> agents
     )
     {
         var known = joined.Select(dataset => (dataset.Agent, dataset.Name)).ToHashSet();
         List<string> leftOut = [];
+        List<(string Label, string Agent)> unlabelled = [];
         var found = agents
             .SelectMany(birth => birth.DatasetsFor(isLive), static (birth, dataset) => (Birth: birth, Dataset: dataset))
             .Where(entry => !known.Contains((entry.Birth.Agent, entry.Dataset.Name)) && IsWanted(entry.Dataset.Name, patterns));
@@ -47,9 +50,14 @@ internal static class BoardMembers
                 .ThenBy(static entry => entry.Birth.Agent, StringComparer.Ordinal)
         )
         {
-            if (names.For(dataset.Name, birth) is { } id)
+            JoinedDataset next = new(dataset.Name, dataset.Name, birth.Agent, labels.Inherit(dataset.Labels, birth));
+            if (labels.LackOf(next) is { } label)
             {
-                joined.Add(new(id, dataset.Name, birth.Agent, dataset.Labels));
+                unlabelled.Add((label, birth.Agent));
+            }
+            else if (names.For(dataset.Name, birth) is { } id)
+            {
+                joined.Add(next with { Id = id });
             }
             else
             {
@@ -57,11 +65,10 @@ internal static class BoardMembers
             }
         }
 
-        return (joined, leftOut);
+        return (joined, GroupLabels.Advice(unlabelled) ?? Warning(leftOut));
     }
 
-    /// <summary>A warning about the agents that are left out; null if there are none.</summary>
-    public static string? Warning(List<string> leftOut) =>
+    private static string? Warning(List<string> leftOut) =>
         leftOut switch
         {
             [] => null,

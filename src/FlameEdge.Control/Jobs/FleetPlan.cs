@@ -24,7 +24,7 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
         foreach (var worker in plan.Workers.OrderBy(worker => worker.Dataset is null))
         {
             var choice = placer.Choose(worker);
-            planned[worker.Id] = new(worker, choice.Agent, choice.Why);
+            planned[worker.Id] = new(worker, choice.Agent, choice.Why) { Outside = choice.Agent is null ? null : choice.Outside };
             if (choice.Agent is { } agent)
             {
                 var needs = placer.NeedsOf(worker.Role);
@@ -93,4 +93,8 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
 /// <param name="Worker">The worker.</param>
 /// <param name="Agent">Its agent; null if no agent can run it.</param>
 /// <param name="Why">Why no agent can run it.</param>
-public sealed record PlannedWorker(WorkerPlan Worker, string? Agent, string? Why);
+public sealed record PlannedWorker(WorkerPlan Worker, string? Agent, string? Why)
+{
+    /// <inheritdoc cref="PlacementChoice.Outside"/>
+    internal string? Outside { get; init; }
+}

@@ -1,20 +1,27 @@
+using FlameEdge.Topology;
+
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>Tracks the datasets and agents of a job. When they change, it reads the job again and adjusts the job's workers.</summary>
 internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> patterns, WorkerPlaces places, List<JobEvent> events)
 {
-    private List<string> _leftOut = [];
+    private string? _leftOut;
 
     // With this flag the job is read again only once, even if many agents are retired together.
     private bool _hasLostData;
 
-    /// <summary>Names the datasets that match a pattern and cannot join, if there are any.</summary>
-    public string? Warning => BoardMembers.Warning(_leftOut);
+    /// <summary>Names the datasets that match a pattern and do not take part, and the agents that the groups wait for.</summary>
+    public string? Warning => _leftOut ?? places.Reading.Warning;
 
     /// <summary>Follows the datasets that the fleet has on board.</summary>
     public void Follow(FleetView fleet)
     {
         if ((patterns.Count > 0 && HasNewData(fleet)) || _hasLostData)
+        {
+            ReadAgain();
+        }
+
+        if (places.Reading.Unlabelled is { } job && HasNewLabels(job, fleet))
         {
             ReadAgain();
         }
@@ -101,6 +108,13 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
         record.UsedNames.AddRange(record.Joined.Select(dataset => dataset.Id).Except(joined.Select(dataset => dataset.Id)));
         record.Joined = joined;
         return true;
+    }
+
+    private bool HasNewLabels(JobSpec job, FleetView fleet)
+    {
+        var labels = new GroupLabels(record.Text, new(record.Text)).Collect(job, agent => fleet.Find(agent)?.Birth, record.InheritedLabels);
+        record.InheritedLabels = labels ?? record.InheritedLabels;
+        return labels is not null;
     }
 
     private void FitWorkers()

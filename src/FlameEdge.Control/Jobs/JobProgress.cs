@@ -15,7 +15,8 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
         record.Phase = PhaseNow(fleet, now, shortage is not null);
         if (record.Outcome is null)
         {
-            record.Reason = places.Reading.Fault ?? shortage ?? WorkerReasons() ?? members.Warning;
+            // Datasets that cannot join are the cause if the job has too few.
+            record.Reason = places.Reading.Fault is { } fault ? members.Warning ?? fault : shortage ?? WorkerReasons() ?? members.Warning;
         }
         else if (now.World - record.OverSince < options.StopGrace)
         {

@@ -15,7 +15,8 @@ internal sealed class JobReading
     {
         var problems = new SpecProblems();
         var joined = record.IsByDevice ? record.Joined : [.. record.OnBoard.Select(JoinedDataset.Of)];
-        Filled = patterns.Count == 0 ? record.Text : JobText.Fill(record.Text, joined);
+        var text = GroupLabels.AddTo(record.Text, record.InheritedLabels);
+        Filled = patterns.Count == 0 ? text : JobText.Fill(text, joined, record.Replaced);
         var isEmpty = patterns.Count > 0 && !patterns.Any(pattern => joined.Exists(dataset => NamePattern.Matches(pattern, dataset.Name)));
         Job = isEmpty ? null : JobText.Read(Filled, problems);
         if (record.IsByDevice && Job is not null)
@@ -24,11 +25,14 @@ internal sealed class JobReading
             Job = JobText.OnDevices(JobText.Read(Filled, problems), joined, record.Replaced);
         }
 
-        Fault =
-            isEmpty ? $"no agent has a dataset {string.Join(" or ", patterns)} on board"
-            : problems.All.Count > 0 ? problems.All[0].ToString()
-            : null;
-        FleetSettings = (isEmpty ? JobText.Read(record.Text, new()) : Job)?.Fleet ?? new();
+        var open = GroupLabels.Advice(GroupLabels.OpenIn(Job));
+        FleetSettings = (Job ?? JobText.Read(record.Text, new()))?.Fleet ?? new();
+        Unlabelled = open is null ? null : Job;
+        Job = open is null ? Job : null;
+        Fault = isEmpty
+            ? $"no agent has a dataset {string.Join(" or ", patterns)} on board"
+            : open ?? problems.All.Select(static one => $"{one}").FirstOrDefault();
+        Warning = patterns.Count == 0 ? null : new NamedAgents(record.Text, record.Replaced).Warning(joined, Job);
         _tops.UnionWith(Job?.Graph.Roles.Select(role => role.Name).Where(role => Placement.IsTop(Job, role)) ?? []);
     }
 
@@ -37,6 +41,12 @@ internal sealed class JobReading
 
     /// <summary>The job that can be run; null while its patterns match nothing.</summary>
     public JobSpec? Job { get; }
+
+    /// <summary>The job while it waits for labels of its agents; else null.</summary>
+    public JobSpec? Unlabelled { get; }
+
+    /// <inheritdoc cref="NamedAgents.Warning"/>
+    public string? Warning { get; }
 
     /// <summary>Why the job cannot be run; null if it can.</summary>
     public string? Fault { get; }

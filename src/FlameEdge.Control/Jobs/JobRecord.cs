@@ -49,6 +49,9 @@ internal sealed class JobRecord
     /// <summary>The datasets on board that match the job's patterns, if they are identified by agent and name.</summary>
     public List<JoinedDataset> Joined { get; set; } = [];
 
+    /// <summary>The labels that datasets of the job's own entries have taken from their agents; null for none.</summary>
+    public Dictionary<string, IReadOnlyDictionary<string, string>>? InheritedLabels { get; set; }
+
     /// <summary>Names of datasets that have left the job. They are not used again.</summary>
     public List<string> UsedNames { get; set; } = [];
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Checks;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
@@ -56,32 +57,41 @@ internal static class JobText
     public static JobSpec? Check(JsonElement text, IReadOnlyList<DatasetOnBoard> onBoard, SpecProblems problems)
     {
         // Invalid patterns are checked as written. Examples get every label that the job needs, because a missing label is no error here.
-        var labels = Labels(text).ToDictionary(label => label, _ => "any", StringComparer.Ordinal);
+        var agents = new NamedAgents(text);
+        var groups = new GroupLabels(text, agents);
+        var labels = groups.Names.ToDictionary(static label => label, static _ => DatasetLabels.AnyGroup, StringComparer.Ordinal);
         var patterns = Patterns(text);
+        var known = onBoard.Where(dataset => groups.LackOf(JoinedDataset.Of(dataset)) is null).ToList();
         var examples = patterns
-            .Where(pattern => !onBoard.Any(dataset => NamePattern.Matches(pattern, dataset.Name)))
+            .Where(pattern => !known.Exists(dataset => NamePattern.Matches(pattern, dataset.Name)))
             .Select(pattern => new DatasetOnBoard(pattern.Replace('*', 'x'), null, labels));
         var names = new DatasetNames(OwnDatasets(text));
-        var joined = onBoard
+        var joined = known
             .Concat(examples)
             .Select(dataset => new JoinedDataset(names.For(dataset.Name, "device", canChange: true)!, dataset.Name, null, dataset.Labels))
             .ToList(); // A name that may be changed is never null.
-        return Read(
-            patterns.Count == 0 || patterns.Any(pattern => !NamePattern.IsOne(pattern)) ? text : WithoutQuorum(Fill(text, joined)),
-            problems
-        );
+
+        // The reader itself takes a name in a group for an agent that will join.
+        var isAsWritten = patterns.Count == 0 || patterns.Any(pattern => !NamePattern.IsOne(pattern)) || agents.Names.Any();
+        return Read(isAsWritten ? text : WithoutQuorum(Fill(text, joined)), problems);
     }
 
     /// <summary>
     /// Replaces each <c>onBoard</c> entry with the datasets that match it, in the given order. An entry without a match is left out.
     /// </summary>
-    public static JsonElement Fill(JsonElement text, IReadOnlyList<JoinedDataset> onBoard)
+    /// <param name="replaced">Maps each replaced agent to its replacement; null for none.</param>
+    public static JsonElement Fill(
+        JsonElement text,
+        IReadOnlyList<JoinedDataset> onBoard,
+        IReadOnlyDictionary<string, string>? replaced = null
+    )
     {
         if (JsonObject.Create(text) is not { } job || job["datasets"] is not JsonArray datasets)
         {
             return text;
         }
 
+        var agents = new NamedAgents(text, replaced);
         var made = new Dictionary<string, string[]>(StringComparer.Ordinal);
         var filled = new JsonArray();
         foreach (var entry in datasets)
@@ -93,8 +103,11 @@ internal static class JobText
             }
 
             var found = onBoard.Where(dataset => NamePattern.Matches(value.ToString(), dataset.Name)).ToList();
-            made[pattern["name"]?.ToString() ?? ""] = [.. found.Select(dataset => dataset.Id)];
-            found.ForEach(dataset => filled.Add((JsonNode)Entry(dataset, pattern)));
+            made[pattern["name"]?.ToString() ?? ""] =
+            [
+                .. found.OrderBy(dataset => !agents.IsLearned(pattern, dataset)).Select(dataset => dataset.Id),
+            ];
+            found.ForEach(dataset => filled.Add((JsonNode)Entry(dataset, pattern, agents)));
         }
 
         if (made.Count == 0)
@@ -108,14 +121,18 @@ internal static class JobText
             PointToOne(entry, made);
         }
 
-        foreach (var role in PartsOf(job, "roles"))
+        AddAgents(made, agents, onBoard, filled);
+        foreach (var role in PartsOf(job, "roles").Where(static role => role["datasets"] is not null))
         {
-            if (role["datasets"] is { } named)
-            {
-                role["datasets"] = named is JsonObject groups
-                    ? new JsonObject(groups.Select(group => KeyValuePair.Create(group.Key, (JsonNode?)Named(group.Value, made))))
-                    : Named(named, made);
-            }
+            // A group without data so far gets its workers when its first agent joins.
+            role["datasets"] = role["datasets"] is JsonObject groups
+                ? new JsonObject(
+                    from part in groups
+                    let names = Named(part.Value, made)
+                    where names.Count > 0
+                    select KeyValuePair.Create(part.Key, (JsonNode?)names)
+                )
+                : Named(role["datasets"], made);
         }
 
         return JsonSerializer.SerializeToElement(job, FleetJson.Default.JsonObject);
@@ -142,20 +159,10 @@ internal static class JobText
                             }
                             : dataset.Value with
                             {
-                                Agent = dataset.Value.Agent is { } named ? new AgentId(LatestOf(named.Value)) : null,
+                                Agent = dataset.Value.Agent is { } named ? new AgentId(NamedAgents.LatestOf(named.Value, replaced)) : null,
                             }
                 ),
             };
-
-        string LatestOf(string agent)
-        {
-            for (var steps = 0; steps <= replaced.Count && replaced.TryGetValue(agent, out var next); steps++)
-            {
-                agent = next;
-            }
-
-            return agent;
-        }
     }
 
     /// <summary>True if two texts differ in their <c>rounds</c>.</summary>
@@ -179,15 +186,31 @@ internal static class JobText
         ];
     }
 
-    // The text is not checked yet, so it may have any shape.
-    private static IEnumerable<JsonObject> PartsOf(JsonObject? job, string name) =>
+    /// <summary>The roles or the channels of a text that is not checked yet, and may have any shape.</summary>
+    public static IEnumerable<JsonObject> PartsOf(JsonObject? job, string name) =>
         ((job?["topology"] as JsonObject)?[name] as JsonArray)?.OfType<JsonObject>() ?? [];
 
-    private static IEnumerable<string> Labels(JsonElement text) =>
-        PartsOf(JsonObject.Create(text), "channels")
-            .Select(channel => (channel["groupBy"] as JsonObject)?["label"]?.ToString())
-            .OfType<string>()
-            .Distinct(StringComparer.Ordinal);
+    // The name of a dataset counts before that of an agent.
+    private static void AddAgents(
+        Dictionary<string, string[]> made,
+        NamedAgents agents,
+        IReadOnlyList<JoinedDataset> onBoard,
+        JsonArray filled
+    )
+    {
+        if (!agents.Names.Any())
+        {
+            return;
+        }
+
+        var entries = SettingsItem.Parse(System.Text.Encoding.UTF8.GetBytes(filled.ToJsonString()));
+        var datasets = DatasetDeclarations.Read((SpecSequence)entries, "/", new(), s_allKinds);
+        var byAgent = onBoard.ToLookup(static dataset => dataset.Agent, static dataset => dataset.Id, StringComparer.Ordinal);
+        foreach (var name in agents.Names.Where(name => !datasets.ContainsKey(new(SafeName.From(name) ?? name))))
+        {
+            made[name] = [.. byAgent[agents.LatestOf(name)]];
+        }
+    }
 
     private static JsonObject Fixed(JsonElement text)
     {
@@ -222,7 +245,7 @@ internal static class JobText
         return JsonSerializer.SerializeToElement(job, FleetJson.Default.JsonObject);
     }
 
-    private static JsonObject Entry(JoinedDataset dataset, JsonObject pattern)
+    private static JsonObject Entry(JoinedDataset dataset, JsonObject pattern, NamedAgents agents)
     {
         // The job's labels override the agents' labels.
         var all = new SortedDictionary<string, string>(StringComparer.Ordinal);
@@ -233,7 +256,10 @@ internal static class JobText
 
         foreach (var (label, value) in pattern["labels"] as JsonObject ?? [])
         {
-            all[label] = value?.ToString() ?? "";
+            if (value is not JsonObject || agents.ValueFor(dataset, value) is not null)
+            {
+                all[label] = agents.ValueFor(dataset, value) ?? "";
+            }
         }
 
         var entry = new JsonObject { ["name"] = dataset.Id };
@@ -268,7 +294,8 @@ internal static class JobText
 
     private static JsonArray Named(JsonNode? names, Dictionary<string, string[]> made) =>
         new([
-            .. (names is JsonArray list ? list.Select(item => item?.ToString() ?? "") : [names?.ToString() ?? ""])
+            .. NamedAgents
+                .NamesIn(names)
                 .SelectMany(name => made.TryGetValue(name, out var all) ? all : [name])
                 .Select(name => (JsonNode?)JsonValue.Create(name)),
         ]);

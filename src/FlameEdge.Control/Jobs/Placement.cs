@@ -5,8 +5,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>
-/// Chooses an agent for a worker: by the location of its data, then by capability, then by lowest load, then by name. The same fleet always
-/// gives the same result.
+/// Chooses an agent for a worker: by the location of its data, then by capability, then by its group, then by lowest load, then by name.
+/// The same fleet always gives the same result.
 /// </summary>
 public static class Placement
 {
@@ -33,7 +33,8 @@ public static class Placement
                 .Select(group => $"{group.Key} on {Names(group.Select(entry => entry.Agent).Distinct(StringComparer.Ordinal).ToList())}")
         );
 
-    private static string Names(List<string> names) =>
+    /// <summary>Lists the first names, and counts the others.</summary>
+    internal static string Names(IReadOnlyList<string> names) =>
         names.Count <= 8 ? string.Join(", ", names) : $"{string.Join(", ", names.Take(8))} and {names.Count - 8} more";
 }
 
@@ -63,4 +64,11 @@ public sealed record PlacementOffer(
 }
 
 /// <summary>An agent for a worker, or why there is none.</summary>
-public sealed record PlacementChoice(string? Agent, string? Why);
+public sealed record PlacementChoice(string? Agent, string? Why)
+{
+    /// <summary>Why the agent does not belong to the group that the worker serves; null if it does, or there is no such group.</summary>
+    internal string? Outside { get; init; }
+
+    /// <summary>True if the worker's group has agents, and none of them is online.</summary>
+    internal bool IsGroupAway { get; init; }
+}

@@ -48,7 +48,12 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
 
             Unload(load, worker);
             var choice = load.Choose(record.Job, job, worker);
-            if (choice.Agent is { } to)
+            if (choice.IsGroupAway && worker.Dataset is null)
+            {
+                // It would have no work elsewhere, and would stay there after its group is back.
+                worker.Why = $"{worker.Why}; it waits for an agent of its group";
+            }
+            else if (choice.Agent is { } to)
             {
                 events.Add(
                     new JobEvent
@@ -59,7 +64,8 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
                         From = from,
                         To = to,
                         Attempt = worker.Attempt + 1,
-                        Why = $"{from} has been lost for longer than its lease of {seconds:0.#} s",
+                        Why =
+                            $"{from} has been lost for longer than its lease of {seconds:0.#} s{(choice.Outside is { } why ? $"; now {why}" : "")}",
                     }
                 );
                 Begin(worker, to, fleet, now);
@@ -107,7 +113,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     /// <summary>Chooses an agent for each worker that has none.</summary>
     public void Place(JobSpec job, FleetView fleet, FleetLoad load, Moment now)
     {
-        var placed = new List<WorkerRecord>();
+        var placed = new List<(WorkerRecord Worker, string? Outside)>();
 
         // Workers with data are placed first, because the others can run anywhere.
         foreach (var worker in record.Workers.Where(worker => worker.Agent is null).OrderBy(worker => worker.Dataset is null))
@@ -118,19 +124,19 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             {
                 worker.Agent = agent;
                 Load(load, worker);
-                placed.Add(worker);
+                placed.Add((worker, choice.Outside));
             }
         }
 
         // A job starts only when all its workers have a place. Until then, no placement is kept.
         if (record.Document is null && record.Workers.Exists(worker => worker.Agent is null))
         {
-            placed.ForEach(worker => Unload(load, worker));
-            placed.ForEach(worker => worker.Agent = null);
+            placed.ForEach(one => Unload(load, one.Worker));
+            placed.ForEach(static one => one.Worker.Agent = null);
             return;
         }
 
-        foreach (var worker in placed)
+        foreach (var (worker, outside) in placed)
         {
             Begin(worker, worker.Agent, fleet, now);
             events.Add(
@@ -141,6 +147,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
                     Worker = worker.Id,
                     To = worker.Agent,
                     Attempt = worker.Attempt,
+                    Why = outside,
                 }
             );
         }

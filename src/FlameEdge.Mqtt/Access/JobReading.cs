@@ -51,7 +51,7 @@ internal static class JobReading
         (worker.Dataset is { } dataset && plan.Job.Datasets.GetValueOrDefault(dataset)?.OnBoard is not null)
         || (
             worker.Groups.Values.Any(static group => group.Value == DatasetLabels.AnyGroup)
-            && plan.Job.Datasets.Values.Any(static spec => spec.OnBoard is not null)
+            && plan.Job.Datasets.Values.Any(static spec => spec.OnBoard is not null || spec.OpenLabel is not null)
         );
 
     private static IEnumerable<string> Notices(string prefix, string job, string agent)

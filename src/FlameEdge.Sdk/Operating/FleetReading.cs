@@ -115,8 +115,12 @@ internal static class FleetReading
                 .Select(agent => new PlacementOffer(agent.Birth, agent.State?.WorkCount?.Values.Sum() ?? agent.State?.Work.Count ?? 0)),
         ];
 
-    /// <summary>Writes a warning if connected agents cannot take part because they need dataset names of their own.</summary>
-    public static void WarnOfSharedNames(IEnumerable<AgentReading> fleet, JsonElement job, TextWriter error)
+    /// <summary>True if the job takes datasets or labels from the agents.</summary>
+    public static bool DependsOnFleet(JobSpec job) =>
+        job.Datasets.Values.Any(static dataset => (dataset.OnBoard ?? dataset.OpenLabel) is not null);
+
+    /// <summary>Writes a warning if connected agents cannot take part in a job, or the job waits for an agent or a label.</summary>
+    public static void WarnOfMembers(IEnumerable<AgentReading> fleet, JsonElement job, TextWriter error)
     {
         if (PatternFilling.Warning(job, fleet.Where(agent => agent.IsUp).Select(agent => agent.Birth)) is { } warning)
         {

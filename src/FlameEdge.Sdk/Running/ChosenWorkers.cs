@@ -29,7 +29,7 @@ internal static class ChosenWorkers
     }
 
     /// <summary>Rejects a job whose data are only on the agents of a fleet.</summary>
-    /// <exception cref="TopologyException">The job has a dataset on board.</exception>
+    /// <exception cref="TopologyException">The job has a dataset on board, or one that needs a label of its agent.</exception>
     public static void RequireData(JobPlan plan)
     {
         if (plan.Job.Datasets.Values.FirstOrDefault(static dataset => dataset.OnBoard is not null) is { } dataset)
@@ -37,6 +37,14 @@ internal static class ChosenWorkers
             throw new TopologyException(
                 $"dataset '{dataset.Id}' refers to data that agents have on board ({dataset.OnBoard}), and run has no agents: "
                     + "submit the job to a controller with `flame-edge job submit`, or name the data's files"
+            );
+        }
+
+        if (plan.Job.Datasets.Values.FirstOrDefault(static dataset => dataset.OpenLabel is not null) is { } open)
+        {
+            throw new TopologyException(
+                $"groupBy label '{open.OpenLabel}': dataset '{open.Id}' has no such label, and run has no agents that could give it one: "
+                    + "add it under the dataset's labels"
             );
         }
     }

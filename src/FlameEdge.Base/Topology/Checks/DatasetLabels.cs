@@ -6,7 +6,7 @@ namespace FlameEdge.Topology.Checks;
 internal sealed class DatasetLabels(GraphIndex graph)
 {
     /// <summary>
-    /// The group that a plan shows as a placeholder for data on board. The tags of such data are known only after their agents have joined.
+    /// The group that a plan shows as a placeholder. The tags that datasets get from their agents are known only in a fleet.
     /// </summary>
     public const string AnyGroup = "any";
 
@@ -14,6 +14,7 @@ internal sealed class DatasetLabels(GraphIndex graph)
     private readonly Dictionary<string, string> _safe = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _original = new(StringComparer.Ordinal);
     private readonly HashSet<string> _reported = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _inherited = new(StringComparer.Ordinal);
     private IReadOnlyList<LocatedName>? _all;
 
     /// <summary>All datasets that a worker learns from.</summary>
@@ -57,15 +58,30 @@ internal sealed class DatasetLabels(GraphIndex graph)
 
         if (!labels.TryGetValue(label.Value, out var value))
         {
-            ReportOnce(
-                label,
-                $"groupBy label '{label.Value}': dataset '{dataset.Value}' has no such label; "
-                    + $"add it under the dataset's labels{graph.Problems.Hint(label.Value, labels.Keys)}"
-            );
-            return null;
+            return Inherited(spec, label);
         }
 
         return _safe.TryGetValue(value, out var known) ? known : MakeSafe(value, label);
+    }
+
+    // A similar label means a typing error, so that job does not wait for a label of the agent.
+    private string? Inherited(DatasetSpec dataset, LocatedName label)
+    {
+        var hint = graph.Problems.Hint(label.Value, dataset.Labels.Keys);
+        var lack = $"groupBy label '{label.Value}': dataset '{dataset.Id}' has no such label";
+        if (dataset.Agent is null || hint.Length > 0)
+        {
+            ReportOnce(label, $"{lack}; add it under the dataset's labels{hint}");
+            return null;
+        }
+
+        graph.Job.Datasets[dataset.Id] = dataset with { OpenLabel = label.Value };
+        if (_inherited.Add(label.Value))
+        {
+            graph.Problems.Note($"{lack}, so it takes that of its agent in a fleet");
+        }
+
+        return AnyGroup;
     }
 
     private string? MakeSafe(string value, LocatedName label)

@@ -150,6 +150,7 @@ internal static class JobAssembly
             UpCodec = channel.UpCodec,
             DownCodec = channel.DownCodec,
             Selector = channel.SelectorSpec,
+            GroupLabel = channel.GroupLabel?.Value,
         };
 
     /// <summary>Maps Flame's backends to ours. p2p becomes a direct TCP connection, and the others run over MQTT.</summary>

@@ -4,6 +4,7 @@ namespace FlameEdge.Topology.Reading;
 internal sealed class DatasetTable(SpecProblems problems)
 {
     private readonly Dictionary<string, IReadOnlyList<DatasetId>> _entries = new(StringComparer.Ordinal);
+    private DatasetSpec? _onBoard;
 
     /// <summary>All datasets, in the order of the file.</summary>
     public Dictionary<DatasetId, DatasetSpec> All { get; } = [];
@@ -11,6 +12,7 @@ internal sealed class DatasetTable(SpecProblems problems)
     /// <summary>Adds the datasets of one entry.</summary>
     public void Add(SpecScalar entry, IReadOnlyList<DatasetSpec> datasets)
     {
+        _onBoard ??= datasets is [{ OnBoard: not null } pattern] ? pattern : null;
         foreach (var dataset in datasets.Where(dataset => !All.TryAdd(dataset.Id, dataset)))
         {
             problems.Add(entry, $"two datasets are named '{dataset.Id}'; rename an entry, or merge its devices (merge: true)");
@@ -25,9 +27,21 @@ internal sealed class DatasetTable(SpecProblems problems)
     /// <summary>Resolves a reference to one dataset. A device may be named in its original spelling.</summary>
     public LocatedName Mention(SpecScalar name) => All.ContainsKey(new(name.Text)) ? LocatedName.Of(name) : Naming.Mention(name);
 
-    /// <summary>Resolves a reference to one dataset, or to all datasets of the entry with this name.</summary>
-    public IEnumerable<LocatedName> MentionAll(SpecScalar name) =>
-        !All.ContainsKey(new(name.Text)) && _entries.TryGetValue(name.Text, out var made)
-            ? made.Select(id => new LocatedName(id.Value, name))
-            : [Mention(name)];
+    /// <summary>Resolves a reference to one dataset, to all datasets of the entry with this name, or to an agent's data on board.</summary>
+    public IEnumerable<LocatedName> MentionAll(SpecScalar name)
+    {
+        if (!All.ContainsKey(new(name.Text)) && _entries.TryGetValue(name.Text, out var made))
+        {
+            return made.Select(id => new LocatedName(id.Value, name));
+        }
+
+        // Only a controller knows the agents, so a placeholder stands for the data of this one.
+        var mention = Mention(name);
+        if (_onBoard is not null && SafeName.IsSafe(name.Text))
+        {
+            All.TryAdd(new(name.Text), _onBoard with { Id = new(name.Text) });
+        }
+
+        return [mention];
+    }
 }

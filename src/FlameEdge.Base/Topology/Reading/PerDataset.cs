@@ -91,6 +91,11 @@ internal sealed class PerDataset(Fields fields, Naming naming, IReadOnlyList<(st
             {
                 values[at] = Single(value, key);
             }
+            else if (made is [{ Dataset.OnBoard: not null }])
+            {
+                // The name is that of an agent, which only a controller knows.
+                Single(value, key);
+            }
             else
             {
                 fields.Problems.Add(

@@ -12,6 +12,8 @@ internal sealed class Placer
     private readonly Dictionary<RoleName, RoleNeeds> _needs = [];
     private readonly Dictionary<OfferJudge, AgentHeap> _heaps = [];
 
+    private readonly GroupHomes _groups;
+
     // Building a reason checks every agent, so the workers of a role share it until a load changes.
     private readonly Dictionary<(OfferJudge Judge, string Refusals), string> _reasons = [];
 
@@ -20,6 +22,9 @@ internal sealed class Placer
         Job = job;
         _offers = [.. offers];
         _byName = All.ToLookup(index => _offers[index].Birth.Agent, StringComparer.Ordinal);
+        _groups = new(job, [.. _offers.Select(static offer => offer.Birth)], dataset =>
+            Holders(dataset.IsLive)[dataset.Id.Value].Select(index => _offers[index].Birth.Agent)
+        );
     }
 
     public JobSpec Job { get; }
@@ -48,13 +53,14 @@ internal sealed class Placer
         var judge = new OfferJudge(NeedsOf(worker.Role), taskBytes);
         if (Placement.DataOf(Job, worker) is not { } id)
         {
-            return Anywhere(judge, refused);
+            return InGroup(worker, judge, refused);
         }
 
         var dataset = Job.Datasets[id];
         if (HomesOf(id, dataset, refused) is { Count: > 0 } homes)
         {
-            var best = homes.Where(home => judge.Shortfalls(home).Count == 0).MinBy(AgentHeap.RankOf, AgentHeap.Order);
+            var group = homes.Count > 1 ? _groups.Of(worker) : null;
+            var best = Best(homes.Where(home => group?.Agents.Contains(home.Birth.Agent) == true), judge) ?? Best(homes, judge);
             return best is null ? new(null, Reason(homes, judge)) : new(best.Birth.Agent, null);
         }
 
@@ -62,12 +68,37 @@ internal sealed class Placer
         {
             { Agent: { } agent } => new(null, $"its data '{id}' is on {agent}, which is offline"),
             { Source: null } => new(null, $"its data '{id}' is not on any online agent"),
-            _ => Anywhere(judge, refused),
+            _ => InGroup(worker, judge, refused),
         };
     }
 
+    private static PlacementOffer? Best(IEnumerable<PlacementOffer> offers, OfferJudge judge) =>
+        offers.Where(offer => judge.Shortfalls(offer).Count == 0).MinBy(AgentHeap.RankOf, AgentHeap.Order);
+
     private static string Reason(IEnumerable<PlacementOffer> homes, OfferJudge judge) =>
         Placement.Grouped(homes.SelectMany(judge.Shortfalls, static (home, text) => (text, home.Birth.Agent)));
+
+    private PlacementChoice InGroup(WorkerPlan worker, OfferJudge judge, IReadOnlyDictionary<string, string> refused)
+    {
+        if (_groups.Of(worker) is not { } group)
+        {
+            return Anywhere(judge, refused);
+        }
+
+        List<PlacementOffer> online = [.. OffersAt(group.Agents.SelectMany(agent => _byName[agent]).Order(), refused)];
+        if (Best(online, judge) is { } best)
+        {
+            return new(best.Birth.Agent, null);
+        }
+
+        var why =
+            online.Count > 0 ? $"no agent of the group fits ({Reason(online, judge)})" : "no online agent has the group's data or label";
+        return Anywhere(judge, refused) with
+        {
+            Outside = worker.Dataset is null ? $"outside its group '{group.Name}': {why}" : null,
+            IsGroupAway = online.Count == 0 && group.Agents.Count > 0,
+        };
+    }
 
     private PlacementChoice Anywhere(OfferJudge judge, IReadOnlyDictionary<string, string> refused)
     {
