@@ -72,6 +72,7 @@ public static class FlameEdgeHost
             verbs.Subcommands.Single(group => group.Name == "job").Add(verb);
         }
 
+        GroupedHelp.Use(verbs);
         return verbs;
     }
 

@@ -15,18 +15,22 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>Follows a job until it is over. It shows a live display on a terminal, and lines elsewhere.</summary>
 internal static class JobWatch
 {
+    /// <summary>The option that leaves the JSON lines out.</summary>
+    public static Option<bool> NoEventsOption() =>
+        new("--no-events") { Description = "write only the job's progress into a log or pipe, without its events and rounds as JSON" };
+
     /// <summary>Returns the exit code for the job's end, or for an interruption by the user.</summary>
     public static async Task<int> RunAsync(
         OperatorSession session,
         JobId job,
         InvocationConfiguration streams,
-        bool isLog,
+        WatchOutput form,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await RunAsync(session, job, streams.Output, isLog, cancellationToken);
+            return await RunAsync(session, job, streams.Output, form, cancellationToken);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
@@ -41,14 +45,14 @@ internal static class JobWatch
         OperatorSession session,
         JobId job,
         TextWriter output,
-        bool isLog,
+        WatchOutput form,
         CancellationToken cancellationToken
     )
     {
-        // A terminal shows only the job's state. Scripts also get its events and rounds, as JSON.
-        var isText = isLog || !Terminal.IsInteractive(output);
+        // A terminal shows only the job's state. Scripts also get its events and rounds as JSON, unless they ask for the state alone.
+        var isText = form == WatchOutput.Log || !Terminal.IsInteractive(output);
         BulletinTopic[] topics = [BulletinTopic.AnyOfJob(job, BulletinKind.Event), BulletinTopic.AnyOfJob(job, BulletinKind.Round)];
-        var notices = session.WatchJobAsync(job, isText ? topics : [], cancellationToken);
+        var notices = session.WatchJobAsync(job, isText && form != WatchOutput.State ? topics : [], cancellationToken);
         if (isText)
         {
             return await FollowAsync(session, notices, (_, line) => output.WriteLine(line));
@@ -110,4 +114,17 @@ internal static class JobWatch
 
         return ExitCode.Ok;
     }
+}
+
+/// <summary>What a watch of a job writes.</summary>
+internal enum WatchOutput
+{
+    /// <summary>The state on a terminal; elsewhere also events and rounds.</summary>
+    Usual,
+
+    /// <summary>Only the state.</summary>
+    State,
+
+    /// <summary>The state, events and rounds as lines, also on a terminal.</summary>
+    Log,
 }

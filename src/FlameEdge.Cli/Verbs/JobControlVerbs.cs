@@ -58,14 +58,24 @@ internal static class JobControlVerbs
         var name = Name();
         verb.Add(name);
         var asking = new OperatorArguments(verb, hasFormat: false);
+        var noEvents = JobWatch.NoEventsOption();
+        if (!isLog)
+        {
+            verb.Add(noEvents);
+        }
+
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
                 var job = new JobId(parsed.GetValue(name)!); // The argument is required.
+                var form =
+                    isLog ? WatchOutput.Log
+                    : parsed.GetValue(noEvents) ? WatchOutput.State
+                    : WatchOutput.Usual;
                 return await session.StatusAsync(job, cancellationToken) is null
                     ? throw await JobStates.UnknownAsync(session, job.Value, cancellationToken)
-                    : await JobWatch.RunAsync(session, job, parsed.InvocationConfiguration, isLog, cancellationToken);
+                    : await JobWatch.RunAsync(session, job, parsed.InvocationConfiguration, form, cancellationToken);
             }
         );
         return verb;

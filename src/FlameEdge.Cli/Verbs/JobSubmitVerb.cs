@@ -19,7 +19,9 @@ internal static class JobSubmitVerb
         var asking = new OperatorArguments(verb);
         var watch = new Option<bool>("--watch") { Description = "show the progress until the job is over" };
         var withData = new Option<bool>("--with-data") { Description = "also send the data files, to the gateways that learn from them" };
+        var noEvents = JobWatch.NoEventsOption();
         verb.Add(watch);
+        verb.Add(noEvents);
         verb.Add(withData);
         verb.SetAction(
             async (parsed, cancellationToken) =>
@@ -32,9 +34,9 @@ internal static class JobSubmitVerb
 
                 var parcel = JobParcel.Of(reading, job.Path(parsed), parsed.GetValue(withData));
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                if (plan.Job.Datasets.Values.Any(dataset => dataset.OnBoard is not null))
+                if (FleetReading.DependsOnFleet(plan.Job))
                 {
-                    FleetReading.WarnOfSharedNames(
+                    FleetReading.WarnOfMembers(
                         await FleetReading.ReadAsync(session, cancellationToken),
                         parcel.Text,
                         parsed.InvocationConfiguration.Error
@@ -48,8 +50,9 @@ internal static class JobSubmitVerb
                     await parsed.InvocationConfiguration.Error.WriteLineAsync($"warning: {PlainText.Of(warning)}");
                 }
 
+                var form = parsed.GetValue(noEvents) ? WatchOutput.State : WatchOutput.Usual;
                 return parsed.GetValue(watch)
-                    ? await JobWatch.RunAsync(session, plan.Job.Name, parsed.InvocationConfiguration, isLog: false, cancellationToken)
+                    ? await JobWatch.RunAsync(session, plan.Job.Name, parsed.InvocationConfiguration, form, cancellationToken)
                     : ExitCode.Ok;
             }
         );

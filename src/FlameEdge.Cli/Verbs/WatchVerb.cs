@@ -1,5 +1,6 @@
 using System.CommandLine;
 using FlameEdge.Agent;
+using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Replaying;
 using FlameEdge.Cli.Searching;
 using FlameEdge.Cli.Watching;
@@ -10,7 +11,7 @@ using FlameEdge.Running;
 namespace FlameEdge.Cli.Verbs;
 
 /// <summary><c>watch</c>: finds the sensors at a broker and watches them, plays recordings, or shows the demo.</summary>
-internal sealed class WatchVerb
+internal sealed class WatchVerb : Command, IGroupedOptions
 {
     private readonly HostParts _parts;
     private readonly SearchArguments _search;
@@ -18,22 +19,22 @@ internal sealed class WatchVerb
     private readonly ReplayArguments _replay;
     private readonly WatchModes _modes;
 
-    private WatchVerb(HostParts parts, Command verb)
+    private WatchVerb(HostParts parts)
+        : base("watch", "Find the sensors at a broker and watch them, with a page and alarms. Or play recordings.")
     {
         _parts = parts;
-        _search = new(verb);
-        _running = new(verb);
-        var others = verb.Options.Count;
-        _replay = new(verb);
-        _modes = new(ofReplay: [.. verb.Options.Skip(others).Select(static option => option.Name)]);
+        _search = new(this);
+        _running = new(this);
+        var others = Options.Count;
+        _replay = new(this);
+        _modes = new(ofReplay: [.. Options.Skip(others).Select(static option => option.Name)]);
+        SetAction(RunAsync);
     }
 
-    public static Command Create(HostParts parts)
-    {
-        var verb = new Command("watch", "Find the sensors at a broker and watch them, with a page and alarms. Or play recordings.");
-        verb.SetAction(new WatchVerb(parts, verb).RunAsync);
-        return verb;
-    }
+    /// <inheritdoc/>
+    public HelpGroup[] Groups => _modes.Groups;
+
+    public static Command Create(HostParts parts) => new WatchVerb(parts);
 
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {

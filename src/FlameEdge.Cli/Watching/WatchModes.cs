@@ -1,4 +1,6 @@
 using System.CommandLine;
+using FlameEdge.Agent.Settings;
+using FlameEdge.Cli.Output;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Watching;
@@ -22,6 +24,18 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
         "--new-page-key",
     ];
     private static readonly string[] s_running = [.. s_search, .. s_page, .. NotifyArguments.Names, "--again", "--wait"];
+    private static readonly string[] s_demo = ["--demo", "--stay"];
+
+    /// <summary>The options by what they are for, as the help lists them.</summary>
+    public HelpGroup[] Groups =>
+        [
+            new("Options to watch live sensors:", ["--broker", .. s_search, "--list", "--again", "--wait", "--health"]),
+            new("Options for live alarms on a phone:", NotifyArguments.Names),
+            new("Options for the connection to the broker:", ["--config", .. ClientSetting.All.Select(static setting => setting.Option)]),
+            new("Options for the page, live and with --demo:", s_page),
+            new("Options to play recordings, with --file:", ofReplay),
+            new("Options for the demo, with --demo:", s_demo),
+        ];
 
     /// <exception cref="TopologyException">The options cannot be combined.</exception>
     public void Check(ParseResult parsed, IReadOnlyList<string> filters)
@@ -31,7 +45,7 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
             ("--file", ofReplay),
             ("--list", ["--list", .. s_search]),
             ("--health", ["--health"]),
-            ("--demo", ["--demo", "--stay", .. s_page]),
+            ("--demo", [.. s_demo, .. s_page]),
         ];
         var given = parsed
             .CommandResult.Command.Options.Where(option => parsed.GetResult(option) is { Implicit: false })

@@ -48,16 +48,16 @@ internal static partial class KnownCommands
                 ? await FlameEdgeHost.RunAsync(arguments, null, null, output, output, CancellationToken.None)
                 : await AgentHost.RunAsync(arguments, null, null, output, output, CancellationToken.None);
         Assert.True(code == ExitCode.Ok, $"{path} --help ended with {code}: {output}");
-        return (Names("Commands:", FirstWord()), Names("Options:", Option()));
+        return (Names("commands", FirstWord()), Names("options", Option()));
 
         HashSet<string> Names(string section, Regex name) =>
             [
                 .. output
                     .ToString()
-                    .Split('\n')
-                    .SkipWhile(line => line.Trim() != section)
-                    .Skip(1)
-                    .TakeWhile(line => line.StartsWith(' '))
+                    .Split("\n\n")
+                    .Select(static part => part.Split('\n'))
+                    .Where(lines => lines[0].Contains(section, StringComparison.OrdinalIgnoreCase))
+                    .SelectMany(static lines => lines.Skip(1))
                     .SelectMany(line => name.Matches(Signature().Match(line).Value))
                     .Select(match => match.Value),
             ];

@@ -76,7 +76,12 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         var done = await fleet.AskAsync("job", "submit", fleet.JobFile("short", rounds: 2), "--with-data", "--watch");
         Assert.True(done.Code == 0, $"{done.Error}{done.Output}\n{fleet.Output}");
         Assert.Contains("short: completed, round 2/2", done.Output, StringComparison.Ordinal);
+        Assert.Contains(" round: {", done.Output, StringComparison.Ordinal);
         Assert.Empty(fleet.ReadableByOthers());
+
+        var plain = await fleet.AskAsync("job", "submit", fleet.JobFile("plain", rounds: 2), "--with-data", "--watch", "--no-events");
+        Assert.Contains("plain: completed, round 2/2", plain.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain('{', plain.Output);
 
         var other = await fleet.AskAsync(
             "job",
