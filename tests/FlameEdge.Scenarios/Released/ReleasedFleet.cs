@@ -25,6 +25,15 @@ internal sealed class ReleasedFleet(Mosquitto broker, PlainClient client, TimePr
     public void Start(params string[] arguments) =>
         _programs.Add(new(token => ClockedProgram.RunAsync([.. arguments, "--broker", Url], clock, _output, token)));
 
+    /// <summary>Runs a command of the tool at the fleet's date, and returns its output.</summary>
+    public async Task<string> RunAsync(params string[] arguments)
+    {
+        using var output = new TestOutput();
+        var code = await ClockedProgram.RunAsync([.. arguments, "--broker", Url], clock, output, TestContext.Current.CancellationToken);
+        Assert.True(code == ExitCode.Ok, $"{output}");
+        return $"{output}";
+    }
+
     /// <summary>Waits for a message that has all these parts. An apostrophe in a part stands for a double quote.</summary>
     public Task HearAsync(string topic, params string[] parts)
     {

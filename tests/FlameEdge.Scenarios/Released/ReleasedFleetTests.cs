@@ -8,6 +8,43 @@ namespace FlameEdge.Scenarios.Released;
 public sealed class ReleasedFleetTests
 {
     [Fact]
+    public async Task Gateways_of_3d9c7400_keep_their_job_rows_acknowledged_alarm_settings_journal_and_waiting_message()
+    {
+        using var folder = ReleasedFolder.Unpack("3d9c7400/watch");
+        await using var webhook = new WebhookServer();
+        await File.WriteAllTextAsync(folder["gw-2/flame-edge/notify-url"], webhook.Url.AbsoluteUri);
+        await using var fleet = await ReleasedFleet.StartAsync(new(2026, 12, 29, 18, 26, 0, TimeSpan.Zero));
+
+        fleet.Start("controller", "--state", folder["gw-1/flame-edge/controller"]);
+        fleet.Start("serve", "--config", folder["gw-1/flame-edge/agent.json"], "--state", folder["gw-1/flame-edge/state"]);
+        fleet.Start("serve", "--config", folder["gw-2/flame-edge/agent.json"], "--state", folder["gw-2/flame-edge/state"]);
+
+        await fleet.HearAsync("job/mill/controller/state", "'generation':'65a8c8c9dc20'", "'isLive':true", "'workers':{'running':2}");
+        await fleet.HearAsync("fleet/gw-1/birth", "'rows':{'ok':21,'bearing':22}");
+        await fleet.HearAsync(
+            "live/gw-2/mill/mill-2/alarm",
+            "'kind':'class'",
+            "'time':'2026-12-29T18:24:23Z'",
+            "known from gw-1",
+            "'acknowledged':'2026-12-29T18:24:24Z'"
+        );
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "North mill", "temp above 90", "Spare bearing is ordered");
+        await fleet.HearAsync("live/gw-1/mill/mill-1/state", "'paused':'2026-12-30T02:24:24Z'");
+        await Eventually.HoldsAsync(() => webhook.Requests.Count > 0);
+        Assert.Contains("looks like bearing", webhook.Requests[0].Body, StringComparison.Ordinal);
+
+        var stored = (await fleet.RunAsync("alarms", "--since", "1d", "--csv"))
+            .Split('\n')
+            .Where(static line =>
+                line.StartsWith("2026-12-29", StringComparison.Ordinal) && string.CompareOrdinal(line[11..], "18:26") < 0
+            );
+        Assert.Equal(
+            ["acknowledged", "alarm", "answered", "limit", "note", "note", "paused"],
+            stored.Select(static line => line.Split(',')[4]).Order(StringComparer.Ordinal)
+        );
+    }
+
+    [Fact]
     public async Task Gateways_of_7779a861_keep_their_job_rows_alarm_pause_and_waiting_message()
     {
         using var folder = ReleasedFolder.Unpack("7779a861/watch");

@@ -27,4 +27,25 @@ public sealed class ReleasedRunTests
         Assert.Equal(result.SkipLast(1).Select(static round => round.Model), result.Skip(1).Select(static round => round.Base));
         Assert.InRange(result[^1].Accuracy ?? 0, accuracy, 1);
     }
+
+    [Fact]
+    public async Task A_run_of_3d9c7400_stops_early_by_the_rounds_that_it_stored()
+    {
+        using var folder = ReleasedFolder.Unpack("3d9c7400/early-stop");
+
+        var (code, output, error) = await Command.CallAsync([
+            "run",
+            folder["job.yaml"],
+            "--out",
+            folder["out"],
+            "--resume",
+            .. Command.Set(LongRounds.Setting),
+        ]);
+
+        Assert.True(code == ExitCode.Ok, error);
+        Assert.DoesNotContain(" 2/", output, StringComparison.Ordinal);
+        var result = JobResult.Read(folder["out", "result.json"]);
+        Assert.Equal(Enumerable.Range(1, 50), result.Rounds.Select(static round => round.Round));
+        Assert.Equal(result.Rounds[29].Model, result.Model);
+    }
 }
