@@ -57,11 +57,12 @@ public sealed class PortableRandom
     public int Below(int bound)
     {
         var limit = (ulong)bound;
-        var threshold = (0UL - limit) % limit;
         while (true)
         {
             var high = Math.BigMul(NextBits(), limit, out var low);
-            if (low >= threshold)
+
+            // The remainder is below the limit, so the slow division is almost never needed.
+            if (low > limit || low >= (0UL - limit) % limit)
             {
                 return (int)high;
             }

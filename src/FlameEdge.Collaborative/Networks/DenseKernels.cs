@@ -2,6 +2,7 @@ using System.Numerics;
 using System.Numerics.Tensors;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
 using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Networks;
@@ -84,15 +85,39 @@ internal static class DenseKernels
         for (var rest = 0; rest < count; rest++)
         {
             var from = rest < i ? blocked : 0;
-            var sum = sums.Slice((rest * width) + from, width - from);
-            sum.Clear();
-            for (var k = 0; k < terms && sum.Length > 0; k++)
+            SumOne(terms == 0 ? [] : factors[(rest * stride)..], step, rows, terms, sums.Slice(rest * width, width), from);
+        }
+    }
+
+    // Half of the factors are zero at random, so a mask leaves them out: a branch would often be mispredicted.
+    private static void SumOne(ReadOnlySpan<float> factors, int step, ReadOnlySpan<float> rows, int terms, Span<float> sums, int from)
+    {
+        var width = sums.Length;
+        var lanes = Vector128<float>.Count;
+        for (var column = from; column < width && width - from >= lanes; column += lanes)
+        {
+            // The last vector overlaps the one before, and gives its values again.
+            var start = Math.Min(column, width - lanes);
+            var sum = Vector128<float>.Zero;
+            for (var k = 0; k < terms; k++)
             {
-                if (factors[(rest * stride) + (k * step)] is var factor and not 0)
-                {
-                    TensorPrimitives.MultiplyAdd(rows.Slice((k * width) + from, width - from), factor, sum, sum);
-                }
+                var factor = Vector128.Create(factors[k * step]);
+                var product = Vector128.Create(rows[((k * width) + start)..]) * factor;
+                sum += Vector128.AndNot(product, Vector128.Equals(factor, Vector128<float>.Zero));
             }
+
+            sum.CopyTo(sums[start..]);
+        }
+
+        for (var column = from; column < width && width - from < lanes; column++)
+        {
+            var sum = 0f;
+            for (var k = 0; k < terms; k++)
+            {
+                sum += factors[k * step] is var factor and not 0 ? rows[(k * width) + column] * factor : 0;
+            }
+
+            sums[column] = sum;
         }
     }
 
@@ -140,6 +165,7 @@ internal static class DenseKernels
         Finish(inputs[(3 * width)..], weights, outputs[(3 * units)..], lane, width, a3, b3);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void Finish(
         ReadOnlySpan<float> input,
         ReadOnlySpan<float> weights,

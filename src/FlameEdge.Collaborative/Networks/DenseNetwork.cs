@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Models;
@@ -256,7 +257,14 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
             _live = new float[slopes.Length];
         }
 
-        for (var i = 0; i < slopes.Length; i++)
+        var i = 0;
+        for (; i + Vector<float>.Count <= slopes.Length; i += Vector<float>.Count)
+        {
+            var isActive = Vector.GreaterThan(new Vector<float>(outputs[i..]), Vector<float>.Zero);
+            Vector.ConditionalSelect(isActive, new Vector<float>(slopes[i..]), Vector<float>.Zero).CopyTo(_live, i);
+        }
+
+        for (; i < slopes.Length; i++)
         {
             _live[i] = outputs[i] > 0 ? slopes[i] : 0;
         }

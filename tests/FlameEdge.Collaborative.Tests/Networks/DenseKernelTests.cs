@@ -57,6 +57,28 @@ public class DenseKernelTests
         }
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(4)]
+    [InlineData(6)]
+    [InlineData(15)]
+    public void A_narrow_sum_has_the_bits_of_a_plain_loop_that_skips_factors_of_zero(int width)
+    {
+        const int Terms = 9;
+        float[] factors = [.. Numbers(Terms, 4).Select(static (factor, at) => at % 3 == 0 ? 0 : factor)];
+        var rows = Numbers(Terms * width, 5);
+        rows[0] = float.NaN;
+        var sums = new float[width];
+
+        DenseKernels.WeightedSums(factors, Terms, 1, rows, Terms, sums, 1, width);
+
+        var terms = Enumerable.Range(0, Terms).Where(k => factors[k] != 0);
+        Assert.Equal(
+            Enumerable.Range(0, width).Select(column => terms.Aggregate(0f, (sum, k) => sum + (rows[(k * width) + column] * factors[k]))),
+            sums
+        );
+    }
+
     private static float[] Numbers(int count, ulong seed)
     {
         var random = new PortableRandom(seed);
