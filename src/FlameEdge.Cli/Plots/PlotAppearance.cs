@@ -1,4 +1,5 @@
 using ScottPlot;
+using SkiaSharp;
 
 namespace FlameEdge.Cli.Plots;
 
@@ -64,6 +65,18 @@ internal static class PlotAppearance
     }
 
     /// <summary>Writes a PNG of the usual size.</summary>
-    public static void Save(Plot plot, string path) =>
-        File.WriteAllBytes(path, plot.GetImageBytes(LearningCurvePlot.Width, LearningCurvePlot.Height, ImageFormat.Png));
+    public static void Save(Plot plot, string path)
+    {
+        using var surface = SKSurface.Create(new SKImageInfo(LearningCurvePlot.Width, LearningCurvePlot.Height));
+        plot.Render(surface.Canvas, LearningCurvePlot.Width, LearningCurvePlot.Height);
+        Save(surface, path);
+    }
+
+    /// <summary>Writes a PNG. Plots have few colours, so filters would only cost time: more than a small job needs to learn.</summary>
+    public static void Save(SKSurface surface, string path)
+    {
+        using var pixels = surface.PeekPixels();
+        using var png = pixels.Encode(new SKPngEncoderOptions(SKPngEncoderFilterFlags.NoFilters, zLibLevel: 3));
+        File.WriteAllBytes(path, png is null ? throw new IOException($"{path} cannot be drawn; free some memory") : png.AsSpan());
+    }
 }

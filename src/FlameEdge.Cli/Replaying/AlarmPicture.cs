@@ -69,12 +69,7 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
             surface.Canvas.DrawSurface(panel, 0, HeadHeight + (place * PanelHeight));
         }
 
-        using var pixels = surface.PeekPixels();
-        using var file = File.Create(path);
-        if (!pixels.Encode(file, new SKPngEncoderOptions(SKPngEncoderFilterFlags.NoFilters, zLibLevel: 3)))
-        {
-            throw new IOException($"{path} cannot be written; check the free space on its disk");
-        }
+        PlotAppearance.Save(surface, path);
     }
 
     private static double XOf(DateTimeOffset time) => time.UtcDateTime.ToOADate();
