@@ -19,6 +19,7 @@ canoe-released      released   A released agent and a current one help each othe
 certificates        fleet      A secured fleet whose certificates last two minutes runs for twenty
 cluster-faults      kills      Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
 codec-curves        learning   Accuracy against uploaded bytes for each codec
+config-released     released   An agent of each release accepts what fleet config posts
 dashboard           live       Tries every query of samples/monitoring with Prometheus
 detector-figures    live       Faults found and false alarms on recordings of machines
 docs                table      Runs the slow commands of the README, the docs and the samples
@@ -28,6 +29,7 @@ fleet-kills         kills      Kills the agents, the controller and the broker o
 fleet-month         table      A simulated month of ten devices that are away, replaced, renamed and retired
 fleet-storm         kills      An hour of broker restarts, dropped lines and kills
 fuzz                transport  Gives every parser inputs that AFL++ makes, guided by the branches that they take
+halls               fleet      Twelve real agents in three halls: each aggregator runs in its hall
 journal-figures     live       Time of flame-edge alarms and memory of the agent, with up to 200 000 entries
 kernel-figures      learning   The parameter kernels, compared with the speed of the memory
 kill-cases          kills      Kills with trainers that stay away, a damaged disk, a lost broker, and at each labelled point
@@ -35,6 +37,7 @@ kill-cycles         kills      Kills trainers, aggregators and the broker, and c
 line-figures        transport  A model over a slow, lossy line, and 1,000 connections after a restart of the broker
 live-figures        live       Speed and memory of live monitors, and their exchanges of models
 live-learning       learning   How well live sites learn when labels come late
+live-months         table      Five live Canoe sites for 60 simulated days
 live-restarts       live       Ten restarts of a gateway during a borrowed fault on the first day of its machine
 live-speed          live       Messages in a second of processor time, beside another version of the agent
 live-vibration      live       Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
@@ -87,6 +90,13 @@ fleet_month() {
   run_explicit Tests -trait long=month
 }
 
+# ./test long live-months
+# ./test all has three sites and 35 days. Takes about four minutes.
+live_months() {
+  build tests/FlameEdge.Tests
+  run_explicit Tests -trait long=live-months -showLiveOutput
+}
+
 # ./test long live-weeks
 # The weeks have shifts, weekends, a replaced sensor, a planned stop and a fault.
 live_weeks() {
@@ -95,7 +105,7 @@ live_weeks() {
 }
 
 # ./test long live-year [SITES]
-# Sites restart, come and go, sensors are replaced, and people answer late. ./test all has five sites and 60 days.
+# Sites restart, come and go, sensors are replaced, and people answer late. live-months has five sites and 60 days.
 # The default is thirty sites. With ten, each of the five seeds takes about 40 minutes on two cores.
 # Prints what a site needs in each month, and how much better it is than without neighbours.
 # Fails if a month needs 5 % more than the first, or if a site is worse than alone by more than 0.01.

@@ -15,10 +15,12 @@ public class LiveYearTests(ITestOutputHelper output)
     private const double MostLoss = 0.01;
 
     /// <summary>One seed says little of a single site, so their mean counts.</summary>
-    [Fact]
-    public async Task Five_sites_need_no_more_after_60_days_and_are_no_worse_than_alone()
+    [Theory]
+    [InlineData(3, 35)]
+    [InlineData(5, 60, Explicit = true, Traits = ["long", "live-months"])]
+    public async Task Sites_need_no_more_in_their_second_month_and_are_no_worse_than_alone(int sites, int days)
     {
-        var (broken, gains) = await LiveAsync(sites: 5, days: 60, seed: 1, MostGrowthAtFirst);
+        var (broken, gains) = await LiveAsync(sites, days, seed: 1, MostGrowthAtFirst);
 
         Assert.Empty(broken);
         Assert.InRange(gains.Average(), -MostLoss, 1);
