@@ -1,3 +1,6 @@
+using Xunit;
+using Xunit.v3;
+
 namespace FlameEdge.Testing;
 
 /// <summary>The folder of reference data beside the project: <c>FLAMEEDGE_DATA</c>, else <c>../shared</c> beside the repository.</summary>
@@ -11,14 +14,18 @@ public static class SharedData
         FindUp("FlameEdge.sln") ?? throw new InvalidOperationException("FlameEdge.sln is not above the test's folder");
 
     /// <summary>The folder's path, or null where it is absent.</summary>
-    public static string? Root { get; } = Find();
+    private static string? Root { get; } = Find();
 
-    /// <summary>True where the folder is absent.</summary>
-    public static bool IsAbsent => Root is null;
+    /// <summary>True where the folder is absent. Only a test with <c>Category=Golden</c> may ask, so that CI can find all of them.</summary>
+    public static bool IsAbsent =>
+        TestContext.Current is { Test: { } test, TestCase: not IXunitTestCase { Explicit: true } }
+        && test.Traits.GetValueOrDefault("Category")?.Contains("Golden") != true
+            ? throw new InvalidOperationException("""this test needs the reference data; give it [Trait("Category", "Golden")]""")
+            : Root is null;
 
     /// <summary>The path of something inside the folder; throws where the folder is absent.</summary>
     public static string Path(params string[] parts) =>
-        System.IO.Path.Combine([Root ?? throw new InvalidOperationException(Absent), .. parts]);
+        IsAbsent ? throw new InvalidOperationException(Absent) : System.IO.Path.Combine([$"{Root}", .. parts]);
 
     /// <summary>The first of a workload's stored Canoe streams, whatever its seed.</summary>
     public static string Stream(string dataset, string workload) =>

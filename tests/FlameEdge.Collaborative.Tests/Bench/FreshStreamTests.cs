@@ -6,7 +6,6 @@ using FlameEdge.Testing;
 namespace FlameEdge.Tests.Collaborative.Bench;
 
 /// <summary>Fresh streams are made as the stored ones: the same sites, sizes, shares and phases, other rows.</summary>
-[Trait("Category", "Golden")]
 [Trait("group", "all")]
 public class FreshStreamTests
 {
@@ -18,7 +17,7 @@ public class FreshStreamTests
     // The sensors have no stored streams of their own; they have the classes and sites of the digits.
     public static TheoryData<string, string> Datasets =>
         SharedData.IsAbsent
-            ? []
+            ? [(SharedData.Absent, "")]
             :
             [
                 .. from dataset in (string[])["digits", "sensors", "wisdm-har", "beijing-air", "beijing-air-bands", "mnist"]
@@ -30,10 +29,12 @@ public class FreshStreamTests
     // Sensors are generated: as many windows as wanted.
     public static TheoryData<string, string> Finite => [.. Datasets.Where(row => row.Data.Item1 != "sensors")];
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Datasets))]
+    [Trait("Category", "Golden")]
     public void Sites_and_workloads_have_the_stored_sizes(string dataset, string stored)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var golden = Golden(stored);
         foreach (var workload in s_workloads)
         {
@@ -61,10 +62,12 @@ public class FreshStreamTests
         }
     }
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Datasets))]
+    [Trait("Category", "Golden")]
     public void Bad_packets_come_in_the_stored_order_of_each_seed(string dataset, string stored)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var streams = System.IO.Directory.EnumerateFiles(Stored(stored), "W7-s*.json.gz").Select(StreamFiles.Workload).ToList();
 
         Assert.NotEmpty(streams);
@@ -73,10 +76,12 @@ public class FreshStreamTests
         );
     }
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Datasets))]
+    [Trait("Category", "Golden")]
     public void Rows_of_a_site_are_nobody_elses_and_never_tested(string dataset, string stored)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         Assert.NotNull(stored);
         var owned = Owned(dataset);
         var tests = Made(dataset, "W1")[0].Data.Base.Sites.SelectMany(site => site.Test ?? []).ToHashSet();
@@ -86,10 +91,12 @@ public class FreshStreamTests
         Assert.NotEmpty(tests);
     }
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Finite))]
+    [Trait("Category", "Golden")]
     public void Sites_see_about_as_many_different_rows_as_the_stored_ones(string dataset, string stored)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var golden = Golden(stored);
         var made = Made(dataset, "W1")[0].Data.Base;
 
@@ -100,10 +107,12 @@ public class FreshStreamTests
         Assert.InRange((double)made.Sites[0].Test!.Count / golden.Sites[0].Test!.Count, 0.6, 1.6); // The target has test rows.
     }
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Datasets))]
+    [Trait("Category", "Golden")]
     public void Classes_come_in_their_shares_and_only_when_they_are_there(string dataset, string stored)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         Assert.NotNull(stored);
         var even = Made(dataset, "W1")[0];
         var rare = Made(dataset, "W1b")[0];
@@ -125,6 +134,7 @@ public class FreshStreamTests
     }
 
     [Fact]
+    [Trait("Category", "Golden")]
     public void Users_and_stations_belong_to_one_site()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -138,6 +148,7 @@ public class FreshStreamTests
     }
 
     [Fact]
+    [Trait("Category", "Golden")]
     public void In_beijing_air_the_season_changes_with_the_band_and_helpers_know_the_year_before()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -168,10 +179,12 @@ public class FreshStreamTests
         Assert.Equal(plain[5], shifted[5], 4); // Kurtosis knows no gain.
     }
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Datasets))]
+    [Trait("Category", "Golden")]
     public void Seeds_are_fresh(string dataset, string stored)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var made = Made(dataset, "W1");
         var golden = System.IO.Directory.EnumerateFiles(Stored(stored), "base-s*.json.gz").Select(StreamFiles.Base).ToArray();
 
@@ -191,7 +204,7 @@ public class FreshStreamTests
     {
         if (!s_sources.TryGetValue(dataset, out var source))
         {
-            s_sources[dataset] = source = new FreshStreams(SharedData.IsAbsent ? "" : SharedData.Path("data"), [FirstSeed, FirstSeed + 1]);
+            s_sources[dataset] = source = new FreshStreams(dataset == "sensors" ? "" : SharedData.Path("data"), [FirstSeed, FirstSeed + 1]);
         }
 
         if (!s_seeds.TryGetValue((dataset, workload), out var seeds))

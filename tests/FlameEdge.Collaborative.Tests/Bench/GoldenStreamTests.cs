@@ -18,7 +18,7 @@ public class GoldenStreamTests
 
     public static TheoryData<string> Files =>
         SharedData.IsAbsent
-            ? []
+            ? [SharedData.Absent]
             :
             [
                 .. System
@@ -30,7 +30,7 @@ public class GoldenStreamTests
     /// <summary>What the folder holds of them.</summary>
     public static TheoryData<string, string, string> Cases =>
         SharedData.IsAbsent
-            ? []
+            ? [(SharedData.Absent, "", "")]
             :
             [
                 .. from dataset in s_bench.Datasets.Intersect(s_quick)
@@ -45,10 +45,11 @@ public class GoldenStreamTests
 
     private static string Data => SharedData.IsAbsent ? "" : SharedData.Path("data");
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Cases))]
     public void Figures_are_in_the_references_bands_or_better(string dataset, string workload, string method)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         using var bands = new BandTable(Streams);
 
         var figures = Assert.Single(s_bench.Run(dataset, workload, [method], bands.IsolatedRate(dataset)));
@@ -79,10 +80,11 @@ public class GoldenStreamTests
         Assert.NotEmpty(first.Verdicts);
     }
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Files))]
     public void Every_stored_stream_is_understood(string file)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         if (Path.GetFileName(file).StartsWith("base-", StringComparison.Ordinal))
         {
             var files = StreamFiles.Base(Path.Combine(Streams, file));

@@ -11,10 +11,10 @@ public class GoldenDriftTests
     public static TheoryData<string> Streams =>
         // Every stream has a name.
         SharedData.IsAbsent
-            ? []
+            ? [SharedData.Absent]
             : [.. Root().EnumerateArray().Select(stream => stream.GetProperty("name").GetString()!)];
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Streams))]
     public void Page_Hinkley_fires_where_the_reference_does(string name) =>
         All(
@@ -28,7 +28,7 @@ public class GoldenDriftTests
             setting => setting
         );
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Streams))]
     public void Adwin_fires_where_the_reference_does_checked_at_every_value(string name) =>
         All(
@@ -38,7 +38,7 @@ public class GoldenDriftTests
             setting => setting.GetProperty("buckets_M5_every_element")
         );
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Streams))]
     public void Adwin_fires_where_the_reference_does_checked_at_every_32nd_value(string name) =>
         All(
@@ -48,10 +48,11 @@ public class GoldenDriftTests
             setting => setting.GetProperty("buckets_M5_every_32nd_element")
         );
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Streams))]
     public void Ddm_fires_and_warns_where_the_reference_does(string name)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         if (!Stream(name).TryGetProperty("ddm", out var expected) || expected.ValueKind != JsonValueKind.Object)
         {
             return;
@@ -79,6 +80,7 @@ public class GoldenDriftTests
 
     private static void All(string name, string detector, Func<JsonElement, IDriftDetector> make, Func<JsonElement, JsonElement> expected)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         foreach (var setting in Stream(name).TryGetProperty(detector, out var settings) ? settings.EnumerateArray().ToArray() : [])
         {
             var detect = make(setting);

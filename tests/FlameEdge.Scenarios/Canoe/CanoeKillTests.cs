@@ -6,6 +6,7 @@ namespace FlameEdge.Scenarios.Canoe;
 
 [Trait("kill", "short")]
 [Trait("group", "all")]
+[Trait("Category", "Golden")]
 public class CanoeKillTests
 {
     [Fact]

@@ -47,7 +47,7 @@ public class AlgorithmCurveTests
             }
         }
 
-        return runs;
+        return SharedData.IsAbsent ? [SharedData.Absent] : runs;
     }
 
     [Theory]
@@ -95,6 +95,7 @@ public class AlgorithmCurveTests
 
     private static string Settings(string algorithm)
     {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         using var file = Open();
         var words = Run(file, algorithm)
             .GetProperty("parameters")

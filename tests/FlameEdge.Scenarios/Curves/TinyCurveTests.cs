@@ -4,7 +4,6 @@ using FlameEdge.Testing;
 namespace FlameEdge.Scenarios.Curves;
 
 /// <summary>The exact curve of eighty rows made by a formula: golden rows of our own, for where the reference data is absent.</summary>
-[Trait("Category", "Golden")]
 public class TinyCurveTests
 {
     // Printed by tiny_oracle.py, which knows the formula and the protocol and nothing of FlameEdge.

@@ -11,6 +11,7 @@ namespace FlameEdge.Scenarios.Learning;
 
 /// <summary>What hostile trainers do to a job over the broker, with and without a rule against them.</summary>
 [Trait("group", "all")]
+[Trait("Category", "Golden")]
 public class AttackTests(ITestOutputHelper output)
 {
     private const int Trainers = 10;

@@ -4,6 +4,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Scenarios.Learning;
 
 /// <summary>What a job says of losses, optimizers and freezing reaches the devices.</summary>
+[Trait("Category", "Golden")]
 public class OptimizerJobTests
 {
     // The reference's logistic regression on all rows reaches 0.9028. The floors stand two hundredths below what these seeds reached (0.89,

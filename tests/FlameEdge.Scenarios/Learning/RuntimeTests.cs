@@ -11,6 +11,7 @@ namespace FlameEdge.Scenarios.Learning;
 /// Trainers of both runtimes in one job: the tool with ONNX Runtime, and beside it a device's program that trains with TorchSharp.
 /// </summary>
 [Trait("group", "all")]
+[Trait("Category", "Golden")]
 public class RuntimeTests(ITestOutputHelper output)
 {
     private const double Agreement = 1e-4;

@@ -5,18 +5,22 @@ namespace FlameEdge.Scenarios.Plants;
 
 /// <summary>Boosted trees with their defaults, on public data of plants.</summary>
 [Trait("group", "all")]
+[Trait("Category", "Golden")]
 public sealed class PlantTests
 {
     private const int MostBytesDown = 30_000;
     private static readonly int[] s_seeds = [0, 1, 2];
     private static readonly string[] s_references = ["tutorial", "alone", "forest", "boosting"];
 
-    public static TheoryData<string> Sets => [.. PlantSet.All.Select(set => set.Name)];
+    public static TheoryData<string> Sets => SharedData.IsAbsent ? [SharedData.Absent] : [.. PlantSet.All.Select(set => set.Name)];
 
-    [Theory(SkipTestWithoutData = true)]
+    [Theory]
     [MemberData(nameof(Sets))]
-    public async Task Trees_reach_the_goal_of_a_set_without_tuning(string name) =>
+    public async Task Trees_reach_the_goal_of_a_set_without_tuning(string name)
+    {
+        Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         await RunAsync(PlantSet.All.Single(set => set.Name == name), seed: 0);
+    }
 
     /// <summary>The long form, started by <c>./test long tree-figures</c>: three seeds, and a line of the report for each set.</summary>
     [Fact(Explicit = true)]

@@ -32,6 +32,7 @@ public class ModeSampleTests
 
     [Theory]
     [MemberData(nameof(Modes))]
+    [Trait("Category", "Golden")]
     public async Task It_learns(string mode)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -64,6 +65,7 @@ public class ModeSampleTests
     }
 
     [Fact]
+    [Trait("Category", "Golden")]
     public async Task Parallel_experiments_have_results_of_their_own()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);

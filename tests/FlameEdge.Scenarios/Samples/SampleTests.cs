@@ -69,6 +69,7 @@ public class SampleTests
     }
 
     [Fact]
+    [Trait("Category", "Golden")]
     public async Task Mnist_follows_the_published_accuracies()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -87,6 +88,7 @@ public class SampleTests
     }
 
     [Fact]
+    [Trait("Category", "Golden")]
     public async Task Mnist_by_shards_is_harder()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -102,6 +104,7 @@ public class SampleTests
     }
 
     [Fact]
+    [Trait("Category", "Golden")]
     public async Task Air_stations_learn_through_their_regions()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);

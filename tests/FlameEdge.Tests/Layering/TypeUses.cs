@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Collections.Concurrent;
 using System.Reflection;
 using System.Reflection.Emit;
 
@@ -13,13 +14,16 @@ internal static class TypeUses
     private const BindingFlags Own =
         BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
+    private static readonly ConcurrentDictionary<Type, HashSet<Type>> s_known = new();
     private static readonly Dictionary<short, OpCode> s_codes = typeof(OpCodes)
         .GetFields()
         .Select(field => (OpCode)field.GetValue(null)!)
         .ToDictionary(code => code.Value);
 
     /// <summary>Top-level types of our assemblies; those that are nested in <paramref name="type"/> count as part of it.</summary>
-    public static IReadOnlySet<Type> Of(Type type)
+    public static IReadOnlySet<Type> Of(Type type) => s_known.GetOrAdd(type, Find);
+
+    private static HashSet<Type> Find(Type type)
     {
         var found = new HashSet<Type>();
         Add(type, found);

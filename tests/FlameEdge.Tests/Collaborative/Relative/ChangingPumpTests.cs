@@ -8,6 +8,7 @@ namespace FlameEdge.Tests.Collaborative.Relative;
 
 /// <summary>Recorded pumps in their first minutes, which change between two flows within a window, or slowly.</summary>
 [Trait("group", "all")]
+[Trait("Category", "Golden")]
 public sealed class ChangingPumpTests
 {
     private const int Samples = 4;
