@@ -5,9 +5,8 @@ using FlameEdge.Testing;
 namespace FlameEdge.Tests.Collaborative.Bench;
 
 /// <summary>
-/// The quick part of ./test long canoe-bands: every workload with good helpers, on digits with bad ones as well.
-/// MNIST, which takes minutes, and wisdm-har, where figures are known to be below
-/// (artifacts/reports/canoe-bands.md), are in the script alone.
+/// The quick part of ./test long canoe-bands: every workload of the digits, also with bad helpers, and the first one of the air data.
+/// The other streams take minutes, and only that script has them.
 /// </summary>
 [Trait("Category", "Golden")]
 [Trait("group", "all")]
@@ -35,9 +34,8 @@ public class GoldenStreamTests
             [
                 .. from dataset in s_bench.Datasets.Intersect(s_quick)
                 from workload in s_bench.Workloads(dataset)
-                from method in workload != "W7" ? ["canoe"]
-                : dataset == "digits" ? StreamBench.BadShares
-                : []
+                where dataset == "digits" || workload == "W1"
+                from method in workload == "W7" ? StreamBench.BadShares : ["canoe"]
                 select (dataset, workload, method),
             ];
 
