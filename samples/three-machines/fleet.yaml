@@ -8,5 +8,6 @@ topology:
     - { name: param, pair: [trainer, aggregator] }
 datasets:
   - { name: logs, onBoard: log, standardize: pooled, holdOut: 20% }
-model: { kind: trees }
+model: { kind: softmax }
+training: { learningRate: 0.5, epochs: 2 }
 rounds: { count: 20 }

@@ -452,7 +452,7 @@ check_secured_fleet() {
 # Fails unless a job with groups by that label completes, and each hall's aggregator has run in its hall. Needs mosquitto and jq.
 halls() {
   local number name hall worker halls=(north south east) tool=(dotnet "$tool_dll")
-  local job=(samples/three-machines/fleet.yaml --set model.kind=softmax
+  local job=(samples/three-machines/fleet.yaml
     --set 'topology.roles=[{name: trainer, isDataConsumer: true}, {name: hall}, {name: plant}]'
     --set 'topology.channels=[{name: up, pair: [trainer, hall], groupBy: {label: hall}}, {name: top, pair: [hall, plant]}]')
   require jq
