@@ -8,8 +8,10 @@ namespace FlameEdge.Agent.Tests;
 /// <summary>An agent's settings have the spellings and the errors of job files, wherever they come from.</summary>
 public sealed class SpellingTests
 {
-    private const string Sensor =
-        """[{ "//": "a", "name": "plugs", "filter": "plugs/+", "fields": ["power"], "format": "JSON", "mixed": "yes", "window": { "//": "b", "samples": "4" } }]""";
+    private const string Sensor = """
+        [{ "//": "a", "name": "plugs", "filter": "plugs/+", "fields": ["power"], "format": "JSON", "mixed": "yes",
+           "window": { "//": "b", "samples": "4" } }]
+        """;
     private const string Monitor =
         """[{ "dataset": "plugs", "peers": "On", "silentAfter": "NEVER", "alarm": { "raiseAfter": "5 m", "checks": ["Range"] } }]""";
 

@@ -33,7 +33,7 @@ public sealed class SettingsTests : IDisposable
     }
 
     [Theory]
-    [InlineData("""{ "brocker": "mqtt://h" }""", "there is no setting 'brocker' (did you mean 'broker'?)")]
+    [InlineData("""{ "brocker": "mqtt://h" }""", "unknown key 'brocker'; known are broker, ")]
     [InlineData("""{ "broker": ["mqtt://h"] }""", "broker is a list, but must be a text")]
     [InlineData("""{ "broker": "http://h" }""", "--broker http://h")]
     [InlineData("[]", "the settings must be a JSON object")]

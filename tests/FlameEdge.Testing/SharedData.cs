@@ -16,7 +16,7 @@ public static class SharedData
     /// <summary>The folder's path, or null where it is absent.</summary>
     private static string? Root { get; } = Find();
 
-    /// <summary>True where the folder is absent. Only a test with <c>Category=Golden</c> may ask, so that CI can find all of them.</summary>
+    /// <summary>True where the folder is absent. Only a test with <c>Category=Golden</c> may ask, so CI finds them all.</summary>
     public static bool IsAbsent =>
         TestContext.Current is { Test: { } test, TestCase: not IXunitTestCase { Explicit: true } }
         && test.Traits.GetValueOrDefault("Category")?.Contains("Golden") != true

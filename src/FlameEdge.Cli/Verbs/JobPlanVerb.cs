@@ -96,7 +96,8 @@ internal static class JobPlanVerb
         throw new TopologyException(
             PatternFilling.Warning(text, offers.Select(offer => offer.Birth)) is not null
                 ? "the job would wait for the agents that the warning names"
-                : $"no agent that is online has the datasets {patterns} on board, or there are fewer than the quorum; the job would wait for them"
+                : $"no agent that is online has the datasets {patterns} on board, or there are fewer than the quorum; "
+                    + "the job would wait for them"
         );
     }
 

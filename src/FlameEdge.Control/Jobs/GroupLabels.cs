@@ -25,11 +25,16 @@ internal sealed class GroupLabels(JsonElement text, NamedAgents agents)
     private List<JsonObject> Patterns => field ??= [.. EntriesOf(Job).Where(static entry => entry["onBoard"] is not null)];
 
     /// <summary>Names the agents that lack a label, and the command that sets it; null if there are none.</summary>
-    public static string? Advice(IReadOnlyList<(string Label, string Agent)> lacking) =>
-        lacking is [var (label, first), ..]
-            ? $"the label '{label}' is missing on {Placement.Names([.. lacking.Where(one => one.Label == label).Select(static one => one.Agent).Distinct()])}: "
-                + $"set it with `flame-edge fleet config {first} --set labels.{label}=GROUP`"
-            : null;
+    public static string? Advice(IReadOnlyList<(string Label, string Agent)> lacking)
+    {
+        if (lacking is not [var (label, first), ..])
+        {
+            return null;
+        }
+
+        var names = Placement.Names([.. lacking.Where(one => one.Label == label).Select(static one => one.Agent).Distinct()]);
+        return $"the label '{label}' is missing on {names}: set it with `flame-edge fleet config {first} --set labels.{label}=GROUP`";
+    }
 
     /// <summary>The labels that the job's own datasets still need from their agents.</summary>
     public static List<(string Label, string Agent)> OpenIn(JobSpec? job) =>
@@ -78,7 +83,7 @@ internal sealed class GroupLabels(JsonElement text, NamedAgents agents)
         return all ?? own;
     }
 
-    /// <summary>Adds the labels that the job's own datasets can now take from their agents. Returns null if there are no new ones.</summary>
+    /// <summary>Adds the labels that the job's own datasets can now take from their agents. Null if none is new.</summary>
     /// <param name="find">Gives the birth message of an agent; null if it is unknown.</param>
     /// <param name="before">The labels that were taken earlier, which do not change.</param>
     public Dictionary<string, IReadOnlyDictionary<string, string>>? Collect(

@@ -15,8 +15,12 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
         record.Phase = PhaseNow(fleet, now, shortage is not null);
         if (record.Outcome is null)
         {
-            // Datasets that cannot join are the cause if the job has too few.
-            record.Reason = places.Reading.Fault is { } fault ? members.Warning ?? fault : shortage ?? WorkerReasons() ?? members.Warning;
+            record.Reason = (places.Reading, members.Warning) switch
+            {
+                ({ LacksData: true }, { } warning) => warning,
+                ({ Fault: { } fault }, { } warning) => $"{warning}; {fault}",
+                var (reading, warning) => reading.Fault ?? shortage ?? WorkerReasons() ?? warning,
+            };
         }
         else if (now.World - record.OverSince < options.StopGrace)
         {

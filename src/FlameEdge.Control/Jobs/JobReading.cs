@@ -26,13 +26,15 @@ internal sealed class JobReading
         }
 
         var open = GroupLabels.Advice(GroupLabels.OpenIn(Job));
-        FleetSettings = (Job ?? JobText.Read(record.Text, new()))?.Fleet ?? new();
+        var known = Job ?? JobText.Read(record.Text, new());
+        FleetSettings = known?.Fleet ?? new();
+        LacksData = isEmpty;
         Unlabelled = open is null ? null : Job;
         Job = open is null ? Job : null;
         Fault = isEmpty
             ? $"no agent has a dataset {string.Join(" or ", patterns)} on board"
             : open ?? problems.All.Select(static one => $"{one}").FirstOrDefault();
-        Warning = patterns.Count == 0 ? null : new NamedAgents(record.Text, record.Replaced).Warning(joined, Job);
+        Warning = patterns.Count == 0 ? null : new NamedAgents(record.Text, record.Replaced).Warning(joined, known);
         _tops.UnionWith(Job?.Graph.Roles.Select(role => role.Name).Where(role => Placement.IsTop(Job, role)) ?? []);
     }
 
@@ -41,6 +43,9 @@ internal sealed class JobReading
 
     /// <summary>The job that can be run; null while its patterns match nothing.</summary>
     public JobSpec? Job { get; }
+
+    /// <summary>True while no dataset has joined for its patterns.</summary>
+    public bool LacksData { get; }
 
     /// <summary>The job while it waits for labels of its agents; else null.</summary>
     public JobSpec? Unlabelled { get; }

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Fleet;
@@ -121,18 +122,19 @@ internal static class JobText
             PointToOne(entry, made);
         }
 
-        AddAgents(made, agents, onBoard, filled);
+        var named = DatasetsOfAgents(agents, onBoard, filled);
+        var all = made.UnionBy(named, static one => one.Key).ToDictionary(StringComparer.Ordinal);
         foreach (var role in PartsOf(job, "roles").Where(static role => role["datasets"] is not null))
         {
-            // A group without data so far gets its workers when its first agent joins.
+            // A group of agents gets its workers when the first of them joins.
             role["datasets"] = role["datasets"] is JsonObject groups
                 ? new JsonObject(
                     from part in groups
-                    let names = Named(part.Value, made)
-                    where names.Count > 0
+                    let names = Named(part.Value, all)
+                    where names.Count > 0 || !NamedAgents.NamesIn(part.Value).Any(named.ContainsKey)
                     select KeyValuePair.Create(part.Key, (JsonNode?)names)
                 )
-                : Named(role["datasets"], made);
+                : Named(role["datasets"], all);
         }
 
         return JsonSerializer.SerializeToElement(job, FleetJson.Default.JsonObject);
@@ -191,25 +193,19 @@ internal static class JobText
         ((job?["topology"] as JsonObject)?[name] as JsonArray)?.OfType<JsonObject>() ?? [];
 
     // The name of a dataset counts before that of an agent.
-    private static void AddAgents(
-        Dictionary<string, string[]> made,
-        NamedAgents agents,
-        IReadOnlyList<JoinedDataset> onBoard,
-        JsonArray filled
-    )
+    private static Dictionary<string, string[]> DatasetsOfAgents(NamedAgents agents, IReadOnlyList<JoinedDataset> onBoard, JsonArray filled)
     {
         if (!agents.Names.Any())
         {
-            return;
+            return [];
         }
 
-        var entries = SettingsItem.Parse(System.Text.Encoding.UTF8.GetBytes(filled.ToJsonString()));
+        var entries = SettingsItem.Parse(Encoding.UTF8.GetBytes(filled.ToJsonString()));
         var datasets = DatasetDeclarations.Read((SpecSequence)entries, "/", new(), s_allKinds);
         var byAgent = onBoard.ToLookup(static dataset => dataset.Agent, static dataset => dataset.Id, StringComparer.Ordinal);
-        foreach (var name in agents.Names.Where(name => !datasets.ContainsKey(new(SafeName.From(name) ?? name))))
-        {
-            made[name] = [.. byAgent[agents.LatestOf(name)]];
-        }
+        return agents
+            .Names.Where(name => !datasets.ContainsKey(new(SafeName.From(name) ?? name)))
+            .ToDictionary(static name => name, name => byAgent[agents.LatestOf(name)].ToArray(), StringComparer.Ordinal);
     }
 
     private static JsonObject Fixed(JsonElement text)

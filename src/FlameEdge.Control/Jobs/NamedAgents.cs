@@ -20,6 +20,9 @@ internal sealed class NamedAgents(JsonElement text, IReadOnlyDictionary<string, 
 
     private HashSet<string> Agents => field ??= [.. Mentions.Select(LatestOf)];
 
+    private ILookup<string?, string> Former =>
+        field ??= (replaced?.Keys ?? []).ToLookup(string? (agent) => LatestOf(agent), StringComparer.Ordinal);
+
     /// <summary>The names in a list, or in one list for each group.</summary>
     public static IEnumerable<string> NamesIn(JsonNode? names) =>
         names switch
@@ -55,16 +58,21 @@ internal sealed class NamedAgents(JsonElement text, IReadOnlyDictionary<string, 
     /// <summary>A dataset's value of an entry's label, which is one value for all or a mapping by agent; null if it has none.</summary>
     public string? ValueFor(JoinedDataset dataset, JsonNode? label) =>
         label is JsonObject byAgent
-            ? (byAgent.FirstOrDefault(one => LatestOf(one.Key) == dataset.Agent).Value ?? byAgent[dataset.Id])?.ToString()
+            ? Former[dataset.Agent]
+                .Prepend(dataset.Agent ?? dataset.Id)
+                .Append(dataset.Id)
+                .Select(name => byAgent[name])
+                .FirstOrDefault(static value => value is not null)
+                ?.ToString()
             : label?.ToString();
 
     /// <summary>Names the agents that the groups wait for, and those that no group names; null if there are none.</summary>
-    /// <param name="job">The job with the joined datasets; null if it cannot run with them.</param>
+    /// <param name="job">The job, for the names of its other datasets.</param>
     public string? Warning(IReadOnlyList<JoinedDataset> joined, JobSpec? job)
     {
         var present = joined
             .SelectMany(static dataset => (string?[])[dataset.Id, dataset.Agent])
-            .Concat(job?.Datasets.Keys.Select(static id => id.Value) ?? [])
+            .Concat(job?.Datasets.Values.Where(static dataset => dataset.OnBoard is null).Select(static dataset => dataset.Id.Value) ?? [])
             .ToHashSet(StringComparer.Ordinal);
         string[] absent = [.. Names.Where(name => !present.Contains(SafeName.From(name)) && !present.Contains(LatestOf(name)))];
         JsonObject[] entries =

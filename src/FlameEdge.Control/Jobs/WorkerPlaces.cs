@@ -65,7 +65,8 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
                         To = to,
                         Attempt = worker.Attempt + 1,
                         Why =
-                            $"{from} has been lost for longer than its lease of {seconds:0.#} s{(choice.Outside is { } why ? $"; now {why}" : "")}",
+                            $"{from} has been lost for longer than its lease of {seconds:0.#} s"
+                            + (choice.Outside is { } why ? $"; now {why}" : ""),
                     }
                 );
                 Begin(worker, to, fleet, now);

@@ -18,7 +18,7 @@ internal static class TelemetryKeys
             .Select(static key => key.Name),
     ];
 
-    /// <summary>Reads an item of <c>telemetry</c>; null if it is no mapping. A wrong value is reported, and its key has the default.</summary>
+    /// <summary>Reads an item of <c>telemetry</c>; null if it is no mapping. A key with a wrong value gets its default.</summary>
     public static TelemetrySettings? Read(FieldValue item)
     {
         if (item.Mapping(s_keys, "a mapping with name, filter, fields and window") is not { } fields)

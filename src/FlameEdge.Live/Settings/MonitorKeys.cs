@@ -21,7 +21,7 @@ internal static class MonitorKeys
     public static string[] All { get; } =
     ["dataset", "model", "silentAfter", "firstSilentAfter", "limits", "alarm", "peers", "questionsPerDay", "discovery", "discoveryId"];
 
-    /// <summary>Reads an item of <c>monitors</c>; null if it is no mapping. A wrong value is reported, and its key has the default.</summary>
+    /// <summary>Reads an item of <c>monitors</c>; null if it is no mapping. A key with a wrong value gets its default.</summary>
     public static MonitorSettings? Read(SettingsItem item)
     {
         if (item.Value.Mapping(All, """a mapping such as { "dataset": "presses" }""") is not { } fields)

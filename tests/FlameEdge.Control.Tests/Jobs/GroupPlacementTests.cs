@@ -137,6 +137,17 @@ public sealed class GroupPlacementTests
     }
 
     [Fact]
+    public void A_job_whose_groups_are_entries_waits_until_each_has_data()
+    {
+        const string Entries = """{"name":"a","onBoard":"log"},{"name":"b","onBoard":"other"}""";
+
+        var fleet = Submit(Presses(null, null), Tree(Listed, Entries, """{"north":["a"],"south":["b"]}"""));
+
+        Assert.Empty(TrainersOf(fleet));
+        Assert.Contains("'south' is empty", fleet.Status().Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_replacement_takes_the_place_of_a_named_agent_in_its_group()
     {
         var fleet = Submit(Presses(null, null, null), Tree(Listed, OnBoard, Named));
@@ -217,7 +228,8 @@ public sealed class GroupPlacementTests
     public void The_directory_of_a_group_of_sites_runs_among_them()
     {
         const string Job = """
-            {"job":"demo","topology":{"roles":[{"name":"site","isDataConsumer":true,"program":"site"},{"name":"directory","program":"directory"}],
+            {"job":"demo","topology":{"roles":[{"name":"site","isDataConsumer":true,"program":"site"},
+            {"name":"directory","program":"directory"}],
             "channels":[{"name":"metadata","pair":["site","directory"],"groupBy":{"label":"hall"}},
             {"name":"packet","pair":["site","site"],"groupBy":{"label":"hall"}}]},
             "datasets":[{"name":"logs","onBoard":"log"}],"model":{"kind":"mlp"}}
@@ -240,7 +252,8 @@ public sealed class GroupPlacementTests
 
     private static string Tree(string groupBy, string entry = OnBoard, string groups = "null") =>
         $$"""
-            {"job":"demo","topology":{"roles":[{"name":"trainer","isDataConsumer":true,"datasets":{{groups}}},{"name":"hall"},{"name":"plant"}],
+            {"job":"demo","topology":{"roles":[{"name":"trainer","isDataConsumer":true,"datasets":{{groups}}},
+            {"name":"hall"},{"name":"plant"}],
             "channels":[{"name":"param","pair":["trainer","hall"],"groupBy":{{groupBy}}},{"name":"halls","pair":["hall","plant"]}]},
             "datasets":[{{entry}}],"fleet":{"lease":"10s"} }
             """;

@@ -22,7 +22,7 @@ internal sealed record ConfigKey(string Path, string Default, string Meaning, Ac
     /// <summary>True if the value may be a secret, which no message may show.</summary>
     public bool IsSecret { get; init; }
 
-    /// <summary>Puts a value into the settings, and returns its problems. Those of single sensors and monitors are in the settings.</summary>
+    /// <summary>Puts a value into the settings, and returns its problems. The settings keep those of sensors and monitors.</summary>
     public IReadOnlyList<SpecProblem> Apply(string path, SpecNode node, AgentSettings to)
     {
         var problems = new SpecProblems();
