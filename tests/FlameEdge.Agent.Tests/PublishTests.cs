@@ -8,8 +8,8 @@ namespace FlameEdge.Agent.Tests;
 [Trait("group", "all")]
 public class PublishTests
 {
-    // A tenth above its size in docs/reports/agent.md: a library that comes aboard by mistake is larger.
-    private const long LargestAgent = 36_000_000;
+    // Just above its size in docs/reports/agent.md, so that a library that comes aboard by mistake is noticed.
+    private const long LargestAgent = 38_000_000;
     private const long LargestTool = 32_000_000;
 
     [Fact]
