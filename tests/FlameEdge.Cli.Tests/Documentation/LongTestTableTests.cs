@@ -6,7 +6,7 @@ namespace FlameEdge.Cli.Tests.Documentation;
 /// <summary>The long tests are the rows of <c>tests/long/table.sh</c>.</summary>
 public sealed partial class LongTestTableTests
 {
-    private const int MostScripts = 18;
+    private const int MostScripts = 19;
 
     private static readonly string s_tests = Path.Combine(SharedData.RepositoryRoot, "tests");
 
