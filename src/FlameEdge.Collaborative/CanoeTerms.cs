@@ -43,6 +43,7 @@ public static class CanoeTerms
             {
                 Units = spec.Units ?? basis.Extraction.Units,
                 BudgetBytes = (int)Number(spec, "budgetBytes", basis.Extraction.BudgetBytes),
+                Share = Number(spec, "share", basis.Extraction.Share),
                 Examples = (int)Number(spec, "examples", basis.Extraction.Examples),
                 RepairEpochs = (int)Number(spec, "repairEpochs", basis.Extraction.RepairEpochs),
                 AlignedDeltas = (int)Number(spec, "alignedDeltas", basis.Extraction.AlignedDeltas),
@@ -52,6 +53,19 @@ public static class CanoeTerms
             },
         };
     }
+
+    /// <summary>The settings for a network that helps with patches. It takes no refreshes or whole models.</summary>
+    /// <remarks>A deep network learns more slowly than an <c>mlp</c>, so it relies on its help for longer.</remarks>
+    internal static CanoeSettings SettingsForPatches(CanoeSpec spec) =>
+        SettingsOf(spec) with
+        {
+            LearningRate = (float)Number(spec, "learningRate", 0.005),
+            AloneRate = (float)Number(spec, "aloneRate", 0.02),
+            HandOverExamples = (int)Number(spec, "handOver", 400),
+            AveragingFactor = 1,
+            AsksToRefresh = false,
+            BorrowAtRise = 0,
+        };
 
     /// <summary>True if the sites extract and use relative specialists.</summary>
     internal static bool IsRelative(CanoeSpec spec) => spec.IsLive && Number(spec, "relative", 1) != 0;

@@ -23,6 +23,9 @@ public sealed class Intake(
 ) : IRemembered
 {
     private const int MaxPerClass = 3;
+
+    // Each patch adds a forward pass of the whole front.
+    private const int MaxPatches = 2;
     private const double EvictBelow = -3;
     private const int RedundantBatches = 30;
     private const int SettledBatches = 20;
@@ -197,6 +200,7 @@ public sealed class Intake(
         stage.Gain = 0;
         stage.RedundantBatches = 0;
         ensemble.Add(stage);
+        LimitPatches(stage);
         return true;
     }
 
@@ -208,6 +212,11 @@ public sealed class Intake(
         if (stage.Gain < EvictBelow)
         {
             return Refusal.Harmful;
+        }
+
+        if (stage.Patched is { HasFailed: true })
+        {
+            return Refusal.NotFinite;
         }
 
         if (Revoked.Contains(stage.Origin.ModelHash))
@@ -236,7 +245,7 @@ public sealed class Intake(
             || arrival.Knowledge.Value is not null
             || arrival.Packet.InputContract != setup.InputContract
             || averaging.Factor != arrival.Packet.AveragingFactor
-            || averaging.Outputs != arrival.Packet.Inputs
+            || !TakesInputs(arrival.Packet, averaging)
         )
         {
             return Refusal.OtherInput;
@@ -262,6 +271,30 @@ public sealed class Intake(
         return refusal;
     }
 
+    private bool TakesInputs(KnowledgePacket packet, InputAveraging averaging) =>
+        ensemble.Model is OwnNetwork own
+            ? packet.Patch?.Fits(own.Layout) == true && packet.Inputs == own.Front.Width
+            : packet.Patch is null && packet.Inputs == averaging.Outputs;
+
+    // The specialists of the least useful patch retire, so they return if their class is missing again.
+    private void LimitPatches(Stage newest)
+    {
+        var others = ensemble
+            .Stages.Where(stage => stage.Patched is not null && stage.Origin.Content != newest.Origin.Content)
+            .GroupBy(static stage => stage.Origin.Content);
+        foreach (
+            var stage in others
+                .OrderByDescending(static patch => patch.Sum(stage => stage.Gain))
+                .Skip(MaxPatches - 1)
+                .SelectMany(static patch => patch)
+                .ToList()
+        )
+        {
+            ensemble.Remove(stage);
+            Keep(stage);
+        }
+    }
+
     private void Install(Stage stage, Arrival arrival)
     {
         var positives = replay.Rows(stage.Label);
@@ -274,6 +307,7 @@ public sealed class Intake(
         }
 
         ensemble.Add(stage);
+        LimitPatches(stage);
         Stage[] stages = [.. ensemble.Of(stage.Label)];
         LineSearch.Fit(stages, Scores(stages, positives), Scores(stages, negatives));
         if (stages.Length > MaxPerClass)
@@ -358,6 +392,7 @@ public sealed class Intake(
         )
         {
             Packet = arrival.Bytes,
+            Patched = arrival.Packet.Patch is { } patch && ensemble.Model is OwnNetwork own ? new(own.Front, patch) : null,
         };
 
     void IRemembered.Write(SnapshotWriter writer)

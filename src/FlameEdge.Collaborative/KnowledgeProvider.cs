@@ -27,6 +27,8 @@ internal sealed class KnowledgeProvider : IRemembered
     private readonly ulong[] _labelIds;
     private readonly OrderedDictionary<(string Target, ulong Label), SentKnowledge> _sent = [];
     private readonly Dictionary<(int Label, int Factor, int Budget, bool IsAligned), (ClassKnowledge Knowledge, long Row)> _cache = [];
+    private PatchExtractor? _patches;
+    private (string Key, long Row, KnowledgePacket? Packet)? _lastPatch;
     private long _rows;
 
     public KnowledgeProvider(SiteSetup setup, CanoeSettings settings, Ensemble ensemble, Lineage lineage, TimeProvider clock)
@@ -93,6 +95,11 @@ internal sealed class KnowledgeProvider : IRemembered
     /// <summary>Returns the packet for a request, or null if no requested class is known well enough.</summary>
     public byte[]? Answer(KnowledgeRequest request)
     {
+        if (_ensemble.Model is OwnNetwork own)
+        {
+            return !request.WantsModel && PatchFor(request, own) is { } patch ? PacketWriter.Write(patch) : null;
+        }
+
         if (_ensemble.Model.Layers.Count == 0 || !ClassKnowledge.CanHold(_ensemble.Model))
         {
             return null;
@@ -116,19 +123,42 @@ internal sealed class KnowledgeProvider : IRemembered
         Remember(request.Target, known);
         return known.Length == 0
             ? null
-            : PacketWriter.Write(
-                new KnowledgePacket
+            : PacketWriter.Write(PacketOf(known, averaging.Outputs) with { AveragingFactor = averaging.Factor });
+    }
+
+    private KnowledgePacket PacketOf(ClassKnowledge[] known, int inputs) =>
+        new()
+        {
+            ModelHash = ModelHash,
+            Lineage = Lineage,
+            Cut = _setup.Cut,
+            InputContract = _setup.InputContract,
+            Inputs = inputs,
+            CreatedMilliseconds = _clock.GetUtcNow().ToUnixTimeMilliseconds(),
+            Classes = known,
+        };
+
+    // A patch serves the classes of one request together, so it is reused only for the same classes.
+    private KnowledgePacket? PatchFor(KnowledgeRequest request, OwnNetwork network)
+    {
+        var wanted = _labelIds
+            .Select(static (id, label) => (Id: id, Label: label))
+            .IntersectBy(request.Classes.Select(static demand => demand.LabelId), static one => one.Id)
+            .ToList();
+        var key = $"{request.BudgetBytes}: {string.Join(' ', wanted.Select(static one => one.Label))}";
+        if (_lastPatch is not { Packet: not null } last || last.Key != key || _rows - last.Row >= CacheRows)
+        {
+            _patches ??= new(network, _examples, _random);
+            var packet = _patches.Extract(wanted, SettingsFor(request)) is var (patch, known)
+                ? PacketOf(known, network.Front.Width) with
                 {
-                    ModelHash = ModelHash,
-                    Lineage = Lineage,
-                    Cut = _setup.Cut,
-                    InputContract = _setup.InputContract,
-                    Inputs = averaging.Outputs,
-                    AveragingFactor = averaging.Factor,
-                    CreatedMilliseconds = _clock.GetUtcNow().ToUnixTimeMilliseconds(),
-                    Classes = known,
+                    Patch = patch,
                 }
-            );
+                : null;
+            _lastPatch = last = (key, _rows, packet);
+        }
+
+        return last.Packet is null ? null : last.Packet with { CreatedMilliseconds = _clock.GetUtcNow().ToUnixTimeMilliseconds() };
     }
 
     // If the target still has all requested classes as this site sent them, only the changes are sent.
@@ -197,14 +227,13 @@ internal sealed class KnowledgeProvider : IRemembered
         }
     }
 
-    private SpecialistExtractor Extractor(KnowledgeRequest request) =>
-        new(
-            _settings.Extraction.Significance,
-            _settings.Extraction with
-            {
-                BudgetBytes = Math.Min(request.BudgetBytes, _settings.Extraction.BudgetBytes),
-            }
-        );
+    private SpecialistExtractor Extractor(KnowledgeRequest request) => new(_settings.Extraction.Significance, SettingsFor(request));
+
+    private ExtractionSettings SettingsFor(KnowledgeRequest request) =>
+        _settings.Extraction with
+        {
+            BudgetBytes = Math.Min(request.BudgetBytes, _settings.Extraction.BudgetBytes),
+        };
 
     void IRemembered.Write(SnapshotWriter writer)
     {

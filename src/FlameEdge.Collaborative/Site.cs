@@ -80,7 +80,9 @@ public sealed class Site : ISite
     /// <summary>
     /// The weight of the helped model in the site's predictions, in (0, 1]. The twin has the rest. It is 1 while the data have not changed.
     /// </summary>
-    public double HelpedShare => _twin is null || (_demand.IsSettled && _ensemble.Stages.Count == 0) ? 1 : _twin.HelpedShare;
+    /// <remarks>An own network is always mixed with its twin. That evens out its changes from batch to batch.</remarks>
+    public double HelpedShare =>
+        _twin is null || (_model is not OwnNetwork && _demand.IsSettled && _ensemble.Stages.Count == 0) ? 1 : _twin.HelpedShare;
 
     /// <summary>The number of batches learned.</summary>
     public long Batches { get; private set; }
@@ -253,7 +255,17 @@ public sealed class Site : ISite
 
     SiteStep ISite.Learn(Batch batch) => Learn(batch.Samples, batch.Labels.Span);
 
-    SiteScore ISite.Score(TestRows rows) => new(rows.Accuracy(Predict(rows.Samples), _model.ClassCount), null);
+    SiteScore ISite.Score(TestRows rows)
+    {
+        var step = _model is OwnNetwork ? NetworkFront.RowsAtOnce * _setup.RowSize : int.MaxValue;
+        List<float> logits = [];
+        for (var rest = rows.Samples; !rest.IsEmpty; rest = rest[Math.Min(step, rest.Length)..])
+        {
+            logits.AddRange(Predict(rest[..Math.Min(step, rest.Length)]));
+        }
+
+        return new(rows.Accuracy([.. logits], _model.ClassCount), null);
+    }
 
     void IRemembered.Write(SnapshotWriter writer) => _snapshot.Write(writer, Batches);
 

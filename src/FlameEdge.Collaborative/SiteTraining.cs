@@ -1,5 +1,6 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Drift;
+using FlameEdge.Collaborative.Networks;
 using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative;
@@ -33,6 +34,12 @@ internal sealed class SiteTraining(CanoeSettings settings, Ensemble ensemble, Ex
             !isHurried ? 0
             : isWaiting ? HeldBack + settings.AloneRate - settings.LearningRate
             : HeldBack;
+        if (ensemble.Model is OwnNetwork)
+        {
+            // Its twin makes up for slow steps.
+            ensemble.Model.LearningRate = demand.IsHopeful || ensemble.Stages.Count > 0 ? settings.LearningRate : settings.AloneRate;
+            HeldBack = 0;
+        }
 
         var width = ensemble.Model.FeatureCount;
         var allLabels = new int[labels.Length + settings.ReplayedRows];

@@ -28,14 +28,14 @@ internal sealed class UnaidedLearner : IRemembered
     // The initial lead, in nats, for a specialist that has just passed the gate.
     private const double InitialLead = 15;
     private const double MaxWeight = 3;
-    private readonly DenseNetwork _network;
+    private readonly ISiteModel _network;
     private readonly Ensemble _alone;
     private readonly CanoeSettings _settings;
     private readonly PortableRandom _random;
     private readonly double[] _seen;
     private double _lead;
 
-    private UnaidedLearner(DenseNetwork network, CanoeSettings settings, ulong seed)
+    private UnaidedLearner(ISiteModel network, CanoeSettings settings, ulong seed)
     {
         _network = network;
         _settings = settings;
@@ -45,13 +45,19 @@ internal sealed class UnaidedLearner : IRemembered
     }
 
     /// <summary>
-    /// Creates the twin of an untrained network. Returns null if no twin is wanted, or if the network is not a chain of dense layers.
+    /// Creates the twin of an untrained network. Returns null if no twin is wanted, or if the network cannot be copied.
     /// </summary>
     public static UnaidedLearner? Of(ISiteModel model, CanoeSettings settings, ulong seed)
     {
-        if (!settings.KeepsTwin || !settings.Collaborates || !IsDense(model))
+        if (!settings.KeepsTwin || !settings.Collaborates || (model is not OwnNetwork && !IsDense(model)))
         {
             return null;
+        }
+
+        if (model is OwnNetwork own)
+        {
+            own.Twin.LearningRate = settings.AloneRate;
+            return new UnaidedLearner(own.Twin, settings, seed);
         }
 
         var network = new DenseNetwork([.. model.Layers.Select(layer => layer.Inputs), model.ClassCount])

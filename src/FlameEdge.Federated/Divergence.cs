@@ -29,11 +29,20 @@ internal static class Divergence
     /// <param name="description">Names the features of the rows.</param>
     public static string? Of(RoundResult round, Dataset? rows, DataDescription? description, double learningRate)
     {
-        if (round.Outcome == RoundOutcome.NoQuorum ? !AreOutOfRange(round) : !IsWorseThanGuessing(round, rows))
+        if (HasNoFiniteLoss(round))
         {
-            return null;
+            return $"the model of round {round.Round} has no finite loss; {Remedy(rows, description, learningRate)}";
         }
 
+        var hasDiverged = round.Outcome == RoundOutcome.NoQuorum ? AreOutOfRange(round) : IsWorseThanGuessing(round, rows);
+        return hasDiverged ? Remedy(rows, description, learningRate) : null;
+    }
+
+    /// <summary>True if a round's model was scored, and its loss is infinite or not a number. Such a model is no result.</summary>
+    public static bool HasNoFiniteLoss(RoundResult round) => round is { EvaluationRows: > 0, Loss: null };
+
+    private static string Remedy(Dataset? rows, DataDescription? description, double learningRate)
+    {
         var rate = string.Create(CultureInfo.InvariantCulture, $"training.learningRate ({learningRate})");
         return rows is not { Count: > 0 } ? $"learning diverged: write standardize: pooled in the datasets, or lower {rate}"
             : Largest(rows) is var (feature, value) && value > LargestScaled
@@ -60,7 +69,7 @@ internal static class Divergence
     // For a measured value, guessing means predicting the mean.
     private static bool IsWorseThanGuessing(RoundResult round, Dataset? rows) =>
         round.Numbers is { } numbers
-            ? numbers.Count == 0 || numbers.Any(static number => number.Mae > TimesGuessing * number.Mean?.Mae)
+            ? numbers.Count == 0 || numbers.Any(static number => number.Class is null && number.Mae > TimesGuessing * number.Mean?.Mae)
             : rows is { ClassCount: > 1 }
                 && round.Loss is { } loss
                 && !(loss <= TimesGuessing * Math.Log(rows.ClassCount))
@@ -70,19 +79,25 @@ internal static class Divergence
     {
         var at = 0;
         var largest = 0f;
-        foreach (var (index, value) in rows.Features.ToArray().Index())
+        var values = new float[rows.FeatureCount];
+        for (var row = 0; row < rows.Count; row++)
         {
-            if (Math.Abs(value) > largest)
+            rows.CopyRow(row, values);
+            for (var feature = 0; feature < values.Length; feature++)
             {
-                (at, largest) = (index, Math.Abs(value));
+                if (Math.Abs(values[feature]) > largest)
+                {
+                    (at, largest) = (feature, Math.Abs(values[feature]));
+                }
             }
         }
 
-        return (at % rows.FeatureCount, largest);
+        return (at, largest);
     }
 
     private static string NameOf(int feature, DataDescription? description)
     {
+        feature /= description?.Window is { IsRaw: true } window ? window.Samples : 1;
         foreach (var column in description?.Features ?? [])
         {
             if (feature < column.Width)

@@ -85,7 +85,13 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
     }
 
     // An asynchronous top aggregator has no exact sum and announces no weights, so the group uses its own fixed-point step.
-    private SumStep StepOf(ModelHead head) => head.Ticket == 0 ? head.Step : _collector!.Members.StepFor(_cohort.Count, head.LargestValue);
+    private SumStep StepOf(ModelHead head) =>
+        head.Ticket == 0
+            ? head.Step
+            : _collector!.Members.StepFor(_cohort.Count, head.LargestValue) with
+            {
+                Statistics = head.Step.Statistics,
+            };
 
     // If both tiers use the same codec, the model is forwarded unchanged, so both have the same values. Otherwise it is decoded and encoded
     // again.

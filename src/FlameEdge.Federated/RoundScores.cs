@@ -27,8 +27,6 @@ internal static class RoundScores
             Loss = score.Loss / score.Rows,
             EvaluationRows = (int)Math.Min(score.Rows, int.MaxValue),
             Matrix = score.Matrix?.Named(description?.Classes),
-            Numbers = score.Numbers is null
-                ? null
-                : [.. score.Numbers.Zip(description?.Measured ?? [], static (sums, label) => sums.ToScore(label.Scaled))],
+            Numbers = score.Numbers is null ? null : NumberSums.ScoresOf(score.Numbers, description?.ScoredLabels ?? []),
         };
 }

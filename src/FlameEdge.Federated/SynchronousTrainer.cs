@@ -191,13 +191,14 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
                 Context.Worker.Id.Value,
                 round.Number
             );
+            _local!.BeginRound(round.Number);
             round.BeganAt = Context.Time.GetTimestamp();
             var result = await Context.Compute.RunAsync(Context.Training.Threads, () => Train(round, 0, both.Token), both.Token);
             TrainingMetrics.Record(Context, Context.Time.GetElapsedTime(round.BeganAt));
             round.Head = round.Head with
             {
                 Trained = _aggregator!.IsCoordinated ? Context.Time.GetElapsedTime(round.BeganAt).TotalSeconds : round.Head.Trained,
-                Samples = _local!.WeightOf(result.Samples),
+                Samples = _local.WeightOf(result.Samples),
                 Loss = double.IsFinite(result.Loss) ? result.Loss : null,
                 Traceparent = trace?.Id,
             };

@@ -327,12 +327,17 @@ public abstract class TopAggregator : IRole
         // their round.
         var next = outgoing.IsView ? _former ?? new ParameterSet(_model!.Layout) : _model!;
         await StepAsync(collected, _model!, next, cancellationToken);
+        _trainer!.Layout.KeepVariancesPositive(next.Values);
         _former = outgoing.IsView && EndsSends ? _model : null;
         _model = next;
     }
 
     private RoundTerms TermsOf(int number, OutgoingModel outgoing) =>
-        new(_run, number, outgoing.Base, StepOf(number)) { Traceparent = _trace?.Id, Update = UpdateForm.Of(Server.Update, Server.Travel) };
+        new(_run, number, outgoing.Base, StepOf(number) with { Statistics = _trainer!.Layout.Statistics })
+        {
+            Traceparent = _trace?.Id,
+            Update = UpdateForm.Of(Server.Update, Server.Travel),
+        };
 
     private void ThrowIfRoundMustRepeat(int number, CollectedRound collected)
     {
@@ -460,8 +465,9 @@ public abstract class TopAggregator : IRole
         await ReturnToBestAsync(cancellationToken);
         var divergence =
             _rounds.Count == 0 ? null : Divergence.Of(_rounds[^1], _evaluation, _context.Description, _context.Job.Training.LearningRate);
+        var hasFailed = HasFailed || (_rounds is [.., var last] && Divergence.HasNoFiniteLoss(last));
         var reason =
-            HasFailed
+            hasFailed
                 ? divergence
                     ?? (
                         IsGivenUp
@@ -473,10 +479,10 @@ public abstract class TopAggregator : IRole
                     + $"after {_rounds.Count} of {Rounds.Count}"
             : _stop!.Reason;
         IReadOnlyList<string> doubts =
-            HasFailed ? []
+            hasFailed ? []
             : divergence is not null ? [divergence]
             : ModelDoubts.Of(_context, _rounds.Count == 0 ? null : _rounds[^1]);
-        var state = HasFailed ? "failed" : "completed";
+        var state = hasFailed ? "failed" : "completed";
         _trainer!.Load(Model);
         var end = Server.Travel == _trainer.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
         var all = await _rounds.AllAsync(cancellationToken);
@@ -490,7 +496,7 @@ public abstract class TopAggregator : IRole
         _context.Observer.JobEnded(_context.Worker.Id, ended);
         CrashPoint.Reach("job-ended");
         await BroadcastEndAsync(new EndHead(_run, state, reason), cancellationToken);
-        if (HasFailed)
+        if (hasFailed)
         {
             throw new JobFailedException(
                 divergence

@@ -108,6 +108,7 @@ internal static class StateLoss
             MonitorStore.Checks => "what all checks but range have learned, which they learn anew",
             "live_history" or "live_states" => "the history of devices",
             Live.Journal.AgentJournal.Collection => "the last day of the journal",
+            Live.Journal.OwnJournal.Collection => "the start of the agent's alarms about itself",
             MonitorStore.Datasets => "notes and acknowledgements under 'all'",
             LastAnswers.Collection => "the way to undo the last answers",
             "live_questions" => "the record of questions",

@@ -64,6 +64,9 @@ public sealed record LiveState
     /// <summary>When a person acknowledged the alarm. Missing until then, and without an alarm.</summary>
     public DateTimeOffset? Acknowledged { get; init; }
 
+    /// <summary>The device's incident. It stays for an hour after it has closed. Missing without one, and for <c>all</c>.</summary>
+    public LiveIncident? Incident { get; init; }
+
     /// <summary>The last note. Missing without one.</summary>
     public LiveNote? Note { get; init; }
 
@@ -141,6 +144,9 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
     /// <summary>Identifier of its first cause that is a class or unusual behaviour. An answer can refer to it.</summary>
     public string? Id { get; init; }
 
+    /// <summary>Identifier of the incident in the device's state. Missing for a test, and for an alarm of all devices.</summary>
+    public string? IncidentId { get; init; }
+
     /// <summary>Classes that are valid answers to this alarm.</summary>
     public IReadOnlyList<string>? Classes { get; init; }
 
@@ -159,21 +165,37 @@ public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time
     /// <summary>This cause, and then the others.</summary>
     internal IEnumerable<LiveAlarm> Causes => (Others ?? []).OfType<LiveAlarm>().Prepend(this);
 
-    internal static LiveAlarm Of(CauseKind kind, string text, string severity, DateTimeOffset time) =>
-        new(text, severity, time, Kinds[(int)kind], []);
+    /// <summary>The parts of <see cref="Text"/>; null if it was stored or shortened.</summary>
+    internal CauseText? Parts { get; init; }
+
+    internal static LiveAlarm Of(CauseKind kind, string name, CauseText text, string severity, DateTimeOffset time) =>
+        new LiveAlarm(string.Empty, severity, time, Kinds[(int)kind], []).With(name, text);
+
+    /// <summary>A copy with another text.</summary>
+    /// <param name="name">The device's name in messages.</param>
+    internal LiveAlarm With(string name, CauseText text) => this with { Text = $"{name}: {text}", Parts = text };
+
+    /// <summary>A copy whose text is cut, or joined with another one.</summary>
+    internal LiveAlarm WithPlain(string? text) => text == Text ? this : this with { Text = text ?? string.Empty, Parts = null };
+
+    /// <summary>A copy with the times that its message has. Stored notifications compare these.</summary>
+    internal LiveAlarm InSeconds() =>
+        this with
+        {
+            Time = UtcSeconds.Cut(Time),
+            Renewed = Renewed is { } renewed ? UtcSeconds.Cut(renewed) : null,
+            Acknowledged = Acknowledged is { } acknowledged ? UtcSeconds.Cut(acknowledged) : null,
+            Others = Others?.Select(static other => other.InSeconds()).ToList(),
+        };
 
     internal bool Is(CauseKind kind) => Kind == Kinds[(int)kind];
-
-    /// <summary>True if a class, a field or a check has joined an earlier form of this cause, or it has become major.</summary>
-    internal bool IsWorseThan(LiveAlarm before) =>
-        Time != before.Time || Renewed != before.Renewed || (Severity != before.Severity && Severity == "major");
 
     /// <summary>The time of the last acknowledgement, if each of the causes has one; otherwise null.</summary>
     internal static DateTimeOffset? AcknowledgementOf(IReadOnlyCollection<LiveAlarm> causes) =>
         causes.All(static cause => cause.Acknowledged is not null) ? causes.Max(static cause => cause.Acknowledged) : null;
 
-    /// <summary>The text without the name of its device.</summary>
-    internal string TextWithout(string name) => Text.StartsWith($"{name}: ", StringComparison.Ordinal) ? Text[(name.Length + 2)..] : Text;
+    /// <summary>The parts of the text, without this name of its device.</summary>
+    internal CauseText TextOf(string name) => Parts ?? CauseText.Split(this, name);
 }
 
 /// <summary>A value that led to an alarm or a question.</summary>

@@ -159,9 +159,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
     {
         try
         {
-            // Export to PKCS#12 and load again, because TLS on Windows cannot use a key that exists only in memory.
-            using var pem = X509Certificate2.CreateFromPemFile(file, keyFile == file ? null : keyFile);
-            return X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), password: null);
+            return TlsKey.Usable(X509Certificate2.CreateFromPemFile(file, keyFile == file ? null : keyFile));
         }
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)
         {

@@ -7,7 +7,7 @@ namespace FlameEdge.Onnx;
 
 /// <summary>Trains and scores models with ONNX Runtime.</summary>
 /// <remarks>The engine is stateless and thread-safe. The trainers that it opens have state and are not thread-safe.</remarks>
-public sealed class OnnxEngine : IEngine
+public sealed class OnnxEngine : IEngine, IModelInputs
 {
     /// <inheritdoc/>
     public string Name => "onnx";
@@ -23,5 +23,8 @@ public sealed class OnnxEngine : IEngine
 
     /// <inheritdoc/>
     public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) =>
-        new OnnxTrainer(ClassifierModels.Of(model, sampleShape, classCount), classCount, training);
+        new OnnxTrainer(ClassifierModels.Of(model, sampleShape, classCount, training.Predicts), classCount, training);
+
+    /// <inheritdoc/>
+    IReadOnlyList<int>? IModelInputs.SampleOf(ModelSpec model) => SampleLayout.StatedBy(model);
 }

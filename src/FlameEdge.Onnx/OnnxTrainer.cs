@@ -73,6 +73,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     {
         Layout.RequireLength(parameters);
         parameters.CopyTo(_state.Parameters);
+        Layout.KeepVariancesPositive(_state.Parameters);
         _state.Received();
     }
 
@@ -83,6 +84,9 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         Layout.RequireLength(parameters);
         _state.Parameters.CopyTo(parameters);
     }
+
+    /// <inheritdoc/>
+    public void ScaleLearningRate(double factor) => _state.RateFactor = factor;
 
     /// <inheritdoc/>
     /// <remarks>The training graph is rebuilt whenever the correction is turned on or off.</remarks>
@@ -107,7 +111,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <exception cref="DatasetException">The rows do not fit the model's inputs or outputs.</exception>
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken)
     {
-        data.RequireFit(_featureCount, _classCount, _training.PredictsNumbers);
+        RequireFit(data);
         return data.Count == 0 ? new TrainingResult(0, 0, 0) : _local.Run(data, seed, cancellationToken);
     }
 
@@ -116,7 +120,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <exception cref="DatasetException">The rows do not fit the model's inputs or outputs.</exception>
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken)
     {
-        data.RequireFit(_featureCount, _classCount, _training.PredictsNumbers);
+        RequireFit(data);
         _scorer ??= new Scorer(_model, _state, _classCount, _training);
         return _scorer.Score(data, cancellationToken);
     }
@@ -154,6 +158,12 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         _scorer?.Dispose();
         _local.Dispose();
         _state.Dispose();
+    }
+
+    private void RequireFit(Dataset data)
+    {
+        data.RequireFit(_featureCount, _classCount, _training.PredictsNumbers);
+        _model.Codes?.Require(data);
     }
 
     private TrainingGraph Graph() => new(_model.Graph, _model.Trainables, JobLoss.Of(_training, _model.Logits, LabelsName), _rule);

@@ -1,7 +1,8 @@
 using System.Runtime.CompilerServices;
 using FlameEdge.Data;
+using FlameEdge.Data.Loading;
 using FlameEdge.Diagnostics;
-using FlameEdge.Models.Loading.Csv;
+using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
 using FlameEdge.State;
@@ -30,6 +31,12 @@ public sealed class FlameEdgeModel : IDisposable
     /// Names of the classes, in the order of <see cref="Prediction.Probabilities"/>; empty for a model of measured values.
     /// </summary>
     public IReadOnlyList<string> Classes => _predictor.Classes;
+
+    /// <summary>
+    /// Dimensions of the sample that <see cref="PredictSample"/> takes: [channels, height, width] of a picture, [columns, samples] of a raw
+    /// window, or those of an array. Empty for a model that takes named columns.
+    /// </summary>
+    public IReadOnlyList<int> SampleShape => _predictor.Description.Axes ?? [];
 
     private bool IsStandardizedLocally => _predictor.Description.Standardize == "local";
 
@@ -65,17 +72,39 @@ public sealed class FlameEdgeModel : IDisposable
     public Prediction Predict(IReadOnlyDictionary<string, object?> row)
     {
         ArgumentNullException.ThrowIfNull(row);
-        return _predictor.Description.Shape is not null
-                ? throw new InvalidOperationException(
-                    "The model takes images or values without names. Use FlameEdge.Onnx.Predicting.Predictor"
-                )
+        return SampleShape.Count > 0
+                ? throw new InvalidOperationException("The model takes images, raw windows or values without names. Use PredictSample")
             : IsStandardizedLocally ? throw new InvalidOperationException(NeedsFigures)
             : Prediction.Of(_predictor, NamedRow.Of(_predictor.Description, row));
     }
 
+    /// <summary>Predicts the class or the measured values of a picture, a raw window or an array.</summary>
+    /// <param name="sample">
+    /// The values in the order of <see cref="SampleShape"/>, as they were measured. Pixels are from 0 to 255, and sound is from -1 to 1. A
+    /// window has all samples of the first of <see cref="Features"/>, then those of the next.
+    /// </param>
+    /// <exception cref="ArgumentException">The sample has another size.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The model takes named columns, or needs many rows of a machine to know its usual values: use <see cref="PredictAsync"/>.
+    /// </exception>
+    public Prediction PredictSample(ReadOnlySpan<float> sample)
+    {
+        if (SampleShape.Count == 0 || IsStandardizedLocally)
+        {
+            throw new InvalidOperationException(SampleShape.Count == 0 ? "The model takes named columns. Use Predict" : NeedsFigures);
+        }
+
+        return sample.Length == _predictor.Description.Width
+            ? Prediction.Of(_predictor, new MeasuredRows(1, sample.ToArray(), []))
+            : throw new ArgumentException($"The model takes {string.Join(" x ", SampleShape)} values, not {sample.Length}", nameof(sample));
+    }
+
     /// <summary>Predicts the class or the measured values of each row of a file, in its order.</summary>
     /// <remarks>A model of windows cuts a file of raw samples as its job did, and gives one prediction for each window.</remarks>
-    /// <param name="csvFile">A CSV or JSON file with the columns that the model learned from, in any order.</param>
+    /// <param name="csvFile">
+    /// A CSV or JSON file with the columns that the model learned from, in any order. Or an npz file, a picture, a recording, or a
+    /// folder of pictures or recordings.
+    /// </param>
     /// <param name="cancellationToken">Ends the stream.</param>
     /// <exception cref="DatasetException">The file is missing or broken, or lacks most of the columns.</exception>
     public IAsyncEnumerable<Prediction> PredictAsync(string csvFile, CancellationToken cancellationToken = default)
@@ -106,7 +135,7 @@ public sealed class FlameEdgeModel : IDisposable
 
     private static FilePrediction Read(Predictor predictor, string path)
     {
-        var prediction = new FilePrediction(predictor, MeasuredFile.Read(path, predictor.Description));
+        var prediction = new FilePrediction(predictor, MeasuredSamples.Read(path, predictor.Description));
         prediction.Standardize(like: null, decimalMark: null);
         return prediction;
     }

@@ -24,6 +24,12 @@ public sealed record Prediction(
 {
     private static readonly Dictionary<string, double> s_none = [];
 
+    /// <summary>
+    /// True if an autoencoder's <c>error</c> in <see cref="Values"/> is above its limit. Null for other models, and without an error
+    /// or a limit.
+    /// </summary>
+    public bool? IsUnusual { get; init; }
+
     /// <summary>The prediction for a single row.</summary>
     internal static Prediction Of(Predictor predictor, MeasuredRows row)
     {
@@ -66,5 +72,8 @@ public sealed record Prediction(
                 .Labels.Zip(values)
                 .ToDictionary(static pair => pair.First.Column, static pair => (double)pair.Second, StringComparer.Ordinal),
             []
-        );
+        )
+        {
+            IsUnusual = predictor.IsUnusual(values[0]),
+        };
 }

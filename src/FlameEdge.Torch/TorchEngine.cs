@@ -52,10 +52,11 @@ public sealed class TorchEngine : IEngine
             _ when DeclaredModel.IsDeclared(model) => DeclaredNetwork.Of(DeclaredModel.Of(model, sampleShape, classCount)),
             "torch" => ModuleNetwork.Of(model, FactoryOf(model.Module), sampleShape, classCount),
             "onnx" => throw new ModelMismatchException(
-                "a model of kind 'onnx' is a file for the onnx runtime: set runtime: onnx, or declare the model as softmax, mlp, lenet or torch"
+                "a model of kind 'onnx' is a file for the onnx runtime: set runtime: onnx, "
+                    + "or declare the model as softmax, mlp, lenet, cnn or torch"
             ),
             _ => throw new ModelMismatchException(
-                $"there is no model of kind '{model.Kind}': the torch runtime takes softmax, mlp, lenet and torch"
+                $"there is no model of kind '{model.Kind}': the torch runtime takes softmax, mlp, lenet, cnn and torch"
             ),
         };
 

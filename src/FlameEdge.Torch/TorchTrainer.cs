@@ -43,6 +43,9 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     public IReadOnlyList<TapPoint> TapPoints => field ??= Taps.PointsOf(_network);
 
     /// <inheritdoc/>
+    public TapPoint? FrontEnd => Taps.FrontEndOf(_network, TapPoints);
+
+    /// <inheritdoc/>
     public void Initialize(ulong seed)
     {
         _network.Initialize(seed);
@@ -55,6 +58,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     {
         Layout.RequireLength(parameters);
         parameters.CopyTo(_network.Tensors.Values);
+        Layout.KeepVariancesPositive(_network.Tensors.Values);
         Restart();
     }
 
@@ -65,6 +69,9 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
         Layout.RequireLength(parameters);
         _network.Tensors.Values.CopyTo(parameters);
     }
+
+    /// <inheritdoc/>
+    public void ScaleLearningRate(double factor) => _rule.Rate = _training.LearningRate * factor;
 
     /// <inheritdoc/>
     public void SetCorrection(ReadOnlySpan<float> correction)

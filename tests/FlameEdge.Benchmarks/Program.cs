@@ -2,6 +2,7 @@ using System.Globalization;
 using BenchmarkDotNet.Running;
 using FlameEdge.Benchmarks.Algorithms;
 using FlameEdge.Benchmarks.Canoe;
+using FlameEdge.Benchmarks.Canoe.Paper;
 using FlameEdge.Benchmarks.Canoe.Real;
 using FlameEdge.Benchmarks.Codecs;
 using FlameEdge.Benchmarks.Crowd;
@@ -29,6 +30,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   canoe-live FILE                              sites whose labels come late, alone and with neighbours (live-learning)
 //   canoe-machines                               whether a neighbour's model recognises a fault that is new here (live-learning)
 //   canoe-mixed STREAMS DATA DATASET             helper and target on different engines (canoe-mixed)
+//   canoe-paper STREAMS FIRST COUNT [MODEL…]     the gain and the bytes of help, for built-in models and own networks (canoe-paper)
 //   canoe-real CASES                             a fault that one real machine knows, named on the next (canoe-machines)
 //   canoe-regression STREAMS DATA DATASET        a number in place of classes (canoe-regression)
 //   codecs DATA FOLDER                           accuracy against bytes for each codec (codec-curves)
@@ -63,7 +65,7 @@ if ((await LearningAsync(args) ?? await SpeedAsync(args) ?? await LiveAsync(args
     return exitCode;
 }
 
-BenchmarkSwitcher.FromAssembly(typeof(Program).Assembly).Run(args);
+BenchmarkSwitcher.FromAssembly(System.Reflection.Assembly.GetExecutingAssembly()).Run(args);
 return 0;
 
 // Each of these returns the exit code of its mode, or null for arguments that are not its own.
@@ -77,6 +79,9 @@ static async Task<int?> LearningAsync(string[] args)
             return await NumberFigures.RunAsync(data, Console.Out) ? 0 : 1;
         case ["algorithms", var data, var folder, .. var families]:
             await AlgorithmCurves.RunAsync(data, folder, Console.Out, families);
+            return 0;
+        case ["canoe-paper", var folder, var first, var count, .. var models]:
+            await PaperTable.RunAsync(folder, [.. Enumerable.Range(Number([first], 0, 0), Number([count], 0, 0))], models, Console.Out);
             return 0;
         case ["uneven", var data, var repeats, .. var names]:
             await UnevenFleet.RunAsync(data, Number([repeats], 0, 1), Console.Out, names);

@@ -6,6 +6,7 @@ using Microsoft.ML.OnnxRuntime;
 namespace FlameEdge.Cli.Tests;
 
 /// <summary>What people learn of a model before and after training it.</summary>
+[Trait("group", "all")]
 public class ModelVerbTests : Tool
 {
     // Exported by PyTorch; samples/fine-tune-onnx says how.

@@ -15,6 +15,7 @@ namespace FlameEdge.Cli.Tests;
 /// <summary>
 /// A predictor gives the rows of a file the classes that the job itself gave them when it scored its model: for each kind of dataset.
 /// </summary>
+[Trait("group", "all")]
 public class PredictedScoreTests
 {
     private const string Head = """
@@ -126,7 +127,6 @@ public class PredictedScoreTests
     }
 
     [Fact]
-    [Trait("group", "broker")]
     public async Task Telemetry()
     {
         using var bench = new Bench();

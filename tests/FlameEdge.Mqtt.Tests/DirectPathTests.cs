@@ -251,12 +251,7 @@ public sealed class DirectPathTests : IAsyncLifetime
 
     private static long DataOf(BrokerRelay relay) => relay.Bytes.Where(kind => kind.Key.Name == "data").Sum(kind => kind.Value);
 
-    private static byte[] Bytes(int seed, int length)
-    {
-        var bytes = new byte[length];
-        new Random(seed).NextBytes(bytes);
-        return bytes;
-    }
+    private static byte[] Bytes(int seed, int length) => SeededBytes.Of(length, seed);
 
     private static Task SendAsync(Guest from, WorkerId to, int seed, int length = Size) =>
         from

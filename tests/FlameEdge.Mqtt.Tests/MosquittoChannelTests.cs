@@ -1,5 +1,6 @@
 using System.Buffers;
 using FlameEdge.Channels;
+using FlameEdge.Testing;
 using FlameEdge.Testing.Channels;
 
 namespace FlameEdge.Mqtt.Tests;
@@ -61,10 +62,5 @@ public sealed class MosquittoChannelTests : BrokerContract
     private protected override async Task<ITestBroker> StartBrokerAsync() =>
         new MosquittoTestBroker(await Mosquitto.StartAsync(isPersistent: true));
 
-    private static byte[] Random(int bytes, int seed)
-    {
-        var body = new byte[bytes];
-        new Random(seed).NextBytes(body);
-        return body;
-    }
+    private static byte[] Random(int bytes, int seed) => SeededBytes.Of(bytes, seed);
 }

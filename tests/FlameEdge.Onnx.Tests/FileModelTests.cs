@@ -24,32 +24,6 @@ public class FileModelTests
             Assert.Equal(3, logits.Shape.Dim[1].DimValue);
         });
 
-    [Fact]
-    public void A_recurrent_cell_below_the_head_keeps_its_weights_and_is_named()
-    {
-        // Its direction, 4 gates of 5 units each, reads 4 steps of one value.
-        var model = ModelBytes.Of(["N", 4], (writer, x) =>
-        {
-            var cell = writer.Op(
-                "LSTM",
-                [x.Transpose(1, 0).Reshape(4, -1, 1), ModelBytes.Weight(writer, 1, 20, 1), ModelBytes.Weight(writer, 1, 20, 5)],
-                Attributes.Of("hidden_size", 5L)
-            );
-            var last = writer.Op("Gather", [cell, Constants.Indices(writer, [], 3)], Attributes.Of("axis", 0L)).Reshape(-1, 5);
-            return writer.Op("Gemm", last, ModelBytes.Weight(writer, 5, 3), ModelBytes.Weight(writer, 3));
-        });
-        ModelBytes.WithFile(model, path =>
-        {
-            using var trainer = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path }, s_data);
-
-            Assert.Equal(18, trainer.Layout.Length);
-            Assert.Equal(
-                "model.onnx: LSTM 'LSTM' cannot be trained and keeps its stored weights; only the other layers learn",
-                trainer.Notice
-            );
-        });
-    }
-
     [Theory]
     [InlineData(7)]
     [InlineData(12)]

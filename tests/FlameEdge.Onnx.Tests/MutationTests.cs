@@ -9,6 +9,7 @@ using Google.Protobuf;
 namespace FlameEdge.Onnx.Tests;
 
 /// <summary>Damaged files: whatever is done to the bytes or the fields of a model, it opens or it is refused with a line.</summary>
+[Trait("group", "all")]
 public class MutationTests
 {
     private const long FewBytes = 16 << 20;
@@ -20,9 +21,9 @@ public class MutationTests
     public void Damaged_bytes_open_or_are_refused(ulong seed)
     {
         var generator = new PortableRandom(seed, 1);
-        for (var mutant = 0; mutant < 20; mutant++)
+        for (var mutant = 0; mutant < 40; mutant++)
         {
-            var bytes = Network().ToByteArray();
+            var bytes = Network(mutant).ToByteArray();
             for (var change = generator.Below(4); change >= 0; change--)
             {
                 bytes[generator.Below(bytes.Length)] = (byte)generator.Below(256);
@@ -37,9 +38,9 @@ public class MutationTests
     public void Swapped_fields_open_or_are_refused(ulong seed)
     {
         var generator = new PortableRandom(seed, 2);
-        for (var mutant = 0; mutant < 20; mutant++)
+        for (var mutant = 0; mutant < 40; mutant++)
         {
-            var model = Network();
+            var model = Network(mutant);
             for (var change = generator.Below(3); change >= 0; change--)
             {
                 Change(model.Graph, generator);
@@ -116,8 +117,53 @@ public class MutationTests
         }
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void The_sound_networks_open(int kind) => ModelBytes.WithFile(Network(kind), path =>
+        {
+            using var trainer = new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = path }, [2, 6, 6], 3, new TrainingSpec());
+            Assert.Null(trainer.Notice);
+        });
+
+    private static ModelProto Network(int mutant) => mutant % 2 == 0 ? Convolutional() : Recurrent();
+
+    // Recurrent cells, interpolation, a depthwise convolution and computed sizes.
+    private static ModelProto Recurrent() => ModelBytes.Of(["N", 2, 6, 6], (w, x) =>
+        {
+            var filtered = w.Op(
+                "Conv",
+                [x, ModelBytes.Weight(w, 2, 1, 3, 3)],
+                Attributes.Of("group", 2),
+                Attributes.Of("strides", [2L, 2])
+            );
+            var sizes = w.Concat(0, filtered.Shape().Slice(0, 0, 2), w.Integers(2, 1) * w.Integers(2, 3));
+            var resized = w.Op("Resize", [filtered, default, default, sizes], Attributes.Of("mode", "linear"));
+            var steps = w.Op("Pad", resized.Reshape(0, 8, 3), w.Integers(0, 0, 1, 0, 0, 0).Reshape(3, 2).Transpose(1, 0).Reshape(-1))
+                .Transpose(1, 0, 2);
+            var first = w.Zeros(w.Concat(0, w.Integers(2), x.Size(0), w.Integers(3)));
+            var both = w.Op(
+                "LSTM",
+                [steps, ModelBytes.Weight(w, 2, 12, 3), ModelBytes.Weight(w, 2, 12, 3), ModelBytes.Weight(w, 2, 24), default, first],
+                Attributes.Of("hidden_size", 3),
+                Attributes.Of("direction", "bidirectional")
+            );
+            var gated = w.Op(
+                "GRU",
+                [both.At(1, 1), ModelBytes.Weight(w, 1, 9, 3), ModelBytes.Weight(w, 1, 9, 3)],
+                Attributes.Of("hidden_size", 3)
+            );
+            return w.Op(
+                    "RNN",
+                    2,
+                    [gated.At(1, 0), ModelBytes.Weight(w, 1, 3, 3), ModelBytes.Weight(w, 1, 3, 3)],
+                    Attributes.Of("hidden_size", 3)
+                )[1]
+                .At(0, 0);
+        });
+
     // A bit of everything that has attributes, axes or sizes.
-    private static ModelProto Network() => ModelBytes.Of(["N", 2, 6, 6], (w, x) =>
+    private static ModelProto Convolutional() => ModelBytes.Of(["N", 2, 6, 6], (w, x) =>
         {
             var convolved = w.Op(
                 "Conv",

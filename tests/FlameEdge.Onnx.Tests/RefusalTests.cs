@@ -38,10 +38,10 @@ public class RefusalTests
         AssertRefused(ModelBytes.Classifier(), "must be [N, 9], one logit per class, but is [N, 3]", classCount: 9);
 
     [Fact]
-    public void Samples_of_integers_are_refused() =>
+    public void Samples_of_doubles_are_refused() =>
         AssertRefused(
-            ModelBytes.Of(["N", 4], (writer, x) => writer.Op("Gemm", x.ToFloat(), ModelBytes.Weight(writer, 4, 3)), type: DataType.Int64),
-            "samples are float32, but the input 'x' is Int64"
+            ModelBytes.Of(["N", 4], (writer, x) => writer.Op("Gemm", x.ToFloat(), ModelBytes.Weight(writer, 4, 3)), type: DataType.Double),
+            "samples are float32, but the input 'x' is Double"
         );
 
     [Fact]

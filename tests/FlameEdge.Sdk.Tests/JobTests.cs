@@ -6,6 +6,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Sdk.Tests;
 
 /// <summary>What a program gets from a run, and what the run leaves.</summary>
+[Trait("group", "all")]
 public sealed class JobTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -13,7 +14,6 @@ public sealed class JobTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    [Trait("group", "broker")]
     public async Task A_run_without_a_broker_learns_the_same_model_as_one_over_a_broker()
     {
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = 0 });

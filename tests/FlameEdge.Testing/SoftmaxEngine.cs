@@ -24,6 +24,9 @@ public sealed class SoftmaxEngine : IEngine
     /// <inheritdoc/>
     public bool PredictsNumbers => true;
 
+    /// <summary>True to declare the last values, which are the biases, as running variances.</summary>
+    public bool HasVariances { get; init; }
+
     /// <summary>Runs before each training, in the trainer's thread: a test may block or fault it. Dataset name and cancellation.</summary>
     public Action<string, CancellationToken>? OnTrain { get; init; }
 
@@ -47,9 +50,15 @@ public sealed class SoftmaxEngine : IEngine
         private float[] _values = new float[(features + 1) * classes];
         private float[] _loaded = new float[(features + 1) * classes];
         private float[] _correction = [];
+        private double _rate = training.LearningRate;
 
         public ParameterLayout Layout { get; } =
-            ParameterLayout.Of([("weight", [features, classes], ParameterKind.Trainable), ("bias", [classes], ParameterKind.Trainable)]);
+            ParameterLayout
+                .Of([
+                    ("weight", [features, classes], ParameterKind.Trainable),
+                    ("bias", [classes], engine.HasVariances ? ParameterKind.Buffer : ParameterKind.Trainable),
+                ])
+                .WithVariances(static _ => true);
 
         public void Initialize(ulong seed) => _values = new float[_values.Length];
 
@@ -61,6 +70,8 @@ public sealed class SoftmaxEngine : IEngine
         }
 
         public void SetCorrection(ReadOnlySpan<float> correction) => _correction = correction.ToArray();
+
+        public void ScaleLearningRate(double factor) => _rate = training.LearningRate * factor;
 
         public void Save(Span<float> parameters) => _values.CopyTo(parameters);
 
@@ -78,7 +89,7 @@ public sealed class SoftmaxEngine : IEngine
                 for (var i = 0; i < _values.Length; i++)
                 {
                     var pull = (training.Proximal * (_values[i] - _loaded[i])) + (_correction.Length == 0 ? 0 : _correction[i]);
-                    _values[i] = (float)(_values[i] - (training.LearningRate * (gradient[i] + pull)));
+                    _values[i] = (float)(_values[i] - (_rate * (gradient[i] + pull)));
                 }
             }
 

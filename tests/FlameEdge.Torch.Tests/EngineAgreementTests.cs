@@ -49,6 +49,7 @@ public class EngineAgreementTests
         ["mlp sigmoid"] = TestModels.Mlp("sigmoid", 12),
         ["mlp without hidden layers"] = TestModels.Mlp(),
         ["lenet"] = TestModels.LeNet,
+        ["cnn"] = new() { Kind = "cnn" },
         ["lenet, last layers"] = TestModels.LeNet with { TrainLast = 2 },
         ["mlp, frozen"] = TestModels.Mlp("relu", 12, 9) with { Freeze = ["layer2.*"] },
     };
@@ -119,6 +120,10 @@ public class EngineAgreementTests
     }
 
     [Fact]
+    public void A_network_of_raw_windows_moves_alike() =>
+        Agree(s_models["cnn"], s_settings["momentum"], correction: false, TestModels.Clusters(70, 3, seed: 6, shape: [2, 21]));
+
+    [Fact]
     public void Scores_are_the_same()
     {
         var data = Data(600);
@@ -134,9 +139,9 @@ public class EngineAgreementTests
         Assert.Equal(expected.Accuracy, got.Accuracy, 0.002); // a row of equal chances may fall either way
     }
 
-    private static void Agree(ModelSpec model, TrainingSpec training, bool correction)
+    private static void Agree(ModelSpec model, TrainingSpec training, bool correction, Dataset? rows = null)
     {
-        var data = Data(70);
+        var data = rows ?? Data(70);
         using var torch = new TorchEngine().Open(model, data.SampleShape, data.ClassCount, training);
         using var onnx = new OnnxEngine().Open(model, data.SampleShape, data.ClassCount, training);
         onnx.Initialize(5);

@@ -55,6 +55,27 @@ public class OptimizerTests
         Assert.InRange(distance / movement, 0, 1e-5);
     }
 
+    [Theory]
+    [MemberData(nameof(Cases))]
+    public void A_share_of_the_rate_gives_the_steps_of_that_rate_on_both_runtimes(string name)
+    {
+        var training = s_cases[name].Training;
+        var data = TestModels.Clusters(40, 3, seed: 3, shape: 6);
+        Assert.All<IEngine>([new TorchEngine(), new Onnx.OnnxEngine()], engine =>
+        {
+            using var falling = engine.Open(TestModels.Mlp("tanh", 5), data, training with { LearningRateDecay = new(0.5) });
+            using var low = engine.Open(TestModels.Mlp("tanh", 5), data, training with { LearningRate = 0.05 / 4 });
+            falling.ScaleLearningRate(0.25);
+            foreach (var trainer in new[] { falling, low })
+            {
+                trainer.Initialize(2);
+                trainer.Train(data, 1, TestContext.Current.CancellationToken);
+            }
+
+            Assert.Equal(low.Parameters(), falling.Parameters(), TestModels.Close(1e-6));
+        });
+    }
+
     private static float[] Expected(
         Dataset data,
         TorchTrainer trainer,

@@ -8,7 +8,7 @@ public class TrainerTests() : TrainerContract(new TorchEngine())
 {
     [Theory]
     [InlineData("onnx", "runtime: onnx")]
-    [InlineData("forest", "softmax, mlp, lenet and torch")]
+    [InlineData("forest", "softmax, mlp, lenet, cnn and torch")]
     public void Models_of_other_runtimes_are_refused(string kind, string advice)
     {
         var data = TestModels.Clusters(10, 3, seed: 1, shape: 8);

@@ -84,7 +84,7 @@ tree_figures() {
 # The long form of RuntimeTests. Writes artifacts/reports/runtimes.md.
 runtime_curves() {
   build FlameEdge.sln
-  FLAMEEDGE_LONG=1 run_tests Scenarios -showLiveOutput -class FlameEdge.Scenarios.Learning.RuntimeTests | tee "$work/log"
+  FLAMEEDGE_LONG=1 run_tests Scenarios -explicit on -showLiveOutput -class FlameEdge.Scenarios.Learning.RuntimeTests | tee "$work/log"
   code=${PIPESTATUS[0]}
   grep -E "largest difference|^ *(\[.*\] )?(onnx|torch): |0\.[0-9]{4} 0\.|Total:" "$work/log" |
     sed -E 's/^ *//; s/FlameEdge.Scenarios.Learning.RuntimeTests.//; s/ *\[OUTPUT\]/:/' >"$work/table"
@@ -118,6 +118,22 @@ canoe_mixed() {
   measure canoe-mixed "$shared/golden/canoe" "$shared/data" "$dataset"
   write_report canoe-mixed arguments="$*" dataset="$dataset"
   return "$code"
+}
+
+# ./test long canoe-paper [MODEL…]
+# Plays W1 with the seeds 100 to 109, and writes artifacts/reports/canoe-paper.md. Takes about 45 minutes on two cores.
+# Needs mosquitto, 4 GB of memory, 3 GB in the temporary folder, and a python3 with torch, onnx and keras. PYTHON names another one.
+canoe_paper() {
+  local table
+  require mosquitto "${PYTHON:-python3}"
+  build tests/FlameEdge.Benchmarks
+  "${PYTHON:-python3}" tests/tools/canoe_streams.py "$shared/data" "$work/streams" {100..109} 2000 2001 || exit 1
+  run_benchmark canoe-paper "$work/streams" 100 10 "$@" | tee "$work/rows"
+  [ "${PIPESTATUS[0]}" = 0 ] || exit 1
+  for table in gains controls bytes rarest; do
+    sed -n "s/^$table //p" "$work/rows" >"$work/$table"
+  done
+  write_report canoe-paper arguments="$*"
 }
 
 # ./test long canoe-regression [DATASET]

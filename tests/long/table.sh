@@ -14,6 +14,7 @@ canoe-figures       learning   Canoe and other methods on fresh streams of each 
 canoe-kills         kills      Kills the sites, the directory and the broker of a Canoe job
 canoe-machines      learning   How well a live site names a fault that only a neighbour knows, on real recordings
 canoe-mixed         learning   Canoe with helper and target on different engines
+canoe-paper         learning   The gain and the bytes of Canoe with built-in models and own networks, beside FedAvg
 canoe-regression    learning   Canoe for a number in place of classes
 canoe-released      released   A released agent and a current one help each other in one live Canoe job
 certificates        fleet      A secured fleet whose certificates last two minutes runs for twenty
@@ -28,6 +29,7 @@ fleet-figures       fleet      An idle agent, ten agents at once, and 500 under 
 fleet-kills         kills      Kills the agents, the controller and the broker of a fleet
 fleet-month         table      A simulated month of ten devices that are away, replaced, renamed and retired
 fleet-storm         kills      An hour of broker restarts, dropped lines and kills
+full-forms          table      Further cases of simulations, curves and fleets, of which ./test all runs the shorter ones
 fuzz                transport  Gives every parser inputs that AFL++ makes, guided by the branches that they take
 halls               fleet      Twelve real agents in three halls: each aggregator runs in its hall
 journal-figures     live       Time of flame-edge alarms and memory of the agent, with up to 200 000 entries
@@ -90,8 +92,18 @@ fleet_month() {
   run_explicit Tests -trait long=month
 }
 
+# ./test long full-forms
+# Needs the reference data, mosquitto, RabbitMQ and Chromium. Takes about fifteen minutes.
+full_forms() {
+  local project
+  build FlameEdge.sln
+  for project in Scenarios Cli.Tests Tests Live.Tests Collaborative.Tests Mqtt.Tests Torch.Tests View.Tests; do
+    run_explicit "$project" -trait long=full-forms || return
+  done
+}
+
 # ./test long live-months
-# ./test all has three sites and 35 days. Takes about four minutes.
+# ./test all has three sites and a week. Takes about four minutes.
 live_months() {
   build tests/FlameEdge.Tests
   run_explicit Tests -trait long=live-months -showLiveOutput

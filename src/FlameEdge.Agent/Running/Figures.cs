@@ -29,7 +29,7 @@ internal static class Figures
     /// <summary>Formats a model's score: its accuracy, or its error in each measured value.</summary>
     public static string Score(double? accuracy, IReadOnlyList<NumberScore>? numbers, long? rows) =>
         numbers is { Count: > 0 }
-            ? $"{string.Join(", ", numbers)}{(rows is null ? string.Empty : Invariant($" on {rows} rows"))}"
+            ? $"{string.Join(", ", NumberSummary.Brief(numbers))}{(rows is null ? string.Empty : Invariant($" on {rows} rows"))}"
             : $"accuracy {Score(accuracy, rows)}";
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

@@ -10,6 +10,9 @@ internal sealed class UtcSeconds : JsonConverter<DateTimeOffset>
     /// <summary>The format of a time in UTC.</summary>
     public const string Form = "yyyy-MM-ddTHH:mm:ssZ";
 
+    /// <summary>A time as it is written.</summary>
+    public static DateTimeOffset Cut(DateTimeOffset time) => DateTimeOffset.FromUnixTimeSeconds(time.ToUnixTimeSeconds());
+
     public override DateTimeOffset Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         reader.GetDateTimeOffset();
 

@@ -57,6 +57,16 @@ internal sealed class DataFolder
         return bytes;
     }
 
+    /// <summary>Lists the files and folders in a folder.</summary>
+    /// <exception cref="RefusedFileException">The folder is outside the data folder, or a link leads out of it.</exception>
+    /// <exception cref="IOException">There is no such folder, or it cannot be read.</exception>
+    /// <exception cref="UnauthorizedAccessException">The process may not read it.</exception>
+    public IEnumerable<FileSystemInfo> List(string name)
+    {
+        var path = IsEverywhere ? name : FullPath(Path.Join(name, "."), mayBeTop: true);
+        return IsEverywhere || IsInside(path) ? new DirectoryInfo(path).EnumerateFileSystemInfos() : throw Outside();
+    }
+
     /// <summary>The reason why a file is refused; null if it is allowed or does not exist yet.</summary>
     public string? Refusal(string name)
     {
@@ -90,7 +100,7 @@ internal sealed class DataFolder
         );
 
     // Checks the name alone, so that a refusal does not reveal whether the file exists.
-    private string FullPath(string name)
+    private string FullPath(string name, bool mayBeTop = false)
     {
         if (name.Length == 0 || name.Contains('\0', StringComparison.Ordinal))
         {
@@ -98,8 +108,13 @@ internal sealed class DataFolder
         }
 
         var path = Path.GetFullPath(name, _folders[0]);
-        return IsBelow(_folders, path) ? path : throw Outside();
+        return IsBelow(_folders, mayBeTop ? Path.Join(path, "_") : path) ? path : throw Outside();
     }
+
+    private bool IsInside(string folder) =>
+        OperatingSystem.IsLinux() && RealPath(folder) is { } real
+            ? IsBelow(_folders.Select(RealPath).OfType<string>(), Path.Join(real, "_"))
+            : !HasLink(folder);
 
     private FileStream OpenOnLinux(string path)
     {
@@ -129,17 +144,19 @@ internal sealed class DataFolder
     }
 
     // For systems that cannot report the real path of an open file.
-    private FileStream OpenWithoutLinks(string path)
+    private FileStream OpenWithoutLinks(string path) => HasLink(path) ? throw Outside() : OpenAny(path);
+
+    private bool HasLink(string path)
     {
         // The path is inside one of the folders, so this is not null.
-        for (var part = path; !_folders.Contains(part); part = Path.GetDirectoryName(part)!)
+        for (var part = Path.TrimEndingDirectorySeparator(path); !_folders.Contains(part); part = Path.GetDirectoryName(part)!)
         {
             if (new FileInfo(part).LinkTarget is not null)
             {
-                throw Outside();
+                return true;
             }
         }
 
-        return OpenAny(path);
+        return false;
     }
 }

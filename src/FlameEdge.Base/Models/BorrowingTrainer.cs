@@ -18,6 +18,7 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
 {
     private readonly float[] _parameters = new float[sample.Layout.Length];
     private ITrainer? _own;
+    private double? _rateFactor;
 
     public ParameterLayout Layout { get; } = sample.Layout;
 
@@ -50,6 +51,12 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
         _parameters.CopyTo(parameters);
     }
 
+    public void ScaleLearningRate(double factor)
+    {
+        _rateFactor = factor;
+        _own?.ScaleLearningRate(factor);
+    }
+
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken) =>
         Use(model => model.Train(data, seed, cancellationToken));
 
@@ -67,6 +74,11 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
     private ITrainer Loaded(ITrainer model)
     {
         model.Load(_parameters);
+        if (_rateFactor is { } factor)
+        {
+            model.ScaleLearningRate(factor);
+        }
+
         return model;
     }
 

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
 
 namespace FlameEdge.Models;
 
@@ -6,6 +7,8 @@ namespace FlameEdge.Models;
 /// <remarks>Immutable; safe to share between trainers. Features: [rows, featureCount], row-major.</remarks>
 public sealed class Dataset
 {
+    private readonly RowCopy? _copy;
+    private readonly Lazy<ReadOnlyMemory<float>> _features;
     private float[]? _targets;
 
     /// <summary>Creates a dataset that takes ownership of the buffers.</summary>
@@ -32,8 +35,20 @@ public sealed class Dataset
         Name = name;
         SampleShape = [.. sampleShape];
         ClassCount = classCount;
-        Features = features;
+        _features = new(features);
         Labels = labels;
+    }
+
+    /// <summary>Creates a dataset whose rows stay in a smaller form, such as bytes, and are converted when they are needed.</summary>
+    internal Dataset(string name, IReadOnlyList<int> sampleShape, int classCount, RowCopy copy, ReadOnlyMemory<int> labels)
+    {
+        Name = name;
+        SampleShape = [.. sampleShape];
+        FeatureCount = sampleShape.Aggregate(1, (product, dimension) => product * dimension);
+        ClassCount = classCount;
+        Labels = labels;
+        _copy = copy;
+        _features = new(Converted);
     }
 
     /// <summary>The dataset's name in messages.</summary>
@@ -48,11 +63,13 @@ public sealed class Dataset
     /// <summary>Values per row.</summary>
     public int FeatureCount { get; }
 
-    /// <summary>The number of model outputs: the number of classes, or of measured values. Labels are below it.</summary>
+    /// <summary>The number of model outputs: the number of classes, of measured values, or of features. Labels are below it.</summary>
     public int ClassCount { get; }
 
     /// <summary>The features: [rows, featureCount], row-major.</summary>
-    public ReadOnlyMemory<float> Features { get; }
+    /// <remarks>Pictures are kept as bytes, and this property converts all of them. <see cref="CopyRow"/> needs no such memory.</remarks>
+    /// <exception cref="DatasetException">The converted rows do not fit one array.</exception>
+    public ReadOnlyMemory<float> Features => _features.Value;
 
     /// <summary>The class of each row: [rows]. All are zero if a model learns measured values.</summary>
     public ReadOnlyMemory<int> Labels { get; }
@@ -77,11 +94,64 @@ public sealed class Dataset
                     );
     }
 
-    /// <summary>True if a model learns measured values from the rows, not classes.</summary>
-    public bool HasNumbers => Measured is { Labels.Count: > 0 };
+    /// <summary>True if each output of a model has a target value, false if each row has one class.</summary>
+    public bool HasNumbers => IsOwnTarget || Measured is { Labels.Count: > 0 };
 
     /// <summary>The outputs that a model should give, in deviations of the label: [rows, labels]. Empty if labels are classes.</summary>
-    public ReadOnlyMemory<float> Targets => _targets ??= TargetsOf(Measured);
+    public ReadOnlyMemory<float> Targets => IsOwnTarget ? Features : _targets ??= TargetsOf(Measured);
+
+    /// <summary>True if a model learns to give each row's features again.</summary>
+    internal bool IsOwnTarget { get; init; }
+
+    /// <summary>The number of consecutive features that share one mean and deviation.</summary>
+    internal int ValuesPerScale { get; init; } = 1;
+
+    /// <summary>True if the rows are converted when they are needed.</summary>
+    internal bool IsCompact => _copy is not null;
+
+    /// <summary>The labels of a model's <see cref="Rounds.NumberScore"/>s; empty for classes.</summary>
+    internal IReadOnlyList<NumberLabel> ScoredLabels => IsOwnTarget ? [DataDescription.Reconstruction] : Measured?.Labels ?? [];
+
+    /// <summary>Copies the features of a row to the first <see cref="FeatureCount"/> places.</summary>
+    public void CopyRow(int row, Span<float> features)
+    {
+        if (_copy is null)
+        {
+            Features.Span.Slice(row * FeatureCount, FeatureCount).CopyTo(features);
+            return;
+        }
+
+        _copy(row, features[..FeatureCount]);
+    }
+
+    /// <summary>Copies a row's part of <see cref="Targets"/> to the first <see cref="ClassCount"/> places.</summary>
+    public void CopyTargets(int row, Span<float> targets)
+    {
+        if (IsOwnTarget)
+        {
+            CopyRow(row, targets);
+            return;
+        }
+
+        Targets.Span.Slice(row * ClassCount, ClassCount).CopyTo(targets);
+    }
+
+    /// <summary>The features of consecutive rows. Converted rows are written to the buffer, which grows if it must.</summary>
+    internal ReadOnlyMemory<float> RowsAt(int first, int count, ref float[] buffer)
+    {
+        if (_copy is null)
+        {
+            return Features.Slice(first * FeatureCount, count * FeatureCount);
+        }
+
+        buffer = buffer.Length < count * FeatureCount ? new float[count * FeatureCount] : buffer;
+        for (var row = 0; row < count; row++)
+        {
+            CopyRow(first + row, buffer.AsSpan(row * FeatureCount));
+        }
+
+        return buffer.AsMemory(0, count * FeatureCount);
+    }
 
     /// <summary>Checks that the rows fit a model: the same number of features, and no class that the model lacks.</summary>
     /// <exception cref="DatasetException">The rows do not fit.</exception>
@@ -115,15 +185,29 @@ public sealed class Dataset
     /// <summary>Some of the rows, in the order given.</summary>
     internal Dataset Of(IReadOnlyList<int> rows)
     {
-        var features = new float[checked(rows.Count * FeatureCount)];
-        var labels = new int[rows.Count];
-        for (var i = 0; i < labels.Length; i++)
-        {
-            Features.Span.Slice(rows[i] * FeatureCount, FeatureCount).CopyTo(features.AsSpan(i * FeatureCount));
-            labels[i] = Labels.Span[rows[i]];
-        }
+        int[] chosen = [.. rows];
+        var labels = Array.ConvertAll(chosen, row => Labels.Span[row]);
+        return Like(Name, ClassCount, IsCompact, (row, features) => CopyRow(chosen[row], features), labels, Measured?.Of(rows));
+    }
 
-        return new(Name, SampleShape, ClassCount, features, labels) { Measured = Measured?.Of(rows) };
+    /// <summary>A dataset of other rows of the same form.</summary>
+    /// <param name="isCompact">False to copy the rows now, so that the result does not keep their source in memory.</param>
+    internal Dataset Like(string name, int classCount, bool isCompact, RowCopy copy, int[] labels, MeasuredLabels? measured)
+    {
+        var compact = new Dataset(name, SampleShape, classCount, copy, labels) { Measured = measured, IsOwnTarget = IsOwnTarget };
+        return isCompact
+            ? compact
+            : new(name, SampleShape, classCount, compact.Features, labels) { Measured = measured, IsOwnTarget = IsOwnTarget };
+    }
+
+    private ReadOnlyMemory<float> Converted()
+    {
+        float[] all = [];
+        return (long)Count * FeatureCount <= Array.MaxLength
+            ? RowsAt(0, Count, ref all)
+            : throw new DatasetException(
+                $"the {Count} rows of '{Name}' are too many for one batch; use a network, and set training.batchSize"
+            );
     }
 
     private static float[] TargetsOf(MeasuredLabels? measured)
@@ -143,3 +227,6 @@ public sealed class Dataset
         return scaled;
     }
 }
+
+/// <summary>Writes the features of a row. Thread-safe.</summary>
+internal delegate void RowCopy(int row, Span<float> features);

@@ -5,6 +5,9 @@ namespace FlameEdge.Models;
 /// <summary>The power spectrum of a window, by Cooley and Tukey's radix-2 transform.</summary>
 internal static class Fourier
 {
+    // The factors of each stage, by its power of two. Two threads may both compute them, and get the same values.
+    private static readonly Complex[]?[] s_twiddles = new Complex[]?[32];
+
     /// <summary>|X[k]|²/n² for the bins below half the rate: [n/2]; n must be a power of two.</summary>
     public static double[] Power(ReadOnlySpan<double> samples)
     {
@@ -43,12 +46,20 @@ internal static class Fourier
         return spectrum;
     }
 
+    private static Complex[] TwiddlesOf(int size) =>
+        [
+            .. Enumerable
+                .Range(0, size / 2)
+                .Select(k => new Complex(PortableMath.CosTurns((double)k / size), -PortableMath.SinTurns((double)k / size))),
+        ];
+
     private static void Combine(Complex[] spectrum, int size)
     {
         var half = size / 2;
+        var twiddles = LazyInitializer.EnsureInitialized(ref s_twiddles[BitOperations.Log2((uint)size)], () => TwiddlesOf(size));
         for (var k = 0; k < half; k++)
         {
-            var twiddle = new Complex(PortableMath.CosTurns((double)k / size), -PortableMath.SinTurns((double)k / size));
+            var twiddle = twiddles[k];
             for (var start = k; start < spectrum.Length; start += size)
             {
                 var odd = spectrum[start + half] * twiddle;

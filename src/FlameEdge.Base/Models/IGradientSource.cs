@@ -6,6 +6,9 @@ public interface IGradientSource
     /// <summary>The values within the model that can be watched, in the order they are computed.</summary>
     IReadOnlyList<TapPoint> TapPoints { get; }
 
+    /// <summary>The input of the model's last chain of dense layers; null if that is the sample. A pass can record it.</summary>
+    TapPoint? FrontEnd => TapPoint.LastChainIn(TapPoints) is > 0 and var first ? TapPoints[first - 1] : null;
+
     /// <summary>
     /// Opens a pass over the trainer's current parameters. The pass records the tap points named in <paramref name="taps"/>.
     /// </summary>
@@ -21,7 +24,23 @@ public interface IGradientSource
 /// <param name="Name">The engine's name of the value.</param>
 /// <param name="Kind">The operator or layer that computes it, such as <c>Relu</c>.</param>
 /// <param name="Shape">Dimensions of one sample's part, without the batch axis.</param>
-public sealed record TapPoint(string Name, string Kind, IReadOnlyList<int> Shape);
+public sealed record TapPoint(string Name, string Kind, IReadOnlyList<int> Shape)
+{
+    private static readonly string[] s_dense = ["Gemm", "MatMul", "Linear"];
+    private static readonly string[] s_between = ["Add", "Relu", "Dropout", "Identity", "Cast"];
+
+    /// <summary>The index at which the last chain of dense and ReLU layers begins; the number of points if there is none.</summary>
+    public static int LastChainIn(IReadOnlyList<TapPoint> points) =>
+        points
+            .Index()
+            .Reverse()
+            .TakeWhile(static point => point.Item.Shape.Count == 1 && (point.Item.IsOf(s_dense) || point.Item.IsOf(s_between)))
+            .Where(static point => point.Item.IsOf(s_dense))
+            .Select(static point => point.Index)
+            .LastOrDefault(points.Count);
+
+    private bool IsOf(string[] kinds) => kinds.Contains(Kind, StringComparer.OrdinalIgnoreCase);
+}
 
 /// <summary>A forward pass, followed by any number of backward passes over the same rows.</summary>
 public interface IGradientPass : IDisposable

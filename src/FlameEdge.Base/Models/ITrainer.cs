@@ -31,6 +31,14 @@ public interface ITrainer : IDisposable
     /// </summary>
     TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken);
 
+    /// <summary>
+    /// Makes later steps use this share of the learning rate. It is called before each round of a job with
+    /// <see cref="TrainingSpec.LearningRateDecay"/>, and only then.
+    /// </summary>
+    /// <exception cref="Diagnostics.TopologyException">The engine has a fixed learning rate.</exception>
+    void ScaleLearningRate(double factor) =>
+        throw new Diagnostics.TopologyException("the job's runtime has a fixed learning rate; remove training.learningRateDecay");
+
     /// <summary>Scores the model: accuracy by argmax (lowest index on ties), mean loss as <see cref="Scoring"/> counts it.</summary>
     EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken);
 }

@@ -12,26 +12,19 @@ internal static class JoinedRows
             return datasets.SingleOrDefault();
         }
 
-        var features = new float[datasets.Sum(data => (long)data.Features.Length)];
-        var labels = new int[datasets.Sum(data => data.Count)];
-        var row = 0;
-        foreach (var data in datasets)
-        {
-            data.Features.CopyTo(features.AsMemory(row * data.FeatureCount));
-            data.Labels.CopyTo(labels.AsMemory(row));
-            row += data.Count;
-        }
-
-        return new(
-            string.Join(", ", datasets.Select(data => data.Name)),
-            datasets[0].SampleShape,
-            datasets.Max(data => data.ClassCount),
-            features,
-            labels
-        )
-        {
-            Measured = MeasuredOf(datasets),
-        };
+        (Dataset Data, int Row)[] rows =
+        [
+            .. datasets.SelectMany(static data => Enumerable.Range(0, data.Count).Select(row => (data, row))),
+        ];
+        return datasets[0]
+            .Like(
+                string.Join(", ", datasets.Select(data => data.Name)),
+                datasets.Max(data => data.ClassCount),
+                datasets.Any(static data => data.IsCompact),
+                (row, features) => rows[row].Data.CopyRow(rows[row].Row, features),
+                Array.ConvertAll(rows, static row => row.Data.Labels.Span[row.Row]),
+                MeasuredOf(datasets)
+            );
     }
 
     // Bands belong to one dataset's file, and their values are not needed here.

@@ -33,7 +33,7 @@ public sealed class NumberCounter(MeasuredLabels measured)
     }
 
     /// <summary>The errors in each label so far; none if the model gave a value that is not finite.</summary>
-    public IReadOnlyList<NumberScore> ToScores() => [.. ToSums().Zip(measured.Labels, static (sums, label) => sums.ToScore(label))];
+    public IReadOnlyList<NumberScore> ToScores() => NumberSums.ScoresOf(ToSums(), measured.Labels);
 
     /// <summary>The sums behind the errors.</summary>
     internal IReadOnlyList<NumberSums> ToSums() => _isFinite ? [.. _labels.Select(label => label.ToSums(!measured.Last.IsEmpty))] : [];
@@ -48,6 +48,13 @@ public sealed class NumberCounter(MeasuredLabels measured)
 
         public void Add(NumberLabel label, double value, double predicted, double? last)
         {
+            if (label.IsClass)
+            {
+                // In a window, the value is the share of its rows that have the class.
+                value = value >= 0.5 ? 1 : 0;
+                predicted = predicted >= 0.5 ? 1 : 0;
+            }
+
             _errors.Add(Math.Abs(predicted - value));
             _fromMean.Add(Math.Abs(value - label.Mean));
             if (last is { } known)

@@ -5,7 +5,6 @@ namespace FlameEdge.Models;
 /// <summary>The loss of each row of a dataset. Not thread-safe; dispose it before the trainer.</summary>
 public sealed class SampleLosses : IDisposable
 {
-    private const int RowsAtOnce = 256;
     private readonly ITrainer _trainer;
     private readonly TrainingSpec _training;
     private readonly IGradientPass? _pass;
@@ -26,8 +25,10 @@ public sealed class SampleLosses : IDisposable
     public float[] Measure(Dataset data, CancellationToken cancellationToken)
     {
         var losses = new float[data.Count];
-        var logits = new float[Math.Min(RowsAtOnce, data.Count) * data.ClassCount];
-        for (var start = 0; start < data.Count; start += _pass is null ? 1 : RowsAtOnce)
+        var atOnce = Scoring.RowsAtOnce(data.FeatureCount);
+        float[] converted = [];
+        var logits = new float[Math.Min(atOnce, data.Count) * data.ClassCount];
+        for (var start = 0; start < data.Count; start += _pass is null ? 1 : atOnce)
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (_pass is null)
@@ -36,11 +37,8 @@ public sealed class SampleLosses : IDisposable
                 continue;
             }
 
-            var count = Math.Min(RowsAtOnce, data.Count - start);
-            _pass.Forward(
-                data.Features.Slice(start * data.FeatureCount, count * data.FeatureCount),
-                logits.AsSpan(0, count * data.ClassCount)
-            );
+            var count = Math.Min(atOnce, data.Count - start);
+            _pass.Forward(data.RowsAt(start, count, ref converted), logits.AsSpan(0, count * data.ClassCount));
             for (var row = 0; row < count; row++)
             {
                 losses[start + row] = (float)

@@ -1,3 +1,4 @@
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Models;
@@ -10,6 +11,7 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
     private readonly ClassCounter _classes = new(classCount);
     private readonly double[] _values = new double[classCount];
     private NumberCounter? _numbers;
+    private ReconstructionCounter? _inputs;
     private double _loss;
     private int _rows;
 
@@ -35,13 +37,22 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
             return;
         }
 
-        _numbers ??= new(data.Measured!); // HasNumbers is true, so Measured is not null.
-        for (var label = 0; label < outputs.Length; label++)
+        if (data.Measured is { } measured && !data.IsOwnTarget)
         {
-            _values[label] = data.Measured!.Labels[label].Of(outputs[label]);
+            _numbers ??= new(measured);
+            for (var label = 0; label < outputs.Length; label++)
+            {
+                _values[label] = measured.Labels[label].Of(outputs[label]);
+            }
+
+            _numbers.Add(_values, row);
+        }
+        else
+        {
+            _inputs ??= new(data);
+            _inputs.Add(outputs, row);
         }
 
-        _numbers.Add(_values, row);
         _loss += Scoring.Loss(training, outputs, data, row);
         _rows++;
     }
@@ -57,6 +68,15 @@ public sealed class ScoreCounter(TrainingSpec training, int classCount)
         if (_numbers is not null)
         {
             return new EvaluationResult(_rows, 0, _loss / _rows) { Sums = _numbers.ToSums(), Numbers = _numbers.ToScores() };
+        }
+
+        if (_inputs?.ToSums() is { } sums)
+        {
+            return new EvaluationResult(_rows, 0, _loss / _rows)
+            {
+                Sums = sums,
+                Numbers = NumberSums.ScoresOf(sums, [DataDescription.Reconstruction]),
+            };
         }
 
         var matrix = _classes.ToMatrix();

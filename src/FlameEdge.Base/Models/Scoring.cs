@@ -1,3 +1,4 @@
+using System.Buffers;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Models;
@@ -27,12 +28,7 @@ public static class Scoring
         training.Loss switch
         {
             LossKind.CrossEntropy => CrossEntropy(logits, label),
-            LossKind.BinaryCrossEntropy => AgainstOneHot(
-                logits,
-                label,
-                static (z, y, _) => Math.Max(z, 0) - (z * y) + Math.Log(1 + Math.Exp(-Math.Abs(z))),
-                0
-            ),
+            LossKind.BinaryCrossEntropy => AgainstOneHot(logits, label, LogLoss, 0),
             LossKind.MeanSquared => AgainstOneHot(logits, label, Squared, 0),
             _ => AgainstOneHot(logits, label, Huber, training.HuberDelta),
         };
@@ -42,10 +38,24 @@ public static class Scoring
     /// <param name="outputs">The model's outputs for the row.</param>
     /// <param name="data">The dataset that holds the row.</param>
     /// <param name="row">The index of the row.</param>
-    public static double Loss(TrainingSpec training, ReadOnlySpan<float> outputs, Dataset data, int row) =>
-        data.HasNumbers
-            ? AgainstValues(training, outputs, data.Targets.Span.Slice(row * outputs.Length, outputs.Length))
-            : Loss(training, outputs, data.Labels.Span[row]);
+    public static double Loss(TrainingSpec training, ReadOnlySpan<float> outputs, Dataset data, int row)
+    {
+        if (!data.HasNumbers)
+        {
+            return Loss(training, outputs, data.Labels.Span[row]);
+        }
+
+        var targets = ArrayPool<float>.Shared.Rent(data.ClassCount);
+        data.CopyTargets(row, targets);
+        var loss = AgainstValues(training, outputs, targets);
+        ArrayPool<float>.Shared.Return(targets);
+        return loss;
+    }
+
+    /// <summary>
+    /// The rows to score in one run of a model. They keep the matrix kernels busy, and the activations of a convolution within megabytes.
+    /// </summary>
+    public static int RowsAtOnce(int featureCount) => Math.Clamp((1 << 19) / Math.Max(1, featureCount), 1, 256);
 
     /// <summary>-ln softmax(logits)[label].</summary>
     public static double CrossEntropy(ReadOnlySpan<float> logits, int label)
@@ -77,14 +87,18 @@ public static class Scoring
         var sum = 0.0;
         for (var i = 0; i < outputs.Length; i++)
         {
-            sum +=
-                training.Loss == LossKind.MeanSquared
-                    ? Squared(outputs[i], targets[i], 0)
-                    : Huber(outputs[i], targets[i], training.HuberDelta);
+            sum += training.Loss switch
+            {
+                LossKind.MeanSquared => Squared(outputs[i], targets[i], 0),
+                LossKind.BinaryCrossEntropy => LogLoss(outputs[i], targets[i], 0),
+                _ => Huber(outputs[i], targets[i], training.HuberDelta),
+            };
         }
 
         return sum / outputs.Length;
     }
+
+    private static double LogLoss(double z, double y, double _) => Math.Max(z, 0) - (z * y) + Math.Log(1 + Math.Exp(-Math.Abs(z)));
 
     private static double Squared(double z, double y, double _) => (z - y) * (z - y);
 

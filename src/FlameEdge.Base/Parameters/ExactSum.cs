@@ -21,6 +21,7 @@ public sealed class ExactSum
 {
     private const int MeanTile = 1024;
     private readonly long[] _sums;
+    private LargeSums _large = new();
     private double _stepsPerUnit;
 
     /// <summary>An empty sum of <paramref name="length"/> values.</summary>
@@ -44,6 +45,7 @@ public sealed class ExactSum
     public void Restart(SumStep step)
     {
         Array.Clear(_sums);
+        _large = new();
         Step = step;
         Weight = 0;
         _stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
@@ -58,7 +60,7 @@ public sealed class ExactSum
             return SumRefusal.WeightOutOfRange;
         }
 
-        if (!FixedPoint.TryAccumulate(values, Step.LargestValue, FactorOf(weight), _sums))
+        if (!TryAccumulate(0, values, FactorOf(weight)))
         {
             return SumRefusal.ValueOutOfRange;
         }
@@ -98,16 +100,18 @@ public sealed class ExactSum
             return SumRefusal.WeightOutOfRange;
         }
 
-        // NaN fails the comparison too.
-        if (!(ParameterMath.LargestMagnitude(values) <= Step.LargestValue))
+        for (var i = 0; i < indices.Length; i++)
         {
-            return SumRefusal.ValueOutOfRange;
+            if (!Step.Statistics.Allows(indices[i], values[i], Step.LargestValue))
+            {
+                return SumRefusal.ValueOutOfRange;
+            }
         }
 
         var factor = FactorOf(weight);
         for (var i = 0; i < indices.Length; i++)
         {
-            _sums[indices[i]] += (long)Math.Round(values[i] * factor, MidpointRounding.ToEven);
+            Accumulate(indices[i], values[i], factor);
         }
 
         Weight += weight;
@@ -129,6 +133,7 @@ public sealed class ExactSum
             _sums[i] += other._sums[i];
         }
 
+        _large.Merge(other._large);
         Weight += other.Weight;
         return SumRefusal.None;
     }
@@ -139,7 +144,7 @@ public sealed class ExactSum
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(mean.Length, _sums.Length, nameof(mean));
         RequireUpdates();
-        FixedPoint.Mean(_sums, Weight, Step.Exponent, mean);
+        MeanOf(0, mean);
     }
 
     private void RequireUpdates()
@@ -172,7 +177,7 @@ public sealed class ExactSum
                     for (var at = start; at < start + count; at += MeanTile)
                     {
                         var length = Math.Min(MeanTile, start + count - at);
-                        FixedPoint.Mean(_sums.AsSpan(at, length), Weight, Step.Exponent, tile[..length]);
+                        MeanOf(at, tile[..length]);
                         TensorPrimitives.Add(
                             new ReadOnlySpan<float>((float*)from + at, length),
                             tile[..length],
@@ -185,8 +190,45 @@ public sealed class ExactSum
     }
 
     /// <summary>Adds the values to the sums from <paramref name="start"/> on. Adds nothing if a value is out of range.</summary>
-    internal bool TryAccumulate(int start, ReadOnlySpan<float> values, double factor) =>
-        FixedPoint.TryAccumulate(values, Step.LargestValue, factor, _sums.AsSpan(start, values.Length));
+    internal bool TryAccumulate(int start, ReadOnlySpan<float> values, double factor)
+    {
+        if (FixedPoint.TryAccumulate(values, Step.LargestValue, factor, _sums.AsSpan(start, values.Length)))
+        {
+            return true;
+        }
+
+        if (!Step.Statistics.Allows(values, Step.LargestValue, start))
+        {
+            return false;
+        }
+
+        for (var i = 0; i < values.Length; i++)
+        {
+            Accumulate(start + i, values[i], factor);
+        }
+
+        return true;
+    }
+
+    private void Accumulate(int index, float value, double factor)
+    {
+        var steps = Math.Round(value * factor, MidpointRounding.ToEven);
+        if (Math.Abs(value) <= Step.LargestValue)
+        {
+            _sums[index] += (long)steps;
+        }
+        else
+        {
+            _large.Add(index, steps);
+        }
+    }
+
+    private void MeanOf(int start, Span<float> mean)
+    {
+        var sums = _sums.AsSpan(start, mean.Length);
+        FixedPoint.Mean(sums, Weight, Step.Exponent, mean);
+        _large.Correct(sums, start, Weight, Step, mean);
+    }
 
     private bool IsWithin(long weight) => weight > 0 && weight <= Step.WeightLimit - Weight;
 

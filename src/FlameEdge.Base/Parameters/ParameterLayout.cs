@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Numerics.Tensors;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
@@ -29,6 +30,8 @@ public sealed record ParameterEntry(string Name, IReadOnlyList<int> Shape, int O
 /// <summary>Names, shapes and places of a model's tensors in one buffer.</summary>
 public sealed class ParameterLayout
 {
+    private readonly List<ParameterEntry> _variances = [];
+
     private ParameterLayout(ModelSignature signature, int length)
     {
         Entries = [];
@@ -51,6 +54,12 @@ public sealed class ParameterLayout
 
     /// <summary>The signature that two models must share to exchange parameters.</summary>
     public ModelSignature Signature { get; }
+
+    /// <summary>The buffers of a model with running variances. They follow its trainable tensors.</summary>
+    internal StatisticsRange Statistics =>
+        _variances.Count > 0 && Entries.First(static entry => entry.Kind == ParameterKind.Buffer).Offset is var from
+            ? new(from, Length - from)
+            : default;
 
     /// <summary>Creates a layout from only a signature and a length. This is enough to add models, as a middle aggregator does.</summary>
     public static ParameterLayout Opaque(ModelSignature signature, int length) => new(signature, length);
@@ -80,6 +89,26 @@ public sealed class ParameterLayout
         }
 
         return new ParameterLayout(entries);
+    }
+
+    /// <summary>Returns this layout with the buffers that are running variances. Its signature stays the same.</summary>
+    /// <remarks>Aggregators keep these variances positive, and accept statistics beyond <c>rounds.largestValue</c>.</remarks>
+    public ParameterLayout WithVariances(Func<string, bool> isVariance)
+    {
+        var layout = new ParameterLayout(Entries);
+        layout._variances.AddRange(Entries.Where(entry => entry.Kind == ParameterKind.Buffer && isVariance(entry.Name)));
+        return layout;
+    }
+
+    /// <summary>Replaces each negative running variance with its magnitude. Noise and stale updates can make a variance negative.</summary>
+    /// <param name="values">The model's values. Further values may follow them.</param>
+    public void KeepVariancesPositive(Span<float> values)
+    {
+        foreach (var entry in _variances)
+        {
+            var variances = values.Slice(entry.Offset, entry.Length);
+            TensorPrimitives.Abs(variances, variances);
+        }
     }
 
     /// <summary>Checks that a buffer has exactly the layout's length.</summary>

@@ -12,6 +12,9 @@ public readonly record struct SumStep(int Exponent, long WeightLimit, float Larg
     // One bit of headroom below int64: rounding each term up can add half a step per term.
     private const int Bits = 61;
 
+    /// <summary>The values that may exceed <see cref="LargestValue"/>.</summary>
+    internal StatisticsRange Statistics { get; init; }
+
     /// <summary>The finest step for these limits.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A limit is not positive and finite.</exception>
     public static SumStep For(long weightLimit, float largestValue)

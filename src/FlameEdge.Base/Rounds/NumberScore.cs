@@ -17,7 +17,7 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     internal NumberScore(string label, long rows, double mae, double rmse)
         : this(label, null, rows, mae, rmse, null) { }
 
-    /// <summary>Errors of a baseline that always predicts the mean of the learned rows.</summary>
+    /// <summary>Errors of a baseline that always predicts the mean of the learned rows, or for a class the most frequent answer.</summary>
     public NumberError? Mean { get; init; }
 
     /// <summary>Errors of a baseline that predicts the newest known value. Missing if the value is known only afterwards.</summary>
@@ -25,6 +25,17 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
 
     /// <summary>Measured values against predicted ones, in steps of a quarter of a deviation. Only the newest round has it.</summary>
     public ConfusionMatrix? Matrix { get; init; }
+
+    /// <summary>
+    /// With <c>predict: classes</c>: the rows that have the class, and those that the model found. The error is the share of wrong answers.
+    /// </summary>
+    public ClassScore? Class { get; init; }
+
+    /// <summary>With <c>predict: input</c>: the error that 99 % of the scored rows do not exceed. A row's error is a mean square.</summary>
+    public double? Limit { get; init; }
+
+    /// <summary>With <c>predict: input</c>: the scored rows by their error. Only the newest round has it.</summary>
+    public ErrorSpread? Spread { get; init; }
 
     /// <summary>The mean absolute error with its unit, such as <c>0.31 kW</c>.</summary>
     [JsonIgnore]
@@ -56,8 +67,8 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     // The model is compared with the better of the two baselines.
     private (string Name, double Error)? Simpler()
     {
-        var best =
-            Last is { } last && !(last.Mae > Mean?.Mae) ? ("the last value", last.Mae) : ("the mean", Mean?.Mae ?? double.PositiveInfinity);
+        var constant = (Class is null ? "the mean" : "the most frequent answer", Mean?.Mae ?? double.PositiveInfinity);
+        var best = Last is { } last && !(last.Mae > Mean?.Mae) ? ("the last value", last.Mae) : constant;
         return Mae < best.Item2 ? null : best;
     }
 }

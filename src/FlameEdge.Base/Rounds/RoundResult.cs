@@ -36,7 +36,9 @@ public sealed record RoundResult
     /// <summary>Scores of each class on these rows. Only the newest round has it.</summary>
     public ConfusionMatrix? Matrix { get; init; }
 
-    /// <summary>Errors in each measured value, in a job with <c>predict: number</c>.</summary>
+    /// <summary>
+    /// Errors in each label, with <c>predict: number</c>, <c>input</c> or <c>classes</c>. Earlier rounds sum up more than 8 labels as one.
+    /// </summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 
     /// <summary>
@@ -90,7 +92,9 @@ public sealed record RoundResult
             : this with
             {
                 Matrix = null,
-                Numbers = Numbers is null ? null : [.. Numbers.Select(static number => number with { Matrix = null })],
+                Numbers = Numbers is null
+                    ? null
+                    : [.. NumberSummary.Brief(Numbers).Select(static number => number with { Matrix = null, Spread = null })],
             };
 
     /// <summary>The verdict on each worker.</summary>

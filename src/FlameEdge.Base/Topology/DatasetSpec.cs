@@ -42,6 +42,18 @@ public sealed record DatasetSpec
     /// <summary>True if the job learns measured values. The labels are then numbers, not classes.</summary>
     public bool PredictsNumbers { get; init; }
 
+    /// <summary>What the job predicts.</summary>
+    internal PredictionKind Predicts
+    {
+        get => field == PredictionKind.Class && PredictsNumbers ? PredictionKind.Number : field;
+        init;
+    }
+
+    /// <summary>
+    /// The sizes of one sample that the job's model takes, with 0 for an open size. Only pictures need them, so they are found on demand.
+    /// </summary>
+    internal Lazy<IReadOnlyList<int>?>? ModelSample { get; init; }
+
     /// <summary>
     /// The share of each class's rows that is held out to score models on the agent; 0 for none. They are the last rows in each file.
     /// </summary>
@@ -71,13 +83,14 @@ public sealed record DatasetSpec
     internal IEnumerable<string> Files =>
         Standardize.Pool.Prepend(Source).OfType<SourceSpec>().SelectMany(source => source.Paths.Append(source.LabelsPath)).OfType<string>();
 
-    /// <summary>Returns a copy for a job that learns measured values.</summary>
-    internal DatasetSpec WithNumbers() =>
+    /// <summary>Returns a copy for a job that predicts this.</summary>
+    internal DatasetSpec For(PredictionKind kind) =>
         this with
         {
-            PredictsNumbers = true,
-            Source = Source is { } source ? source with { PredictsNumbers = true } : null,
-            Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(static pooled => pooled with { PredictsNumbers = true })] },
+            Predicts = kind,
+            PredictsNumbers = kind is PredictionKind.Number or PredictionKind.Classes,
+            Source = Source?.For(kind),
+            Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(pooled => pooled.For(kind))] },
         };
 
     /// <summary>Returns a copy in which the given folder controls access to all files.</summary>
@@ -94,13 +107,13 @@ public sealed record SourceSpec
 {
     private static readonly CsvSpec s_foundByLooking = new();
 
-    /// <summary><c>csv</c>, <c>idx</c>, <c>vibration</c>, or the name of a custom format.</summary>
+    /// <summary><c>csv</c>, <c>idx</c>, <c>npz</c>, <c>images</c>, <c>wav</c>, <c>vibration</c>, or the name of a custom format.</summary>
     public required string Format { get; init; }
 
     /// <summary>The custom format; null for a built-in one.</summary>
     internal OwnKind? Own { get; init; }
 
-    /// <summary>The csv files, which are read in order, or the idx file of the images. A <c>.gz</c> file is unpacked.</summary>
+    /// <summary>The files, which are read in order, or the folders of pictures or recordings. A <c>.gz</c> file is unpacked.</summary>
     public IReadOnlyList<string> Paths { get; init; } = [];
 
     /// <summary>The path of an idx file's labels.</summary>
@@ -114,6 +127,9 @@ public sealed record SourceSpec
 
     /// <summary>How the rows of a csv are cut into windows; null to learn from single rows.</summary>
     public WindowSpec? Window { get; init; }
+
+    /// <summary>The height and width that pictures are resized to; empty for the model's size, or else the pictures' own.</summary>
+    public IReadOnlyList<int> Size { get; init; } = [];
 
     /// <summary>The label column of a csv, or the first of them.</summary>
     public string? Label { get; init; }
@@ -174,6 +190,15 @@ public sealed record SourceSpec
     /// <summary>True if labels are measured values, not classes.</summary>
     internal bool PredictsNumbers { get; init; }
 
+    /// <summary>What the job predicts. <see cref="PredictsNumbers"/> alone marks measured values.</summary>
+    internal PredictionKind Predicts { get; init; }
+
+    /// <summary>True for a built-in format of <see cref="SampleFormats"/>.</summary>
+    internal bool HasSamples => Own is null && SampleFormats.All.Contains(Format);
+
+    /// <inheritdoc cref="DatasetSpec.ModelSample"/>
+    internal IReadOnlyList<int>? ModelSample { get; init; }
+
     /// <summary>True to read the source's files by the rules of version 59fe7813.</summary>
     internal bool HasFormerRules { get; init; }
 
@@ -185,11 +210,43 @@ public sealed record SourceSpec
 
     /// <summary>Controls access to the source's files.</summary>
     internal DataFolder Folder { get; init; } = DataFolder.Everywhere;
+
+    /// <summary>Returns a copy for a job that predicts this.</summary>
+    internal SourceSpec For(PredictionKind kind) =>
+        kind switch
+        {
+            PredictionKind.Number => this with { Predicts = kind, PredictsNumbers = true },
+            PredictionKind.Classes => this with
+            {
+                Predicts = kind,
+                PredictsNumbers = true,
+                Labels = [.. Numbers.Select(static label => label with { Mean = 0, Deviation = 1 })],
+            },
+
+            // A label is no input, so the same files serve jobs with and without labels.
+            PredictionKind.Input => this with
+            {
+                Predicts = kind,
+                Ignore = Format == "csv" && Features.Count == 0 ? [.. Ignore.Union(Numbers.Select(static label => label.Column))] : Ignore,
+                Label = null,
+                Labels = [],
+                Bands = [],
+                Classes = null,
+                ClassNames = [],
+            },
+            _ => this,
+        };
 }
 
 /// <summary>A column whose measured values a job learns to predict.</summary>
 public sealed record LabelSpec
 {
+    /// <summary>The most labels of a job. A gateway's score of so many stays below a megabyte or two.</summary>
+    internal const int MaxCount = 256;
+
+    /// <summary>The most labels that are scored one by one in messages and tables. Older agents learn no more than these.</summary>
+    internal const int FewCount = 8;
+
     /// <summary>The column's name.</summary>
     public required string Column { get; init; }
 

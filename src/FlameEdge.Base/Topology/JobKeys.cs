@@ -141,6 +141,7 @@ public static class JobKeys
         "hold",
         "ignore",
         "window",
+        "size",
     ];
 
     /// <summary><c>window</c>.</summary>
@@ -176,6 +177,7 @@ public static class JobKeys
         "module",
         "freeze",
         "trainLast",
+        "trainingMode",
         "input",
         "classes",
     ];
@@ -188,6 +190,7 @@ public static class JobKeys
         "huberDelta",
         "optimizer",
         "learningRate",
+        "learningRateDecay",
         "momentum",
         "nesterov",
         "weightDecay",
@@ -261,6 +264,7 @@ public static class JobKeys
         "budgetBytes",
         "examples",
         "repairEpochs",
+        "share",
         "alignedDeltas",
         "significance",
         "scatteredWeights",

@@ -90,6 +90,9 @@ public sealed record JobSpec
     /// The training settings of a role. The role's own settings override the job's. Unknown settings are left to the user's program.
     /// </summary>
     public TrainingSpec TrainingOf(RoleName role) => TrainingReader.Above(Training, Graph.Roles.First(spec => spec.Name == role).Settings);
+
+    /// <summary>True if the role is a Canoe site with an own network. A stored stream brings its own model.</summary>
+    internal bool IsPatchedIn(RoleSpec role) => role.Program == Programs.Site && Model is { IsPatched: true } && Canoe.Stream is null;
 }
 
 /// <summary>The model that a job learns: one of the built-in kinds, or an ONNX file.</summary>
@@ -140,6 +143,18 @@ public sealed record ModelSpec
     /// The number of layers that are trained, counted from the last. Only layers with tensors count. Null for all layers.
     /// </summary>
     public int? TrainLast { get; init; }
+
+    /// <summary>
+    /// For kind <c>onnx</c>: true to train batch normalization with the statistics of each batch, and with dropout.
+    /// Otherwise the file decides.
+    /// </summary>
+    public bool? TrainingMode { get; init; }
+
+    /// <summary>True to learn only the tensors of an ONNX file that versions up to 3d9c7400 learned.</summary>
+    internal bool HasFormerTensors { get; init; }
+
+    /// <summary>True for the kinds whose layers a Canoe site does not know. It helps with patches of them.</summary>
+    internal bool IsPatched => Kind is "cnn" or "onnx" or "torch";
 }
 
 /// <summary>The loss function that training minimizes.</summary>
@@ -181,8 +196,18 @@ public sealed record TrainingSpec
     /// <summary>The training runtime, <c>onnx</c> or <c>torch</c>; null for the first runtime that is available in the process.</summary>
     public string? Runtime { get; init; }
 
-    /// <summary>True if the model learns measured values, not classes.</summary>
+    /// <summary>True if each output of the model has a target value: with <c>predict: number</c>, <c>input</c> or <c>classes</c>.</summary>
     public bool PredictsNumbers { get; init; }
+
+    /// <summary>What the model predicts.</summary>
+    internal PredictionKind Predicts
+    {
+        get => field == PredictionKind.Class && PredictsNumbers ? PredictionKind.Number : field;
+        init;
+    }
+
+    /// <summary>The key that names <see cref="Predicts"/> in a job file, such as <c>predict: number</c>.</summary>
+    internal string PredictKey => $"predict: {Predicts.ToString().ToLowerInvariant()}";
 
     /// <summary>The loss function to minimize.</summary>
     public LossKind Loss { get; init; }
@@ -195,6 +220,9 @@ public sealed record TrainingSpec
 
     /// <summary>Step size; above 0.</summary>
     public double LearningRate { get; init; } = 0.1;
+
+    /// <summary>How the learning rate falls by round; null for the same rate in every round.</summary>
+    public LearningRateDecay? LearningRateDecay { get; init; }
 
     /// <summary>
     /// The momentum, in [0, 1): v = momentum * v + g; p -= learningRate * v. The velocity v starts at zero in each round.

@@ -9,16 +9,19 @@ internal static class TrainingReader
     private static readonly string[] s_losses = ["cross-entropy", "binary-cross-entropy", "mean-squared", "huber"];
     private static readonly string[] s_optimizers = ["sgd", "adam", "adamw"];
 
-    /// <summary>
-    /// The defaults for a job that learns measured values. A faulty reading has less effect with this loss than with squared error.
-    /// </summary>
-    public static TrainingSpec OfNumbers { get; } =
-        new()
+    /// <summary>The defaults for what a job predicts.</summary>
+    public static TrainingSpec Of(PredictionKind kind)
+    {
+        var ofValues = new TrainingSpec { PredictsNumbers = true, Predicts = kind };
+        return kind switch
         {
-            PredictsNumbers = true,
-            Loss = LossKind.Huber,
-            HuberDelta = 0.1,
+            // A faulty reading has less effect with this loss than with squared error.
+            PredictionKind.Number => ofValues with { Loss = LossKind.Huber, HuberDelta = 0.1 },
+            PredictionKind.Input => ofValues with { Loss = LossKind.MeanSquared },
+            PredictionKind.Classes => ofValues with { Loss = LossKind.BinaryCrossEntropy },
+            _ => new(),
         };
+    }
 
     /// <param name="node">The settings; null for those of <paramref name="basis"/>.</param>
     /// <param name="basis">The values for keys that are absent.</param>
@@ -45,6 +48,7 @@ internal static class TrainingReader
         {
             Runtime = Runtime(fields, kinds) ?? basis.Runtime,
             PredictsNumbers = basis.PredictsNumbers,
+            Predicts = basis.Predicts,
             Loss = fields.OneOf("loss", s_losses) is { } loss ? (LossKind)Array.IndexOf(s_losses, loss) : basis.Loss,
             HuberDelta = fields.Number("huberDelta", value => value > 0, "a number above 0") ?? basis.HuberDelta,
             Optimizer = fields.OneOf("optimizer", s_optimizers) is { } optimizer
@@ -57,6 +61,7 @@ internal static class TrainingReader
             ClipNorm = fields.Number("clipNorm", value => value > 0, "a number above 0") ?? basis.ClipNorm,
             Proximal = fields.Number("proximal", value => value >= 0, "a number of at least 0") ?? basis.Proximal,
             LearningRate = fields.Number("learningRate", value => value > 0, "a number above 0") ?? basis.LearningRate,
+            LearningRateDecay = Decay(fields) ?? basis.LearningRateDecay,
             Momentum = fields.Number("momentum", value => value is >= 0 and < 1, "a number from 0 to below 1") ?? basis.Momentum,
             WeightDecay = fields.Number("weightDecay", value => value >= 0, "a number of at least 0") ?? basis.WeightDecay,
             Epochs = fields.Whole("epochs", 1) ?? basis.Epochs,
@@ -77,6 +82,12 @@ internal static class TrainingReader
             .Select(setting => new SpecEntry(new(position, setting.Key), new SpecScalar(position, setting.Value)));
         return Training(new SpecMapping(position, ours), basis, "settings", new());
     }
+
+    private static LearningRateDecay? Decay(Fields fields) =>
+        fields.Is("learningRateDecay", LearningRateDecay.Cosine) ? new(Factor: null)
+        : fields.Number("learningRateDecay", value => value is > 0 and <= 1, "cosine, or a factor above 0 and at most 1") is { } factor
+            ? new(factor)
+        : null;
 
     private static string? Runtime(Fields fields, KindCatalog? kinds) =>
         kinds is null || BuiltInKinds.OwnOf(BuiltInKinds.Runtime, fields["runtime"], fields.Element, kinds, fields.Problems) is not null

@@ -18,7 +18,13 @@ public sealed record WindowSpec
     /// <summary>The features that have a number for each band.</summary>
     internal static readonly IReadOnlyList<string> Spectra = ["spectrum", "envelope"];
 
-    /// <summary>All features.</summary>
+    /// <summary>The feature that keeps the samples themselves. It excludes all others.</summary>
+    internal const string Raw = "samples";
+
+    /// <summary>The most samples of all columns together in a window of <see cref="Raw"/> samples.</summary>
+    internal const int MaxRawValues = 1 << 20;
+
+    /// <summary>All features that are computed from samples.</summary>
     internal static readonly IReadOnlyList<string> Known = [.. Statistics, .. Spectra];
 
     /// <summary>The number of rows in a window, 1 to 65536.</summary>
@@ -30,7 +36,7 @@ public sealed record WindowSpec
     /// <summary>
     /// The features of each column: some of <c>mean</c>, <c>std</c>, <c>min</c>, <c>max</c>, <c>rms</c>, <c>peakToPeak</c>,
     /// <c>kurtosis</c>, <c>spectrum</c> and <c>envelope</c>. The last two need at least 32 samples. Empty for all features that the
-    /// window's length allows.
+    /// window's length allows. <c>samples</c> alone gives a model the samples themselves, as [columns, samples].
     /// </summary>
     public IReadOnlyList<string> Features { get; init; } = [];
 
@@ -40,6 +46,9 @@ public sealed record WindowSpec
         : Samples < MinForSpectra ? Statistics
         : Known;
 
+    /// <summary>True if a model gets the samples themselves.</summary>
+    internal bool IsRaw => Features is [Raw];
+
     /// <summary>A text that is equal for equal windows.</summary>
     internal string Key => FormattableString.Invariant($"{Samples} {Step ?? Samples} {string.Join(' ', UsedFeatures)}");
 
@@ -47,7 +56,8 @@ public sealed record WindowSpec
     internal (string Key, string Wanted)? Problem =>
         Samples is < 1 or > MaxSamples ? ("samples", $"a whole number from 1 to {MaxSamples}")
         : Step < 1 || Step > Samples ? ("step", $"a whole number from 1 to {Samples}, the samples of a window")
-        : Features.Intersect(Known).Count() < Features.Count ? ("features", $"some of {string.Join(", ", Known)}, each once")
+        : !IsRaw && Features.Intersect(Known).Count() < Features.Count
+            ? ("features", $"some of {string.Join(", ", Known)}, each once, or {Raw} alone")
         : Samples < MinForSpectra && Features.Any(Spectra.Contains)
             ? ("features", $"without spectrum and envelope, which need at least {MinForSpectra} samples")
         : null;

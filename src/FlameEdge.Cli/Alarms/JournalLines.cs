@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Output;
-using FlameEdge.Live.Devices;
+using FlameEdge.Live;
 using FlameEdge.Live.Journal;
 using FlameEdge.Watching;
 
@@ -22,9 +22,8 @@ internal static class JournalLines
             .. FleetJournal.Merged(readings).Select(static one => CellsOf(one.Agent, one.Entry)),
         ];
         int[] widths = [.. Enumerable.Range(0, rows[0].Length - 1).Select(column => rows.Max(row => row[column].Length)), 0];
-        return rows.Count == 1
-            ? ["No entries in this time."]
-            : rows.Select(row => string.Join("  ", row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd());
+        var lines = rows.Select(row => string.Join("  ", row.Select((cell, column) => cell.PadRight(widths[column]))).TrimEnd());
+        return rows.Count == 1 ? ["No entries in this time."] : lines.Concat(CountOf(JournalIncident.In(readings)));
     }
 
     /// <summary>CSV (RFC 4180) in which no cell is a formula.</summary>
@@ -51,14 +50,15 @@ internal static class JournalLines
         }
     }
 
-    /// <summary>One object with the lists <c>missing</c> and <c>entries</c>. Each entry has a line of its own.</summary>
+    /// <summary>One object with the lists <c>missing</c>, <c>incidents</c> and <c>entries</c>. Each entry has a line of its own.</summary>
     public static IEnumerable<string> Json(IReadOnlyList<JournalReading> readings)
     {
         var missing = readings
             .Where(static one => one.Problem is not null)
             .Select(static one => new JsonObject { ["agent"] = one.Agent, ["why"] = one.Problem });
         var left = readings.Sum(static reading => reading.Entries.Count);
-        yield return $$"""{"missing":{{new JsonArray([.. missing]).ToJsonString()}},"entries":[""";
+        var incidents = new JsonArray([.. JournalIncident.In(readings).Select(static incident => incident.ToJson(Utc))]);
+        yield return $$"""{"missing":{{new JsonArray([.. missing]).ToJsonString()}},"incidents":{{incidents.ToJsonString()}},"entries":[""";
         foreach (var (agent, entry) in FleetJournal.Merged(readings))
         {
             var members = JsonSerializer.Serialize(entry with { Name = entry.Name ?? entry.Device }, JournalJson.Default.JournalEntry)[1..];
@@ -67,6 +67,9 @@ internal static class JournalLines
 
         yield return "]}";
     }
+
+    private static string[] CountOf(List<JournalIncident> incidents) =>
+        incidents.Count == 0 ? [] : [$"incidents: {incidents.Count}  open: {incidents.Count(static incident => incident.IsOpen)}"];
 
     private static string? Utc(DateTimeOffset? time) => time?.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);
 
@@ -78,7 +81,9 @@ internal static class JournalLines
             PlainText.Of(entry.Name ?? entry.Device ?? string.Empty),
             PlainText.Of(entry.Event),
             PlainText.Of(
-                entry is { Event: "ended", Since: { } since } ? $"after {TimeWords.Of(entry.Time - since)}: {entry.Text}" : entry.Text
+                entry is { Event: "ended" or "closed", Since: { } since }
+                    ? $"after {TimeWords.Of(entry.Time - since)}: {entry.Text}"
+                    : entry.Text
             ),
         ];
 }

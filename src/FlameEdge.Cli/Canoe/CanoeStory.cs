@@ -53,12 +53,14 @@ internal sealed class CanoeStory
         return new CanoeStory(events);
     }
 
-    /// <summary>A site's scored batches, counted from 1, and its accuracy after each.</summary>
+    /// <summary>A site's scored batches after the warm-up, counted from 1, and its accuracy after each.</summary>
     public (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) Curve(string site)
     {
         CanoeEvent[] scores =
         [
-            .. _events.Where(line => line.Event == "score" && line.Site == site && line.Accuracy is not null).OrderBy(line => line.Batch),
+            .. _events
+                .Where(line => line.Event == "score" && line.Site == site && line is { Accuracy: not null, Batch: >= 0 })
+                .OrderBy(line => line.Batch),
         ];
         // Events without an accuracy were filtered out above.
         return ([.. scores.Select(line => line.Batch + 1.0)], [.. scores.Select(line => line.Accuracy!.Value)]);

@@ -1,6 +1,8 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Hosting;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
+using FlameEdge.Onnx;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Checking;
@@ -29,14 +31,15 @@ internal sealed class DataCheck
     public static DataCheck Of(JobPlan plan, CancellationToken cancellationToken)
     {
         var check = new DataCheck();
+        var sample = ModelSamples.Of(plan.Job, [new OnnxEngine()]);
         var used = plan
             .Workers.Select(worker => worker.Dataset)
             .Prepend(plan.Job.Evaluation)
             .OfType<DatasetId>()
             .Distinct()
-            .Select(id => plan.Job.Datasets[id])
+            .Select(id => plan.Job.Datasets[id] with { ModelSample = sample })
             .ToList();
-        var hasDeviceFiles = used.Any(dataset => dataset.Agent is not null && FilesOf(dataset).Any(File.Exists));
+        var hasDeviceFiles = used.Any(dataset => dataset.Agent is not null && FilesOf(dataset).Any(Path.Exists));
         foreach (var dataset in used)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -65,7 +68,7 @@ internal sealed class DataCheck
 
         return FilesOf(dataset)
             .FirstOrDefault(file =>
-                !File.Exists(file) && ((dataset.Agent is not null && !hasDeviceFiles) || !Directory.Exists(Path.GetDirectoryName(file)))
+                !Path.Exists(file) && ((dataset.Agent is not null && !hasDeviceFiles) || !Directory.Exists(Path.GetDirectoryName(file)))
             );
     }
 

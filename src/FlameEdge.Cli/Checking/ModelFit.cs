@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Checking;
 /// <summary>Opens a job's model for training, as each learning role would.</summary>
 internal static class ModelFit
 {
-    // The programs that train the job's model with an engine; sites of Canoe have networks of their own.
+    // The programs that train the job's model with an engine. A site of Canoe does so only with an own network.
     private static readonly string[] s_learners = ["trainer", "ring-trainer", "hybrid-trainer"];
 
     /// <summary>Throws unless all learning roles can open the model.</summary>
@@ -19,7 +19,7 @@ internal static class ModelFit
     /// <exception cref="FlameEdgeException">The error that a run would end with.</exception>
     public static void Require(JobSpec job, IReadOnlyList<IEngine> engines, IReadOnlyList<int> sampleShape, int classCount)
     {
-        foreach (var role in job.Graph.Roles.Where(role => s_learners.Contains(role.Program)))
+        foreach (var role in job.Graph.Roles.Where(role => s_learners.Contains(role.Program) || job.IsPatchedIn(role)))
         {
             var model = job.Model
                 ?? throw new TopologyException(
@@ -35,7 +35,7 @@ internal static class ModelFit
                             + "Use a program that has it, or change training.runtime"
                     );
             var shape = model.Input ?? sampleShape;
-            var outputs = model.Classes ?? classCount;
+            var outputs = model.Classes ?? (job.IsPatchedIn(role) && job.Canoe.Classes.Count > 0 ? job.Canoe.Classes.Count : classCount);
             using var trainer = Features.OpenWithoutEngine(model, shape, outputs, training)
                 ?? engine.OpenFor(role, model, shape, outputs, training);
         }

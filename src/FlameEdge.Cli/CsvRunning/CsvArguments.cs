@@ -9,10 +9,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.CsvRunning;
 
-/// <summary>The part of <c>run</c>'s command line that names CSV files in place of a job.</summary>
+/// <summary>The part of <c>run</c>'s command line that names data files in place of a job.</summary>
 internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMaker
 {
-    private readonly Argument<string[]> _more = new("FILE") { Description = "more CSV files", Arity = ArgumentArity.ZeroOrMore };
+    private readonly Argument<string[]> _more = new("FILE") { Description = "more files or folders", Arity = ArgumentArity.ZeroOrMore };
 
     private readonly Option<string?> _label = new("--label")
     {
@@ -28,8 +28,14 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
 
     private readonly Option<int?> _window = new("--window")
     {
-        Description = "with --label: the rows are samples of a signal; learn from windows of N rows",
+        Description = "with --label or recordings: the rows are samples of a signal; learn from windows of N rows",
         HelpName = "N",
+    };
+
+    private readonly Option<string?> _model = new("--model")
+    {
+        Description = "without a job file: train this network, and not a built-in model",
+        HelpName = "FILE.onnx",
     };
 
     private readonly Option<string?> _predict = new("--predict")
@@ -46,11 +52,14 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
     /// <inheritdoc/>
     public void AddTo(Command verb, JobArguments job)
     {
-        job.DescribePath("; or, with --label, a CSV file, a folder of them or a pattern such as press-*.csv");
+        job.DescribePath(
+            "; or, with --label, a CSV file, a folder of them or a pattern such as press-*.csv; "
+                + "or an npz file, or a folder with a subfolder of pictures or recordings for each class"
+        );
         _predict.AcceptOnlyFromAmong("class", "number");
         _more.Validators.Add(RefuseOptions);
         verb.Add(_more);
-        foreach (var option in new Option[] { _label, _ignore, _window, _predict, _timeFormat })
+        foreach (var option in new Option[] { _label, _ignore, _window, _model, _predict, _timeFormat })
         {
             verb.Add(option);
         }
@@ -61,7 +70,8 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
     {
         string[] paths = [job.Path(parsed), .. parsed.GetValue(_more) ?? []];
         var label = parsed.GetValue(_label);
-        if (label is null && !FileSearch.NamesData(paths[0]))
+        var format = SampleJobMaker.FormatOf(paths[0], hasLabel: label is not null);
+        if (label is null && format is null && !FileSearch.NamesData(paths[0]))
         {
             RequireJobAlone(parsed, paths);
             return null;
@@ -70,8 +80,15 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         var request = new CsvRequest(paths, label, parsed.GetValue(_ignore) ?? [], parsed.GetValue(_window), parsed.GetValue(_predict))
         {
             TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),
+            Model = parsed.GetValue(_model) is { } network ? GivenModel.Of(network) : null,
         };
-        var maker = new CsvJobMaker(request, new GivenSettings(source, job.Sets(parsed)), parsed.InvocationConfiguration.Error);
+        var settings = new GivenSettings(source, job.Sets(parsed));
+        if (format is not null)
+        {
+            return new SampleJobMaker(format, request, settings, parsed.InvocationConfiguration.Error).Make(kinds, folder);
+        }
+
+        var maker = new CsvJobMaker(request, settings, parsed.InvocationConfiguration.Error);
         return string.IsNullOrWhiteSpace(label) ? throw maker.ListColumns(cancellationToken) : maker.Make(kinds, folder, cancellationToken);
     }
 
@@ -88,7 +105,9 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
 
     private void RequireJobAlone(ParseResult parsed, string[] paths)
     {
-        if (Array.Find<Option>([_ignore, _window, _predict], option => parsed.GetResult(option) is { Implicit: false }) is { } given)
+        if (
+            Array.Find<Option>([_ignore, _window, _model, _predict], option => parsed.GetResult(option) is { Implicit: false }) is { } given
+        )
         {
             throw new TopologyException(
                 $"{given.Name} needs CSV files and --label. For a job file, write the key '{given.Name.TrimStart('-')}' in that file"

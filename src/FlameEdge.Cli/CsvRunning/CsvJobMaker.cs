@@ -18,9 +18,8 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
     // from sums over all rows, so one dataset of all files gives an equally good model.
     private const int MaxDevices = 20;
 
-    // A round adds one small tree, but trains a network on all rows twice.
-    private const int EarlyStopOfTrees = 20;
-    private const int EarlyStopOfNetworks = 5;
+    /// <summary>The rounds without a gain that end a run. A round adds one small tree, but trains a network on all rows twice.</summary>
+    public static int EarlyStopOf(ModelSpec model) => model.IsTrees ? 20 : 5;
 
     /// <summary>Makes the job for a request with a label.</summary>
     /// <exception cref="FlameEdgeException">No job can be made from the files or the options.</exception>
@@ -29,6 +28,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         var label = request.Label!.Trim(); // The label is not null, because a request without one only lists the columns.
         var paths = FileSearch.Find(request.Paths, error);
         var (csv, predict, model) = settings.Basics(paths);
+        model = request.Model?.Spec ?? model;
         using var exports = new ExportTables(request, csv, error);
         paths = exports.Save(paths, folder, cancellationToken);
         predict ??= request.Predict;
@@ -45,12 +45,14 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             RequiresLabel = choice.UnlabelledRows > 0,
             Ignore = [.. request.Ignore.SelectMany(text => Ignored(text.Trim(), label, survey)).Distinct(StringComparer.Ordinal)],
             WindowSamples = request.Window,
+            HasRawWindows = request.Model is { TakesWindows: true } || model.Kind == "cnn",
+            IsDeep = request.Model is not null || model.Kind == "cnn",
         };
         var tree = settings.TreeOf(job);
         string[] lines = [.. choice.Lines, .. Merged(job, tree), .. Identifiers(survey, job)];
         var labels = LabelSurvey.Of(survey, job, csv, cancellationToken);
         var held = new HeldFiles(labels.ClassesOfFiles, isAllowed: !settings.ChoosesScoredRows);
-        var stopping = job with { EarlyStop = model.IsTrees ? EarlyStopOfTrees : EarlyStopOfNetworks };
+        var stopping = job with { EarlyStop = EarlyStopOf(model) };
         return new(held.TreeOf(stopping, settings), kinds, folder, [.. lines, .. held.LinesOf(job)])
         {
             Doubts = [.. held.Doubts, .. labels.Doubts],

@@ -12,4 +12,7 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
 {
     /// <summary>The format of the times in long exports; null to find it.</summary>
     public TimeFormat? TimeFormat { get; init; }
+
+    /// <summary>The user's own network; null for a built-in model.</summary>
+    public GivenModel? Model { get; init; }
 }

@@ -22,7 +22,7 @@ internal static partial class FileSearch
         try
         {
             return File.Exists(path) ? TableFormats.HasExtension(path) || (IsText(path) && !HoldsJob(path))
-                : Directory.Exists(path) ? !s_jobNames.Any(name => Path.Exists(Path.Combine(path, name))) && DataIn(path).Any()
+                : Directory.Exists(path) ? !IsJobFolder(path) && DataIn(path).Any()
                 : Matches(path).Any(match => Directory.Exists(match) || IsData(match));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
@@ -38,7 +38,7 @@ internal static partial class FileSearch
     /// <exception cref="FlameEdgeException">A word matches no file or folder, or there is no data file.</exception>
     public static IReadOnlyList<string> Find(IReadOnlyList<string> words, TextWriter notes)
     {
-        string[] paths = [.. words.SelectMany(word => Expand(word, isFirst: word == words[0]))];
+        var paths = Expand(words);
         string[] others = [.. paths.Where(path => Directory.Exists(path) ? !DataIn(path).Any() : Has(path, [.. s_jobs, .. s_results]))];
         string[] files = [.. paths.Except(others).SelectMany(path => Directory.Exists(path) ? DataIn(path) : [path])];
         if (files.Length == 0)
@@ -58,6 +58,15 @@ internal static partial class FileSearch
 
         return [.. files.Select(Path.GetFullPath).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
     }
+
+    /// <summary>The files and folders that the words name, with patterns expanded.</summary>
+    /// <inheritdoc cref="Find" path="/exception"/>
+    public static string[] Expand(IReadOnlyList<string> words) => [.. words.SelectMany(word => Expand(word, isFirst: word == words[0]))];
+
+    /// <summary>The first path that a word names, unless it is the folder of a job; null if there is none.</summary>
+    public static string? FirstOf(string word) => Matches(word).FirstOrDefault() is { } path && !IsJobFolder(path) ? path : null;
+
+    private static bool IsJobFolder(string path) => s_jobNames.Any(name => Path.Exists(Path.Combine(path, name)));
 
     private static FlameEdgeException NoData(string path) =>
         Has(path, s_jobs) || s_jobNames.Any(name => File.Exists(Path.Combine(path, name)))

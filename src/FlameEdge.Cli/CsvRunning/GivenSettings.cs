@@ -29,14 +29,14 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
 
     /// <summary>The settings that must be known before the files are read: their form, what is predicted, and the model's kind.</summary>
     /// <inheritdoc cref="TreeOf" path="/exception"/>
-    public (CsvSpec Csv, string? Predict, ModelSpec Model) Basics(IReadOnlyList<string> paths)
+    public (CsvSpec Csv, string? Predict, ModelSpec Model) Basics(IReadOnlyList<string> paths, string usualKind = ModelSpec.TreesKind)
     {
-        var tree = TreeOf(new CsvJob(paths, string.Empty, new() { Kind = ModelSpec.TreesKind }));
+        var tree = TreeOf(new CsvJob(paths, string.Empty, new() { Kind = usualKind }));
         var problems = new SpecProblems();
         var csv = EntryOf(tree) is { } entry
             ? new CsvFormReader(new Fields(entry, "dataset", JobKeys.Dataset, problems)).Read()
             : new CsvSpec();
-        var kind = ((tree["model"] as SpecMapping)?["kind"] as SpecScalar)?.Text ?? ModelSpec.TreesKind;
+        var kind = ((tree["model"] as SpecMapping)?["kind"] as SpecScalar)?.Text ?? usualKind;
         return Unless(problems, (csv, (tree["predict"] as SpecScalar)?.Text, new ModelSpec { Kind = kind }));
     }
 

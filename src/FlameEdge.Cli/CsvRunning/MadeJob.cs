@@ -10,7 +10,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Cli.CsvRunning;
 
 /// <summary>
-/// The job for the CSV files of a command line. This class checks and saves the job, and prints the texts before and after the run.
+/// The job for the data files of a command line. This class checks and saves the job, and prints the texts before and after the run.
 /// </summary>
 /// <param name="tree">The job's syntax tree.</param>
 /// <param name="kinds">The program's own kinds.</param>
@@ -32,6 +32,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
 
     /// <summary>The job that earlier releases made from the same command line.</summary>
     public MadeJob? Former { get; init; }
+
+    /// <summary>The name of new data in the next steps.</summary>
+    public string NewData { get; init; } = "NEW.csv";
 
     /// <summary>The doubts that the files raise.</summary>
     public IReadOnlyList<FileDoubt> Doubts { get; init; } = [];
@@ -109,7 +112,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
         output.WriteLine($"To change the job, edit it and run it: flame-edge run {ShellWord.Of(_file)}");
         if (files.Contains(Predictor))
         {
-            output.WriteLine($"Next, predict new rows: flame-edge model predict {ShellWord.Of(Path.Combine(Folder, Predictor))} NEW.csv");
+            output.WriteLine($"Next, predict new rows: flame-edge model predict {ShellWord.Of(Path.Combine(Folder, Predictor))} {NewData}");
         }
     }
 }

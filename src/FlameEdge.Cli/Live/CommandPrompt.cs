@@ -24,6 +24,7 @@ internal sealed class CommandPrompt(DeviceReading device, string command, string
         letter switch
         {
             'a' => new(device, "acknowledge", "a note, or nothing"),
+            'd' => new(device, "repaired", "what was done, or nothing"),
             'n' => new(device, "note", "a note"),
             'w' => new(device, "pause", "a time, such as 30m, 2h or 3d"),
             'l' => new(device, "limit", "FIELD above 80, FIELD below 2 or FIELD off"),

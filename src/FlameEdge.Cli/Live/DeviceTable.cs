@@ -69,7 +69,7 @@ internal sealed class DeviceTable(DeviceText text)
             Column.Of("limits", devices, DeviceText.Limits),
             Column.Of("unusual", devices, DeviceText.Unusual),
             Column.Of("since", devices, text.Since),
-            Column.Of(Why, devices, text.Why),
+            Column.Of(Why, devices, text.WhyNow),
         ];
         columns.RemoveAll(static column =>
             column.Name is "class" or "measured" or "states" or "limits" && column.Cells.All(static cell => cell.Length == 0)

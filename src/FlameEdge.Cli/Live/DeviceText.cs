@@ -11,7 +11,13 @@ internal sealed class DeviceText(TimeProvider time)
     public string Line(DeviceReading device)
     {
         var name = device is { Condition: not DeviceCondition.Unknown, State.Value.Class: { } shown } ? PlainText.Of(shown) : string.Empty;
-        string[] parts = [Word(device), name, States(device), device is { IsLearning: true, Question: null } ? string.Empty : Why(device)];
+        string[] parts =
+        [
+            Word(device),
+            name,
+            States(device),
+            Word(device) == LearningWords.Word && device.Question is null ? string.Empty : Why(device),
+        ];
         var words = string.Join(", ", parts.Where(static part => part.Length > 0));
         return $"{device.Id.Agent} {device.Id.Dataset} {PlainText.Of(device.Name)}: {words}";
     }
@@ -20,6 +26,7 @@ internal sealed class DeviceText(TimeProvider time)
     public static string Word(DeviceReading device) =>
         device switch
         {
+            { Condition: DeviceCondition.Ok or DeviceCondition.Alarm, State.Value.Incident.IsResting: true } => LiveIncident.Resting,
             { IsLearning: true } => LearningWords.Word,
             { Condition: DeviceCondition.Ok, State.Value.Unchecked: [_, ..] } => "partial",
             _ => Word(device.Condition),
@@ -36,11 +43,30 @@ internal sealed class DeviceText(TimeProvider time)
             DeviceCondition.Alarm => PlainText.Of(device.Text),
             DeviceCondition.Unknown => $"{device.Id.Agent} is lost",
             DeviceCondition.Paused when device.State?.Value.Paused is { } until => $"until {Clock(until)}",
+            _ when device.State?.Value.Incident is { IsResting: true } incident => PlainText.Of(incident.Headline),
             _ when device.Question is { Value: var question } => PlainText.Of(question.Text ?? $"{question.Guess}?"),
             _ when device is { IsLearning: true, State.Value.LearningUntil: { } until } => LearningWords.Text(until, time.GetUtcNow()),
             _ when device.State?.Value.Unchecked is [_, ..] names => PlainText.Of($"not checked: no value of {string.Join(", ", names)}"),
             _ => string.Empty,
         };
+
+    /// <summary><see cref="Why"/> with the durations of this moment. An alarm's own text has those of its start.</summary>
+    public string WhyNow(DeviceReading device)
+    {
+        var why = Why(device);
+        foreach (var cause in device.Alarm?.Value.Causes ?? [])
+        {
+            if (
+                cause.TextOf(device.Name) is { Lasted: { } lasted } text
+                && time.GetUtcNow() - (cause.Renewed ?? cause.Time) is { Ticks: > 0 } passed
+            )
+            {
+                why = why.Replace(PlainText.Of(text.Words), PlainText.Of(text.After(lasted + passed).Words), StringComparison.Ordinal);
+            }
+        }
+
+        return why;
+    }
 
     /// <summary>The last value of each state; empty if there are none.</summary>
     public static string States(DeviceReading device) =>
@@ -91,8 +117,11 @@ internal sealed class DeviceText(TimeProvider time)
             ? share.ToString("0.00", CultureInfo.InvariantCulture)
             : "-";
 
-    /// <summary>The time at which the current condition began.</summary>
-    public string Since(DeviceReading device) => (device.State?.Value.Since ?? device.Alarm?.Value.Time) is { } since ? Clock(since) : "-";
+    /// <summary>The time at which the open incident began, or else the current condition.</summary>
+    public string Since(DeviceReading device) =>
+        device.State?.Value is { Incident: { IsOpen: true } incident } ? Clock(incident.Since)
+        : (device.State?.Value.Since ?? device.Alarm?.Value.Time) is { } since ? Clock(since)
+        : "-";
 
     /// <summary>The text of a question to the user.</summary>
     public string Question(LiveQuestion question) =>

@@ -16,7 +16,7 @@ internal sealed class LiveScreen(DeviceText text)
     private const int PartForReasons = 3;
     private const int LinesOfRefusal = 3;
     private const string Keys = "up, down: select  u: usual  t: test  p: pause 8 h  r: resume  f: forget  q: end";
-    private const string PromptKeys = "a: acknowledge  n: note  w: pause for a while  l: limit";
+    private const string PromptKeys = "a: acknowledge  d: repaired  n: note  w: pause for a while  l: limit";
     private readonly DeviceTable _table = new(text);
     private DeviceReading? _forgotten;
     private CommandPrompt? _prompt;
@@ -130,6 +130,9 @@ internal sealed class LiveScreen(DeviceText text)
     private string Counts(int shown) =>
         string.Concat(
             $"devices: {Devices.All.Count}  alarms: {Devices.All.Count(static device => device.Condition == DeviceCondition.Alarm)}",
+            Devices.All.Count(static device => device.State?.Value.Incident is { IsOpen: true }) is > 0 and var incidents
+                ? $"  incidents: {incidents}"
+                : string.Empty,
             Devices.All.Count(static device => device.Question is not null) is > 0 and var open ? $"  questions: {open}" : string.Empty,
             shown < Devices.All.Count ? $"  shown: {shown}" : string.Empty,
             IsConnected ? string.Empty : "  The broker cannot be reached: the table may be out of date."

@@ -16,7 +16,18 @@ internal static class NumberPlots
     /// </summary>
     public static IEnumerable<(string Name, Action<string> Write)> Of(string title, IReadOnlyList<RoundResult> rounds)
     {
-        var last = rounds is [.., { Numbers: { } numbers }] ? numbers : [];
+        var all = rounds is [.., { Numbers: { } numbers }] ? numbers : [];
+        var last = NumberSummary.Brief(all);
+        if (all.Count > last.Count || all is [{ Class: not null }, ..])
+        {
+            yield return ("labels.png", path => LabelPlot.Write(path, title, all));
+        }
+
+        if (all is [{ Spread: { } spread, Limit: { } limit }])
+        {
+            yield return ("limit.png", path => LimitPlot.Write(path, title, spread, limit));
+        }
+
         foreach (var (index, number) in last.Index())
         {
             var suffix = last.Count == 1 ? string.Empty : $"-{SafeName.From(number.Label) ?? $"{index + 1}"}";
@@ -32,13 +43,16 @@ internal static class NumberPlots
     {
         List<(double Round, NumberScore Score)> points =
         [
-            .. rounds.Where(round => round.Numbers?.Count > index).Select(round => ((double)round.Round, round.Numbers![index])),
-        ]; // Rounds without scores were filtered out above.
+            .. from round in rounds
+            let scores = NumberSummary.Brief(round.Numbers ?? [])
+            where scores.Count > index
+            select ((double)round.Round, scores[index]),
+        ];
         var newest = points[^1].Score;
         List<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> lines =
         [
             Line("model", static score => score.Mae),
-            Line("the mean", static score => score.Mean?.Mae),
+            Line(newest.Class is null ? "the mean" : "most frequent answer", static score => score.Mean?.Mae),
         ];
         if (newest.Last is not null)
         {

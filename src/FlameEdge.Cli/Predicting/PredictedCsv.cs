@@ -17,25 +17,32 @@ internal static class PredictedCsv
         WriteLine([.. file.Columns, .. prediction.Added]);
         foreach (var row in prediction.Rows())
         {
-            WriteLine(
-                row.Values.Count > 0
-                    ?
-                    [
-                        .. row.Cells,
-                        .. row.Values.Select(value =>
-                            float.IsNaN(value)
-                                ? ""
-                                : PredictedValue.Rounded(value).ToString(CultureInfo.InvariantCulture).Replace('.', file.DecimalMark)
-                        ),
-                    ]
-                    :
-                    [
-                        .. row.Cells,
-                        row.Prediction.Class,
-                        row.Prediction.Index < 0 ? "" : Figures.Score(row.Prediction.Confidence).Replace('.', file.DecimalMark),
-                    ]
-            );
+            WriteLine([.. row.Cells, .. Added(row)]);
         }
+
+        IEnumerable<string> Added(PredictedRow row) =>
+            row.Values.Count == 0
+                ? [row.Prediction.Class, row.Prediction.Index < 0 ? "" : Marked(Figures.Score(row.Prediction.Confidence))]
+                : row
+                    .Values.Select(Number)
+                    .Concat(
+                        prediction.HasLimit
+                            ?
+                            [
+                                row.IsUnusual switch
+                                {
+                                    true => "yes",
+                                    false => "no",
+                                    null => "",
+                                },
+                            ]
+                            : []
+                    );
+
+        string Number(float value) =>
+            float.IsNaN(value) ? "" : Marked(PredictedValue.Rounded(value).ToString(CultureInfo.InvariantCulture));
+
+        string Marked(string number) => number.Replace('.', file.DecimalMark);
 
         // The line ending is the same on every system, so that the same rows give the same file.
         void WriteLine(IEnumerable<string> cells) =>

@@ -65,7 +65,7 @@ internal static class PredictedJson
     {
         foreach (var (at, value) in row.Values.Index())
         {
-            if (float.IsNaN(value))
+            if (!float.IsFinite(value))
             {
                 json.WriteNull(names[at]);
             }
@@ -73,6 +73,11 @@ internal static class PredictedJson
             {
                 json.WriteNumber(names[at], PredictedValue.Rounded(value));
             }
+        }
+
+        if (row.IsUnusual is { } isUnusual)
+        {
+            json.WriteBoolean(names[^1], isUnusual);
         }
 
         if (row.Values.Count > 0)

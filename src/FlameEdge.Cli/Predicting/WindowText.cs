@@ -12,6 +12,6 @@ internal static class WindowText
         var cut = window is { Step: { } step, Columns: { } columns, Features: { } features }
             ? $", step {step}: {string.Join(", ", features)} of {string.Join(", ", columns)}"
             : string.Empty;
-        return $"learned from windows of {window.Samples} samples{rate}{cut}";
+        return $"learned from windows of {window.Samples}{(window.IsRaw ? " raw" : "")} samples{rate}{cut}";
     }
 }

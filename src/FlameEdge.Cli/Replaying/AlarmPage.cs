@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using FlameEdge.Live;
 
 namespace FlameEdge.Cli.Replaying;
 
@@ -55,8 +56,8 @@ internal sealed class AlarmPage(ReplayOutcome outcome, SignalTraces signals)
         result.WriteTo(json);
         json.WriteNumber("first", rows.First.ToUnixTimeMilliseconds());
         json.WriteNumber("step", signals.Step.TotalMilliseconds);
-        json.WritePropertyName("reasons");
-        new JsonArray([.. outcome.Alarms.Select(static alarm => (JsonNode?)alarm.Why)]).WriteTo(json);
+        json.WritePropertyName("items");
+        new JsonArray([.. Items()]).WriteTo(json);
         json.WriteStartArray("curves");
         var most = Math.Max(1, SignalTraces.SignalsOfPage / (rows.Fields.Count + 1));
         foreach (var (place, device) in rows.Devices.Index().OrderByDescending(device => alarms[device.Item.Name].Count()).Take(most))
@@ -69,6 +70,28 @@ internal sealed class AlarmPage(ReplayOutcome outcome, SignalTraces signals)
 
         json.WriteEndArray();
         json.WriteEndObject();
+    }
+
+    // The same rows and durations as the text output has.
+    private IEnumerable<JsonNode> Items()
+    {
+        var gaps = outcome.Alarms.Where(static alarm => alarm.IsSilence).Select(static alarm => (First: alarm, alarm.Why, alarm.From));
+        var faults = outcome.Incidents.Select(static one =>
+            (First: one.Faults[0] with { To = one.To, IsOpen = one.IsOpen, End = one.End }, one.Why, one.From)
+        );
+        return from item in faults.Concat(gaps)
+            orderby item.From
+            select new JsonObject
+            {
+                ["device"] = item.First.Device,
+                ["kind"] = item.First.Alarm.Kind,
+                ["from"] = ReplayFiles.TextOf(item.From),
+                ["to"] = ReplayFiles.TextOf(item.First.To),
+                ["lasted"] = item.First.IsOpen ? null : TimeWords.Of(item.First.To - item.From),
+                ["why"] = item.Why,
+                ["ended"] = item.First.End?.Text,
+                ["values"] = new JsonArray([.. item.First.Alarm.Because.Select(static reason => (JsonNode)reason.Value)]),
+            };
     }
 
     // Each column has no number, one, or its lowest and its highest.

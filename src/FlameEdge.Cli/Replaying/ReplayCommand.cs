@@ -84,7 +84,10 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
         var replay = new Replay(setup.Plan, setup.Rows.First, TakeWindow, setup.Notes.Add);
         var count = setup.Rows.Count;
         var alarms = await replay.PlayAsync(setup.Rows.Read().Select(TakeRow), cancellationToken);
-        var outcome = new ReplayOutcome(setup, alarms, replay.Windows, faults is null ? null : new(scores));
+        var outcome = new ReplayOutcome(setup, alarms, replay.Windows, faults is null ? null : new(scores))
+        {
+            Incidents = replay.Incidents,
+        };
         setup.Notes.AddRange(RemarksOf(replay, outcome));
         return (replay, outcome);
 

@@ -30,9 +30,12 @@ internal static class ReplayJson
                 ["from"] = ReplayFiles.TextOf(device.First),
                 ["to"] = ReplayFiles.TextOf(device.Last),
             }),
+            ["incidents"] = ListOf(outcome.Incidents, Of),
+            ["incidentsPerWeek"] = Rounded(outcome.IncidentsPerWeek),
             ["alarms"] = ListOf(outcome.Alarms, Of),
             ["alarmsPerWeek"] = Rounded(outcome.AlarmsPerWeek),
             ["shareInAlarm"] = Rounded(outcome.ShareInAlarm),
+            ["shareResting"] = Rounded(outcome.ShareResting),
             ["score"] = outcome.Score is { } score ? Of(score) : null,
             ["notes"] = ListOf(outcome.Setup.Notes, static note => note),
             ["files"] = ListOf(outcome.Files, static file => file),
@@ -41,10 +44,24 @@ internal static class ReplayJson
         };
     }
 
+    private static JsonObject Of(PlayedIncident incident) =>
+        new()
+        {
+            ["device"] = incident.Device,
+            ["id"] = incident.Id,
+            ["from"] = ReplayFiles.TextOf(incident.From),
+            ["to"] = ReplayFiles.TextOf(incident.To),
+            ["isOpen"] = incident.IsOpen,
+            ["restingSeconds"] = incident.Rested.TotalSeconds,
+            ["ended"] = incident.End?.Text,
+            ["headline"] = incident.Why,
+        };
+
     private static JsonObject Of(PlayedAlarm alarm) =>
         new()
         {
             ["device"] = alarm.Device,
+            ["incidentId"] = alarm.IncidentId,
             ["kind"] = alarm.Alarm.Kind,
             ["from"] = ReplayFiles.TextOf(alarm.From),
             ["to"] = ReplayFiles.TextOf(alarm.To),
@@ -71,6 +88,9 @@ internal static class ReplayJson
             ["falseAlarms"] = score.FalseAlarms,
             ["falseAlarmsPerWeek"] = Rounded(score.FalseAlarmsPerWeek),
             ["soundShareInAlarm"] = Rounded(score.SoundInAlarm),
+            ["falseIncidents"] = score.FalseIncidents,
+            ["falseIncidentsPerWeek"] = Rounded(score.FalseIncidentsPerWeek),
+            ["soundShareResting"] = Rounded(score.SoundResting),
             ["averagePrecision"] = Rounded(score.Precision),
             ["averagePrecisionByChance"] = Rounded(score.PrecisionByChance),
         };

@@ -18,14 +18,23 @@ internal sealed record ReplayOutcome(ReplaySetup Setup, IReadOnlyList<PlayedAlar
     /// <summary>The devices whose learned state was stored for an agent.</summary>
     public List<string> Kept { get; } = [];
 
+    /// <inheritdoc cref="Replay.Incidents"/>
+    public IReadOnlyList<PlayedIncident> Incidents { get; init; } = [];
+
+    /// <summary>The number of incidents with unusual behaviour, per device and week.</summary>
+    public double IncidentsPerWeek => Days > 0 ? Incidents.Count(static incident => incident.IsUnusual) * DaysOfWeek / Days : 0;
+
+    /// <summary>The share of the devices' time in which an alarm for unusual behaviour rested.</summary>
+    public double ShareResting => Days > 0 ? Unusual.Sum(static alarm => alarm.Rested.TotalDays) / Days : 0;
+
     /// <summary>The alarms for unusual behaviour.</summary>
     public IEnumerable<PlayedAlarm> Unusual => Alarms.Where(static alarm => alarm.IsUnusual);
 
     /// <summary>The number of alarms for unusual behaviour, per device and week.</summary>
     public double AlarmsPerWeek => Days > 0 ? Unusual.Count() * DaysOfWeek / Days : 0;
 
-    /// <summary>The share of the devices' time with an alarm for unusual behaviour.</summary>
-    public double ShareInAlarm => Days > 0 ? Unusual.Sum(static alarm => (alarm.To - alarm.From).TotalDays) / Days : 0;
+    /// <summary>The share of the devices' time with an alarm for unusual behaviour that did not rest.</summary>
+    public double ShareInAlarm => Days > 0 ? Unusual.Sum(static alarm => (alarm.To - alarm.From - alarm.Rested).TotalDays) / Days : 0;
 
     private double Days => Setup.Rows.Devices.Sum(static device => (device.Last - device.First).TotalDays);
 }

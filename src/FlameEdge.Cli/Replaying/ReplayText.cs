@@ -1,5 +1,5 @@
 using System.Globalization;
-using FlameEdge.Live.Devices;
+using FlameEdge.Live;
 using FlameEdge.Live.Playing;
 using FlameEdge.Live.Playing.Reading;
 using FlameEdge.Live.Playing.Scoring;
@@ -19,18 +19,19 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
     public void Write()
     {
         WriteRecording();
-        WriteAlarms([.. outcome.Alarms.Where(static alarm => !alarm.IsSilence)]);
+        WriteIncidents(outcome.Incidents);
         WriteSilences([.. outcome.Alarms.Where(static alarm => alarm.IsSilence)]);
         output.WriteLine();
         var each = _rows.Devices.Count > 1 ? " for each device" : string.Empty;
-        if (outcome.Alarms.Count(static alarm => alarm is { IsSilence: false, IsUnusual: false }) is > 0 and var ofRules)
+        if (outcome.Incidents.Count(static incident => !incident.IsUnusual) is > 0 and var ofRules)
         {
-            output.WriteLine($"{Counted(ofRules, "alarm")} of states and limits. The figures below are those of unusual behaviour.");
+            output.WriteLine($"{Counted(ofRules, "incident")} of states and limits. The figures below are those of unusual behaviour.");
         }
 
+        var count = outcome.Incidents.Count(static incident => incident.IsUnusual);
         output.WriteLine(
-            Invariant($"{Counted(outcome.Unusual.Count(), "alarm")}, {outcome.AlarmsPerWeek:0.0#} a week{each}; ")
-                + Invariant($"{outcome.ShareInAlarm:0.0 %} of the time in alarm.")
+            Invariant($"{Counted(count, "incident")}, {outcome.IncidentsPerWeek:0.0#} a week{each}; ")
+                + Invariant($"{outcome.ShareInAlarm:0.0 %} of the time in alarm{Resting(outcome.ShareResting)}.")
         );
         if (outcome.Score is { } score)
         {
@@ -56,6 +57,8 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
 
     private static string Counted(long count, string noun) =>
         $"{count.ToString("#,0", CultureInfo.InvariantCulture).Replace(',', ' ')} {noun}{(count == 1 ? string.Empty : "s")}";
+
+    private static string Resting(double? share) => share > 0 ? Invariant($", and {share:0.0 %} resting") : string.Empty;
 
     private static string Minute(DateTimeOffset time) => Invariant($"{time:yyyy-MM-dd HH:mm}");
 
@@ -87,12 +90,12 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         );
     }
 
-    private void WriteAlarms(IReadOnlyList<PlayedAlarm> alarms)
+    private void WriteIncidents(IReadOnlyList<PlayedIncident> incidents)
     {
-        if (alarms.Count > 0)
+        if (incidents.Count > 0)
         {
             output.WriteLine();
-            WriteTable(["device", "from", "lasted", "why"], alarms.Select(CellsOf));
+            WriteTable(["device", "from", "lasted", "why"], incidents.Select(CellsOf));
         }
     }
 
@@ -110,23 +113,22 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         }
     }
 
-    private static string[] CellsOf(PlayedAlarm alarm) =>
-        [
-            alarm.Device,
-            Minute(alarm.From),
-            $"{TimeWords.Of(alarm.To - alarm.From)}{(alarm.IsOpen ? "+" : string.Empty)}",
-            alarm.End is { } end ? $"{alarm.Why}. Then {end.Text}" : alarm.Why,
-        ];
+    private static string[] CellsOf(PlayedAlarm alarm) => CellsOf(alarm.Device, alarm.From, alarm.To, alarm.IsOpen, alarm.Why, alarm.End);
+
+    private static string[] CellsOf(PlayedIncident one) => CellsOf(one.Device, one.From, one.To, one.IsOpen, one.Why, one.End);
+
+    private static string[] CellsOf(string device, DateTimeOffset from, DateTimeOffset to, bool isOpen, string why, LiveAlarmEnd? end) =>
+        [device, Minute(from), $"{TimeWords.Of(to - from)}{(isOpen ? "+" : string.Empty)}", end is null ? why : $"{why}. Then {end.Text}"];
 
     private void WriteScore(ReplayScore score)
     {
         var delay = score.Delay is { } time ? $", {TimeWords.Of(time)} after their start" : string.Empty;
         output.WriteLine(Invariant($"Known faults: {score.Found} of {score.Faults.Count} found{delay}; by chance {score.Chance:0.0}."));
-        if (score.FalseAlarmsPerWeek is { } rate)
+        if (score.FalseIncidentsPerWeek is { } rate)
         {
             output.WriteLine(
-                $"Outside them: {Counted(score.FalseAlarms, "other alarm")}, "
-                    + Invariant($"{rate:0.0#} a week; {score.SoundInAlarm:0.0 %} of that time in alarm.")
+                $"Outside them: {Counted(score.FalseIncidents, "other incident")}, "
+                    + Invariant($"{rate:0.0#} a week; {score.SoundInAlarm:0.0 %} of that time in alarm{Resting(score.SoundResting)}.")
             );
         }
 

@@ -4,6 +4,7 @@ using FlameEdge.Agent;
 using FlameEdge.Cli.Canoe;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Plots;
+using FlameEdge.Collaborative.Bench;
 using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
@@ -13,6 +14,8 @@ namespace FlameEdge.Cli.Verbs;
 /// </summary>
 internal static class CanoeStoryVerb
 {
+    // A site has recovered at this share of the accuracy that it reaches alone in the end.
+    private const double RecoveredShare = 0.95;
     private static readonly int[] s_shown = [1, 2, 3, 5, 10, 20, 40, 80, 150];
 
     public static Command Create()
@@ -59,6 +62,11 @@ internal static class CanoeStoryVerb
         var mine = story.Curve(target);
         var others = alone?.Curve(target);
         Show(output, mine, others);
+        if (others is { Accuracies.Count: > 0 } compared)
+        {
+            WriteRecovery(output, mine, compared);
+        }
+
         output.WriteLine($"{target}: {story.Requests} requests, packets of {story.PacketBytes} bytes in all");
         if (picture is not null)
         {
@@ -78,6 +86,23 @@ internal static class CanoeStoryVerb
             );
             output.WriteLine($"plot: {picture}");
         }
+    }
+
+    private static void WriteRecovery(
+        TextWriter output,
+        (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) mine,
+        (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) alone
+    )
+    {
+        var goal = RecoveredShare * Measures.Final(alone.Accuracies);
+        output.WriteLine(
+            string.Create(CultureInfo.InvariantCulture, $"accuracy {goal:0.000} is reached with help {When(mine)}, and alone {When(alone)}")
+        );
+
+        string When((IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) curve) =>
+            Measures.BatchesTo(goal, curve.Accuracies) is var score && score <= curve.Batches.Count
+                ? string.Create(CultureInfo.InvariantCulture, $"after batch {curve.Batches[score - 1]}")
+                : "never";
     }
 
     private static void Show(

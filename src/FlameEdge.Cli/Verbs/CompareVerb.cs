@@ -83,7 +83,8 @@ internal static class CompareVerb
         run.Result.Rounds.Any(static round => round.Numbers is not null);
 
     // If the model predicts several values, only the error of the first is drawn.
-    private static double? ScoreOf(RoundResult round) => round.Numbers is [var first, ..] ? first.Mae : round.Accuracy;
+    private static double? ScoreOf(RoundResult round) =>
+        NumberSummary.Brief(round.Numbers ?? []) is [var first, ..] ? first.Mae : round.Accuracy;
 
     // A run of one round is a baseline, such as an untrained model. It is drawn as a level line over all rounds.
     private static (string Name, IReadOnlyList<double> Rounds, IReadOnlyList<double> Accuracies) CurveOf(

@@ -2,6 +2,7 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
+using FlameEdge.Cli.Checking;
 using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Reading;
@@ -33,6 +34,7 @@ internal static class JobSubmitVerb
                 }
 
                 var parcel = JobParcel.Of(reading, job.Path(parsed), parsed.GetValue(withData));
+                ExportWarning.Write(plan.Job, parsed.InvocationConfiguration.Error);
                 await using var session = await asking.ConnectAsync(parsed, cancellationToken);
                 if (FleetReading.DependsOnFleet(plan.Job))
                 {

@@ -35,6 +35,7 @@ internal static class JobValidateVerb
                 Reports.Write(parsed.InvocationConfiguration.Error, check.Found);
                 if (code == ExitCode.Ok)
                 {
+                    ExportWarning.Write(plan.Job, parsed.InvocationConfiguration.Error);
                     (arguments.Format(parsed) == "json" ? (Action<TextWriter, JobPlan>)WriteJson : WriteTable)(
                         parsed.InvocationConfiguration.Output,
                         plan

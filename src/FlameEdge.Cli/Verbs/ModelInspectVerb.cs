@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using FlameEdge.Agent;
+using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
 using FlameEdge.Onnx.Inspection;
@@ -55,7 +56,11 @@ internal static class ModelInspectVerb
         }
 
         output.WriteLine($"{report.Trainable:N0} values to learn, {report.Buffers:N0} running statistics, {report.Constant:N0} constants");
-        output.WriteLine(report.Obstacle ?? report.Notice ?? "it can be trained");
+        output.WriteLine(report.Obstacle ?? "it can be trained");
+        if (report.Notice is { } notice)
+        {
+            output.WriteLine($"warning: {PlainText.Of(notice)}");
+        }
     }
 
     private static void WriteJson(TextWriter output, ModelReport report)

@@ -3,11 +3,11 @@ using FlameEdge.Agent;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
 using FlameEdge.Data.Csv.Times;
+using FlameEdge.Data.Loading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Playing.Reading;
 using FlameEdge.Live.Playing.Reading.Exports;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Predicting;
 
@@ -27,7 +27,9 @@ internal static class ModelPredictVerb
         var model = new Argument<string>("MODEL") { Description = "the predictor.onnx among the results of a run" };
         var rows = new Argument<string>("ROWS")
         {
-            Description = "a CSV or JSON file with the columns that the model learned from, in any order",
+            Description =
+                "a CSV or JSON file with the columns that the model learned from, in any order; "
+                + "or an npz file, a picture, a WAV file, or a folder",
         };
         var format = new Option<string>("--format") { Description = "format of the output", DefaultValueFactory = _ => "csv" };
         var like = new Option<string?>("--like")
@@ -60,8 +62,8 @@ internal static class ModelPredictVerb
             var decimalMark = parsed.GetValue(mark)?[0];
             using var tables = new TemporaryTables(ExportUse.Learning);
             var options = OptionsOf(predictor.Description, decimalMark, parsed.GetValue(times));
-            string TableOf(string path) => tables.Of(path, options, CancellationToken.None).Path;
-            var file = MeasuredFile.Read(TableOf(parsed.GetRequiredValue(rows)), predictor.Description, decimalMark);
+            string TableOf(string path) => MeasuredSamples.AreIn(path) ? path : tables.Of(path, options, CancellationToken.None).Path;
+            var file = MeasuredSamples.Read(TableOf(parsed.GetRequiredValue(rows)), predictor.Description, decimalMark);
             var prediction = new FilePrediction(predictor, file);
             prediction.Standardize(parsed.GetValue(like) is { } other ? TableOf(other) : null, decimalMark);
             var output = parsed.InvocationConfiguration.Output;
@@ -71,7 +73,7 @@ internal static class ModelPredictVerb
             // In a file or a pipe the cells are data, and keep all their characters.
             Action<TextWriter, FilePrediction> write = parsed.GetValue(format) == "json" ? PredictedJson.Write : PredictedCsv.Write;
             write(Terminal.Is(output) ? output : PlainWriter.Unwrapped(output), prediction);
-            WriteLines(error, prediction.Gaps is { } gaps ? [gaps] : []);
+            WriteLines(error, new[] { prediction.Gaps, prediction.Unusual }.OfType<string>());
             if (prediction.Matrix is { } matrix)
             {
                 ClassTable.Write(error, matrix);

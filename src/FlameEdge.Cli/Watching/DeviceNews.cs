@@ -32,6 +32,14 @@ internal sealed class DeviceNews
             lines.Add($"{name}: {end?.Text ?? "the alarm is over"}");
         }
 
+        if (
+            before is { Alarm: null, State.Value: { Alarm: false, Incident.IsOpen: true } }
+            && device.State?.Value is { Incident.IsOpen: false } closed
+        )
+        {
+            lines.Add($"{name}: {closed.Ended?.Text ?? "the incident is over"}");
+        }
+
         if (device.Question is { Value: var question } && question.Id != before?.Question?.Value.Id)
         {
             lines.Add($"{name}: {question.Text ?? $"it may have shown {question.Guess}"}. What is it? Answer on the page.");

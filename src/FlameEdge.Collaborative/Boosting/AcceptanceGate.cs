@@ -44,6 +44,11 @@ public static class AcceptanceGate
         }
 
         var scores = stage.Score(BinaryTraining.Stack(negatives)).ToArray();
+        if (stage.Patched is { HasFailed: true })
+        {
+            return Refusal.NotFinite;
+        }
+
         if (BinaryTraining.PositiveRate(scores) > MaxBasePositives)
         {
             return Refusal.FiresOnOthers;
@@ -61,7 +66,7 @@ public static class AcceptanceGate
     /// </summary>
     public static bool StillSeparates(Stage stage, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
-        var arrived = new Stage(stage.Label, stage.Arrived, stage.Averaging, stage.Origin, stage.Front);
+        var arrived = new Stage(stage.Label, stage.Arrived, stage.Averaging, stage.Origin, stage.Front) { Patched = stage.Patched };
         return positives.Count == 0
             || negatives.Count == 0
             || Auc(arrived, positives, arrived.Score(BinaryTraining.Stack(negatives)).ToArray()) >= LeastAucLater;

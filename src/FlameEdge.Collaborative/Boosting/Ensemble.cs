@@ -126,6 +126,12 @@ public sealed class Ensemble
     /// <param name="frozen">Classes that are not learned now. Their logits get no gradient, and their rows are ignored.</param>
     public void Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, IReadOnlySet<int> frozen)
     {
+        if (Model is OwnNetwork network && _stages.Count == 0 && frozen.Count == 0)
+        {
+            network.Train(samples, labels);
+            return;
+        }
+
         var rows = labels.Length;
         var classes = Model.ClassCount;
         var own = new float[rows * classes];

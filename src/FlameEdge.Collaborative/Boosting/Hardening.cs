@@ -32,6 +32,14 @@ public static class Hardening
 
         var network = stage.Network;
         var anchor = network.Parameters.ToArray();
+        // A front costs far more than the network behind it, so each row passes it only once.
+        var isPatched = stage.Patched is not null;
+        if (isPatched)
+        {
+            positives = [.. stage.Inputs(BinaryTraining.Stack(positives)).ToArray().Chunk(network.FeatureCount)];
+            negatives = [.. stage.Inputs(BinaryTraining.Stack(negatives)).ToArray().Chunk(network.FeatureCount)];
+        }
+
         var width = positives[0].Length;
         var rows = new float[2 * Half * width];
         var weights = new float[2 * Half];
@@ -46,7 +54,7 @@ public static class Hardening
                 pool[random.Below(pool.Count)].CopyTo(rows, i * width);
             }
 
-            BinaryTraining.Step(network, stage.Inputs(rows), weights, Pull, anchor);
+            BinaryTraining.Step(network, isPatched ? rows : stage.Inputs(rows), weights, Pull, anchor);
         }
     }
 }

@@ -33,6 +33,9 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     /// <summary>The convolution that follows the averaging, or null if the network takes the averaged samples directly.</summary>
     public ConvolutionFront? Front => front;
 
+    /// <summary>The front of a site's own network that turns samples into the network's inputs; null for other specialists.</summary>
+    internal PatchedFront? Patched { get; init; }
+
     /// <summary>The helper and the model that the specialist came from.</summary>
     public PacketOrigin Origin => origin;
 
@@ -69,6 +72,7 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
         {
             Arrived = Copy(Arrived, change),
             Packet = Packet,
+            Patched = Patched,
             Slope = Slope,
             Offset = Offset,
             Fade = Fade,
@@ -132,7 +136,9 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
 
     /// <summary>Returns the network's inputs for samples [rows, features].</summary>
     public ReadOnlyMemory<float> Inputs(ReadOnlyMemory<float> samples) =>
-        front is null ? averaging.Apply(samples) : front.Apply(averaging.Apply(samples));
+        Patched is { } patched ? patched.Apply(samples)
+        : front is null ? averaging.Apply(samples)
+        : front.Apply(averaging.Apply(samples));
 
     /// <summary>What a raw score adds to the class's logit: φ (κ clip(s) + δ), §5.1.</summary>
     public float Contribution(float raw) => Fade * ((Slope * Math.Clamp(raw, -Clip, Clip)) + Offset);

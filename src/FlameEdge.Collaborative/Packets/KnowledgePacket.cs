@@ -33,6 +33,9 @@ public sealed record KnowledgePacket
     /// <summary>The classes, at least one, each once.</summary>
     public required IReadOnlyList<ClassKnowledge> Classes { get; init; }
 
+    /// <summary>The front whose outputs the classes read; null if they read samples. <see cref="Inputs"/> is then its width.</summary>
+    internal Patch? Patch { get; init; }
+
     /// <summary>The time after which the packet must not be installed.</summary>
     public DateTimeOffset Expires => DateTimeOffset.FromUnixTimeMilliseconds(CreatedMilliseconds).AddSeconds(LifetimeSeconds);
 

@@ -50,7 +50,8 @@ public ref partial struct PacketReader
         var reader = new PacketReader(body[4..PacketSignature.EndOf(body)]);
         (KnowledgePacket? Knowledge, ModelPacket? Model, RefreshPacket? Refresh) packet = bytes[2] switch
         {
-            PacketWriter.SpecialistKind => (reader.Knowledge(), null, null),
+            PacketWriter.SpecialistKind => (reader.Knowledge(hasPatch: false), null, null),
+            PacketWriter.PatchKind => (reader.Knowledge(hasPatch: true), null, null),
             PacketWriter.ModelKind => (null, reader.Model(), null),
             PacketWriter.RefreshKind => (null, null, reader.Refresh()),
             var kind => throw Fault($"kind {kind} is not known here"),
@@ -70,20 +71,25 @@ public ref partial struct PacketReader
 
     private static PayloadException Fault(string message) => new($"knowledge packet refused: {message}");
 
-    private KnowledgePacket Knowledge()
+    private KnowledgePacket Knowledge(bool hasPatch)
     {
         var model = Long();
         var lineage = Int();
         var cut = Short();
         var contract = Long();
         var inputs = Count(Int(), 1, int.MaxValue, "inputs");
-        var factor = Count(Byte(), 1, byte.MaxValue, "as an averaging factor");
+        var factor = Count(Byte(), 1, hasPatch ? 1 : byte.MaxValue, "as an averaging factor");
         var (created, lifetime) = Times();
+        var patch = hasPatch ? Patch(inputs) : null;
 
         var classes = new ClassKnowledge[Count(Byte(), 1, byte.MaxValue, "classes")];
         for (var i = 0; i < classes.Length; i++)
         {
             classes[i] = Class(inputs);
+            if (hasPatch && classes[i] is not { Scattered.Count: 1, Channels.Count: 0, Aligned: null, Range: null })
+            {
+                throw Fault("a class of a patch has one layer of single weights, and nothing else");
+            }
         }
 
         return new KnowledgePacket
@@ -96,11 +102,40 @@ public ref partial struct PacketReader
             AveragingFactor = factor,
             CreatedMilliseconds = created,
             LifetimeSeconds = lifetime,
+            Patch = patch,
             Classes =
                 classes.DistinctBy(knowledge => knowledge.LabelId).Count() == classes.Length
                     ? classes
                     : throw Fault("a class occurs twice"),
         };
+    }
+
+    private Patch Patch(int width)
+    {
+        // A tensor without changes has its length, its count and its scale.
+        const int LeastTensorBytes = 4;
+        var divisor = BitConverter.UInt32BitsToSingle(Int());
+        var centres = Sparse();
+        if (centres.Length != width)
+        {
+            throw Fault($"a patch has {centres.Length} centres for {width} outputs");
+        }
+
+        var changes = new SparseValues[Count(Varint(), 1, _rest.Length / LeastTensorBytes, "tensors")];
+        for (var i = 0; i < changes.Length; i++)
+        {
+            changes[i] = Sparse();
+        }
+
+        var statistics = new float[Count(Varint(), 0, _rest.Length / sizeof(float), "statistics")];
+        for (var i = 0; i < statistics.Length; i++)
+        {
+            statistics[i] = BitConverter.UInt32BitsToSingle(Int());
+        }
+
+        return float.IsFinite(divisor) && divisor > 0 && Array.TrueForAll(statistics, float.IsFinite)
+            ? new(changes, statistics) { Divisor = divisor, Centres = centres }
+            : throw Fault("a patch has statistics that are not finite, or a divisor that is not above 0");
     }
 
     private RefreshPacket Refresh()

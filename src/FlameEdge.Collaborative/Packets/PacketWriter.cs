@@ -13,6 +13,7 @@ public static partial class PacketWriter
     internal const byte SpecialistKind = 1;
     internal const byte ModelKind = 2;
     internal const byte RefreshKind = 3;
+    internal const byte PatchKind = 4;
     internal const byte HasOrigin = 1;
     internal const byte HasAligned = 2;
     internal const byte HasChannels = 4;
@@ -24,7 +25,7 @@ public static partial class PacketWriter
     public static byte[] Write(KnowledgePacket packet)
     {
         var writer = new ArrayBufferWriter<byte>();
-        Head(writer, SpecialistKind);
+        Head(writer, packet.Patch is null ? SpecialistKind : PatchKind);
         Number(writer, packet.ModelHash);
         Number(writer, packet.Lineage);
         Number(writer, packet.Cut);
@@ -33,6 +34,11 @@ public static partial class PacketWriter
         Byte(writer, (byte)packet.AveragingFactor);
         Number(writer, (ulong)packet.CreatedMilliseconds);
         Number(writer, (uint)packet.LifetimeSeconds);
+        if (packet.Patch is { } patch)
+        {
+            Patch(writer, patch);
+        }
+
         Byte(writer, (byte)packet.Classes.Count);
         foreach (var knowledge in packet.Classes)
         {
@@ -89,6 +95,20 @@ public static partial class PacketWriter
 
     /// <summary>Returns the hash of a packet's bytes, which identifies it in caches and in records of origin.</summary>
     public static ulong ContentHash(ReadOnlySpan<byte> packet) => XxHash3.HashToUInt64(packet);
+
+    private static void Patch(ArrayBufferWriter<byte> writer, Patch patch)
+    {
+        Number(writer, BitConverter.SingleToUInt32Bits(patch.Divisor));
+        Sparse(writer, patch.Centres);
+        Varint(writer, (uint)patch.Changes.Count);
+        foreach (var change in patch.Changes)
+        {
+            Sparse(writer, change);
+        }
+
+        Varint(writer, (uint)patch.Statistics.Length);
+        Array.ForEach(patch.Statistics, value => Number(writer, BitConverter.SingleToUInt32Bits(value)));
+    }
 
     private static void Head(ArrayBufferWriter<byte> writer, byte kind) => writer.Write<byte>([Magic, Version, kind, 0]);
 }

@@ -32,6 +32,7 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
             var basis = new Basis(
                 found.Count,
                 ScalesOf(found).Sum(static scale => scale.Modes.Sum(static mode => mode.Windows.Count)),
+                ScalesOf(found).Sum(static scale => scale.Modes.Count),
                 knownClasses,
                 time.GetTimestamp()
             );
@@ -50,6 +51,7 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
     private bool IsDue(int label, Basis now) =>
         _bases[label] is not { } before
         || now.Classes != before.Classes
+        || now.Modes != before.Modes
         || Math.Max(_newRows[label], Math.Abs(now.Rows - before.Rows)) >= ChangedPart * before.Rows
         || Math.Abs(now.Usual - before.Usual) >= ChangedPart * before.Usual
         || time.GetElapsedTime(before.At) >= s_lasts;
@@ -65,7 +67,11 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
     {
         var usual = Quantiles.Thinned([.. ScalesOf(rows[label]).SelectMany(static scale => scale.Usual)], UsualWindow.MaxCount);
         var known = rows.Where((_, other) => other != label).SelectMany(static found => found);
-        var varied = new VariedRows([.. rows[label].Select(Relative)], usual, [.. known.Select(Relative)]);
+        float[][] fault = [.. rows[label].Select(Relative)];
+        var varied = new VariedRows(fault, usual, [.. known.Select(Relative)])
+        {
+            HealthyChanges = [.. ScalesOf(rows[label]).SelectMany(scale => ModeDifferences.Of(scale, fault))],
+        };
         var specialist = cut.Cut(setup.LabelIds[label], varied, setup.Seed);
         if (specialist is { Rows: >= RelativeHelp.FewestRows })
         {
@@ -92,6 +98,6 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         return new([.. byDevice.SelectMany(static one => one.Scale.Apply(one.Rows))], usual, []);
     }
 
-    // The counts at a specialist's extraction: rows of its class, usual windows, and classes with rows.
-    private sealed record Basis(int Rows, int Usual, int Classes, long At);
+    // The counts at a specialist's extraction: rows of its class, usual windows, their modes, and classes with rows.
+    private sealed record Basis(int Rows, int Usual, int Modes, int Classes, long At);
 }

@@ -22,6 +22,9 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
     private const double MaxSize = 2;
     private const double LogDeviationOfValue = 0.5;
 
+    /// <summary>Rows of <see cref="ModeDifferences"/>; may be empty. They are not of the class, and they vary its rows.</summary>
+    public IReadOnlyList<float[]> HealthyChanges { get; init; } = [];
+
     /// <summary>Values of a row.</summary>
     public int Width => Fault[0].Length;
 
@@ -32,8 +35,8 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
         {
             var pool =
                 row < Half ? Fault
-                : row < Half + Quarter || Known.Count == 0 ? Usual
-                : Known;
+                : row < Half + Quarter || ChangesFor(row).Count == 0 ? Usual
+                : ChangesFor(row);
             Pick(pool, random).CopyTo(batch[(row * Width)..]);
         }
     }
@@ -52,9 +55,9 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
             {
                 TensorPrimitives.Multiply(Pick(Usual, random), (float)random.Uniform(1, MaxSize), values);
             }
-            else if (row < Half + Quarter + OfKnown && Known.Count > 0)
+            else if (row < Half + Quarter + OfKnown && ChangesFor(row).Count > 0)
             {
-                TensorPrimitives.Multiply(Pick(Known, random), Size(random), values);
+                TensorPrimitives.Multiply(Pick(ChangesFor(row), random), Size(random), values);
             }
             else
             {
@@ -67,6 +70,10 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
 
     private static float Size(PortableRandom random) => (float)Math.Pow(MaxSize, random.Uniform(-1, 1));
 
+    // Other faults and healthy changes take turns, so that many rows of one kind do not crowd out the other.
+    private IReadOnlyList<float[]> ChangesFor(int row) =>
+        HealthyChanges.Count == 0 || (Known.Count > 0 && row % 2 == 0) ? Known : HealthyChanges;
+
     private void FaultElsewhere(Span<float> values, PortableRandom random)
     {
         foreach (ref var value in values)
@@ -76,6 +83,12 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
 
         TensorPrimitives.Multiply(values, Pick(Fault, random), values);
         TensorPrimitives.MultiplyAdd(values, Size(random), Pick(Usual, random), values);
+
+        // The fault can come under other conditions than those of its labels.
+        if (HealthyChanges.Count > 0)
+        {
+            TensorPrimitives.MultiplyAdd(Pick(HealthyChanges, random), (float)random.Uniform(-1, 1), values, values);
+        }
     }
 
     // Simulates a different change: as large as the fault, but in other values and directions.

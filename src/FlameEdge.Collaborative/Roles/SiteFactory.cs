@@ -1,3 +1,4 @@
+using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Regression;
 using FlameEdge.Collaborative.Stored;
@@ -39,13 +40,13 @@ internal static class SiteFactory
     /// <summary>
     /// Returns the site's setup. A stored stream provides the seed, so that a run over a broker draws the same numbers as a run in memory.
     /// </summary>
-    public static SiteSetup SetupOf(RoleContext context, IBatchSource source) =>
+    public static SiteSetup SetupOf(RoleContext context, IBatchSource source, ISiteModel model) =>
         new()
         {
             Name = context.Worker.Id.Value,
             Classes = source.Classes,
             SampleShape = source.SampleShape,
-            Inputs = context.Job.Canoe.Inputs ?? (source as StoredBatches)?.Dataset ?? context.Job.Name.Value,
+            Inputs = (context.Job.Canoe.Inputs ?? (source as StoredBatches)?.Dataset ?? context.Job.Name.Value) + StartOf(model),
             Seed = (source as StoredBatches)?.Seed ?? Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0),
         };
 
@@ -62,10 +63,21 @@ internal static class SiteFactory
     /// <summary>Creates the site, for classes or for regions of a value. The site does not dispose its network.</summary>
     public static ISite SiteOf(RoleContext context, IBatchSource source, ISiteModel model) =>
         source is ValueBatches values
-            ? new RegionSite(SetupOf(context, source), values.Regions, model, SettingsOf(context, source), context.Time)
-            : new Site(SetupOf(context, source), model, SettingsOf(context, source), context.Time);
+            ? new RegionSite(SetupOf(context, source, model), values.Regions, model, SettingsOf(context, source), context.Time)
+            : new Site(
+                SetupOf(context, source, model),
+                model,
+                model is OwnNetwork ? CanoeTerms.SettingsForPatches(context.Job.Canoe) : SettingsOf(context, source),
+                context.Time
+            );
 
     /// <summary>Creates the site's network, as the stored stream or the job describes it.</summary>
     public static ISiteModel ModelOf(RoleContext context, IBatchSource source) =>
         source is StoredBatches stored ? stored.Model() : SiteModels.Open(context, source);
+
+    // A patch fits only a network with the same start, so the directory must not offer the others.
+    private static string StartOf(ISiteModel untrained) =>
+        untrained is OwnNetwork own
+            ? $"|{new Lineage(own).Id:x8}|{own.FileHash:x16}|{own.Layout.Signature}|{string.Join(',', own.FrontEnd.Shape)}"
+            : string.Empty;
 }

@@ -1,6 +1,8 @@
 using FlameEdge.Collaborative.Networks;
+using FlameEdge.Collaborative.Packets;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models;
 using FlameEdge.Models.Declared;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -15,7 +17,7 @@ internal static class SiteModels
     private const double Momentum = 0.9;
 
     /// <summary>
-    /// Opens a plain C# network for softmax and mlp. Uses an engine if the job names a runtime, or if the model is a lenet.
+    /// Opens a plain C# network for softmax and mlp. Uses an engine if the job names a runtime, and for all other models.
     /// </summary>
     /// <exception cref="TopologyException">The job names no model, or one that a site cannot have.</exception>
     public static ISiteModel Open(RoleContext context, IBatchSource source)
@@ -24,10 +26,16 @@ internal static class SiteModels
             ?? throw new TopologyException(
                 $"job '{context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: mlp, hidden: [64, 32] }}"
             );
+        if (model.IsPatched && source is not ValueBatches)
+        {
+            return Own(context, model, source);
+        }
+
         if (!DeclaredModel.IsDeclared(model) || model.Activation != "relu")
         {
             throw new TopologyException(
-                $"a Canoe site cannot have a model of kind '{model.Kind}' with {model.Activation}: use kind mlp, softmax or lenet with relu"
+                $"a Canoe site cannot have a model of kind '{model.Kind}' with {model.Activation}: "
+                    + "use kind mlp, softmax or lenet with relu, or cnn, onnx or torch"
             );
         }
 
@@ -50,6 +58,35 @@ internal static class SiteModels
                 ],
                 weightDecay: (float)context.Training.WeightDecay
             );
+    }
+
+    private static ISiteModel Own(RoleContext context, ModelSpec model, IBatchSource source)
+    {
+        var trainer = OpenTrainer();
+        try
+        {
+            var features = source.SampleShape.Aggregate(1, static (product, size) => product * size);
+            if (DenseFile.Of(trainer, features, source.Classes.Count, (float)context.Training.WeightDecay) is { } dense)
+            {
+                return dense;
+            }
+
+            var file = model.Path is { } path ? PacketWriter.ContentHash(model.Folder.ReadAllBytes(path)) : 0;
+            var network = new OwnNetwork(trainer, OpenTrainer, source.SampleShape, source.Classes.Count) { FileHash = file };
+            trainer = null;
+            return network;
+        }
+        finally
+        {
+            trainer?.Dispose();
+        }
+
+        ITrainer OpenTrainer()
+        {
+            var opened = context.OpenModel(model, source.SampleShape, source.Classes.Count, OwnNetwork.TrainingOf(context.Training));
+            opened.Initialize(context.Job.Seed);
+            return opened;
+        }
     }
 
     private static TrainerModel OnEngine(RoleContext context, ModelSpec model, IBatchSource source)

@@ -68,8 +68,8 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     private async Task OpenAsync(CancellationToken cancellationToken)
     {
         _source = await (rows ?? SiteFactory.OpenAsync)(context, cancellationToken);
-        var setup = SiteFactory.SetupOf(context, _source);
         _model = SiteFactory.ModelOf(context, _source);
+        var setup = SiteFactory.SetupOf(context, _source, _model);
         _site = SiteFactory.SiteOf(context, _source, _model);
         _events = new SiteEvents(context, _source.Classes);
         _messages = new SiteMessages(context, _site, setup, _events, SiteFactory.OffersOf(context, _source), ComeToAsync, KeepAsync)

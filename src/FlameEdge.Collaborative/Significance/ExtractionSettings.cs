@@ -15,6 +15,9 @@ public sealed record ExtractionSettings
     /// <summary>The size limit for the weights of one class, in bytes.</summary>
     public int BudgetBytes { get; init; } = 64 << 10;
 
+    /// <summary>The share of an own network's parameters whose changes a patch holds, if they fit <see cref="BudgetBytes"/>.</summary>
+    public double Share { get; init; } = 0.1;
+
     /// <summary>
     /// The maximum number of rows of the class to use; other classes give three times as many. Only distinct rows are kept, because repeats
     /// would train the specialist on few rows.

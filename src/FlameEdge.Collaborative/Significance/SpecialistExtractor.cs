@@ -64,6 +64,22 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
         return knowledge with { Origin = known?.Origin.ModelHash ?? 0, Claims = Test(knowledge, rows, averaging) };
     }
 
+    /// <summary>Trains and tests one linear layer on rows that hold a front's outputs. Returns null if its training diverges.</summary>
+    internal ClassKnowledge? Head(ulong labelId, HeldOutRows rows, PortableRandom random)
+    {
+        var averaging = InputAveraging.None(rows.Positives[0].Length);
+        var stage = new Stage(0, DenseNetwork.Drawn(random.NextBits(), [averaging.Inputs, 1]), averaging, s_nowhere);
+        Repair(stage, rows, mask: null, random);
+        Calibrate(stage, rows);
+        if (!ClassKnowledge.CanHold(stage.Network))
+        {
+            return null;
+        }
+
+        var knowledge = ClassKnowledge.OfScattered(labelId, stage.Network);
+        return knowledge with { Claims = Test(knowledge, rows, averaging) };
+    }
+
     /// <summary>
     /// Returns the averaging for specialists of <paramref name="model"/> when a target requests <paramref name="wished"/>. Convolutions get
     /// none, because their windows were learned at full resolution.

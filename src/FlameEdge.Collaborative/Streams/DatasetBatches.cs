@@ -71,7 +71,8 @@ public sealed class DatasetBatches : IBatchSource
     public Batch At(long index)
     {
         var first = First(index);
-        return new Batch(_data.Features.Slice(first * _data.FeatureCount, _size * _data.FeatureCount), _data.Labels.Slice(first, _size));
+        float[] converted = [];
+        return new Batch(_data.RowsAt(first, _size, ref converted), _data.Labels.Slice(first, _size));
     }
 
     /// <summary>The row at which a batch begins.</summary>

@@ -46,7 +46,7 @@ public sealed record AgentBirth
     /// <summary>Selectors, rules, optimizers and formats that its program adds, such as <c>robust/my-rule</c>.</summary>
     public IReadOnlyList<string>? Kinds { get; init; }
 
-    /// <summary>Abilities that older agents lack, such as <c>dataset-ids</c> and <c>job-slices</c>.</summary>
+    /// <summary>Abilities that older agents lack, such as <c>job-slices</c>, <c>own-networks</c> and <c>samples</c>.</summary>
     public IReadOnlyList<string> Supports
     {
         get;

@@ -37,6 +37,9 @@ public sealed record AgentMetrics
     /// </summary>
     public IReadOnlyDictionary<string, int>? Alarms { get; init; }
 
+    /// <summary>Number of open incidents, by state: <c>new</c>, <c>taken</c> or <c>resting</c>. Missing without any.</summary>
+    public IReadOnlyDictionary<string, int>? Incidents { get; init; }
+
     /// <summary>Windows that the monitors have evaluated since the agent's start, by dataset. Missing without monitors.</summary>
     public IReadOnlyDictionary<string, long>? Windows { get; init; }
 

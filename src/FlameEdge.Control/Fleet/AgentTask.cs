@@ -62,6 +62,10 @@ public sealed record TaskJob
     /// <summary><c>true</c> if the job has no agent that reads files by older rules.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasCurrentRules { get; init; }
+
+    /// <summary><c>true</c> if the job also learns the tensors of its ONNX file that older agents keep fixed, such as those of an LSTM.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LearnsWholeFile { get; init; }
 }
 
 /// <summary>What workers should do.</summary>

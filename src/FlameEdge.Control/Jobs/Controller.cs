@@ -47,6 +47,9 @@ public sealed class Controller(
     /// <summary>Builds the model files that agents use on live data from the result of a job. If null, no such files are built.</summary>
     public MakeModel? MakeModel { get; init; }
 
+    /// <summary>Takes the content of a model file. Returns true if older agents cannot train all of it.</summary>
+    internal Func<ReadOnlyMemory<byte>, bool>? NeedsWholeFile { get; init; }
+
     /// <summary>The agents' reports on which models they use on live data. If null, the trial of a new model ends after a week.</summary>
     public ILiveBoard? Live { get; init; }
 
@@ -59,6 +62,7 @@ public sealed class Controller(
         {
             TakeDownAsync = TakeDownAsync,
             MakeModel = MakeModel,
+            NeedsWholeFile = NeedsWholeFile,
             Live = Live,
             Loaded = _loaded,
         };

@@ -82,8 +82,9 @@ internal sealed class ControllerContent : IAsyncDisposable
     private void Offer(string job, string agent, CheckpointNote note)
     {
         var name = $"checkpoint of {job}";
-        if (_parts.Core.Lives.GetValueOrDefault(job)?.Wants(note, agent) == true && !_work.IsRunning(name))
+        if (_parts.Core.Lives.GetValueOrDefault(job) is { } life && life.Wants(note, agent) && !_work.IsRunning(name))
         {
+            life.IsCheckpointArriving = true;
             _arriving.Add(note.Hash);
             _work.Start(name, token => FetchCheckpointAsync(job, agent, note, token));
         }
@@ -103,7 +104,9 @@ internal sealed class ControllerContent : IAsyncDisposable
         {
             _arriving.Remove(note.Hash);
             _hasWaste = true;
-            if (fault is null && _parts.Core.Lives.GetValueOrDefault(job) is { } life && life.Wants(note, agent))
+            var life = _parts.Core.Lives.GetValueOrDefault(job);
+            life?.IsCheckpointArriving = false;
+            if (fault is null && life?.Wants(note, agent) == true)
             {
                 life.Keep(note);
             }
@@ -114,7 +117,27 @@ internal sealed class ControllerContent : IAsyncDisposable
     {
         var hashes = submission.Wish.Files?.Values.Distinct(StringComparer.Ordinal) ?? [];
         var fault = await FetchAsync(submission.Job, submission.Operator, hashes, cancellationToken);
-        await _parts.Inbox.PostAsync(now => _parts.Core.Requests.Fetched(submission, fault, now), cancellationToken);
+        var examined = fault is null ? await ExamineAsync(submission, cancellationToken) : submission;
+        await _parts.Inbox.PostAsync(now => _parts.Core.Requests.Fetched(examined, fault, now), cancellationToken);
+    }
+
+    private async Task<Submission> ExamineAsync(Submission submission, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (WholeFiles.FileOf(submission.Wish) is not { } hash || await _blobs.ReadAsync(hash, cancellationToken) is not { } file)
+            {
+                return submission;
+            }
+
+            bool? isWhole = _parts.NeedsWholeFile is { } examine ? await Task.Run(() => examine(file), cancellationToken) : null;
+            return submission with { NeedsWholeFile = isWhole, ModelFileBytes = file.Length };
+        }
+        catch (Exception error) when (error is StateException or IOException)
+        {
+            // The agents report the file when they cannot fetch it.
+            return submission;
+        }
     }
 
     // Returns the reason for a failure, or null. A full disk counts as a failure, so that the operator or the job does not wait forever.

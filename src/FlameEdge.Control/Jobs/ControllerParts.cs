@@ -30,6 +30,9 @@ internal sealed record ControllerParts(
     /// <inheritdoc cref="Controller.MakeModel"/>
     public MakeModel? MakeModel { get; init; }
 
+    /// <inheritdoc cref="Controller.NeedsWholeFile"/>
+    public Func<ReadOnlyMemory<byte>, bool>? NeedsWholeFile { get; init; }
+
     /// <inheritdoc cref="Controller.Live"/>
     public ILiveBoard? Live { get; init; }
 

@@ -25,7 +25,7 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
             }
 
             places.Unload(load, worker);
-            var choice = load.Choose(record.Job, job, worker);
+            var choice = load.Choose(record.Job, job, worker, record.ModelFile);
             if (choice.Agent is { } to && worker.IsLeaving && agent.HasGivenUp(record.Job, record.Generation, worker.Id))
             {
                 events.Add(

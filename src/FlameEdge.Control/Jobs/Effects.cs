@@ -54,7 +54,14 @@ internal sealed class Effects
 /// <param name="Job">The job.</param>
 /// <param name="Operator">The operator that submitted the job and serves its files.</param>
 /// <param name="Wish">The request.</param>
-internal sealed record Submission(string Job, string Operator, DesiredJob Wish);
+internal sealed record Submission(string Job, string Operator, DesiredJob Wish)
+{
+    /// <summary>True if older agents cannot train all of the job's model file; null if the file was not examined.</summary>
+    public bool? NeedsWholeFile { get; init; }
+
+    /// <summary>The size of the job's model file; 0 if the file was not examined.</summary>
+    public long ModelFileBytes { get; init; }
+}
 
 /// <summary>
 /// The current time on two clocks: a monotonic one that measures losses, and the wall clock for times that outlive the process.

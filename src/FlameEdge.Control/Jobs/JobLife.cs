@@ -107,6 +107,9 @@ internal sealed class JobLife
         }
     }
 
+    /// <summary>True while the controller fetches or stores a checkpoint of this run.</summary>
+    public bool IsCheckpointArriving { get; set; }
+
     /// <summary>Notes a stored checkpoint. Only the last two are kept.</summary>
     public void Keep(CheckpointNote checkpoint)
     {

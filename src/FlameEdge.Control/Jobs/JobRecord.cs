@@ -43,6 +43,18 @@ internal sealed class JobRecord
     /// </summary>
     public bool IsByDevice { get; set; }
 
+    /// <summary>True if only agents that support <see cref="WholeFiles"/> train the model file. Decided when the job is accepted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LearnsWholeFile { get; set; }
+
+    /// <summary>The size of the model file that came with the job; 0 if that is not known.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long ModelFileBytes { get; set; }
+
+    /// <summary>What placement needs to know of the job's model file.</summary>
+    [JsonIgnore]
+    public ModelFile ModelFile => new(LearnsWholeFile, ModelFileBytes);
+
     /// <summary>The datasets on board that match the job's patterns, if they are identified by name alone.</summary>
     public List<DatasetOnBoard> OnBoard { get; set; } = [];
 

@@ -68,7 +68,18 @@ internal sealed class JobRequests(
     {
         if (_awaited.Remove(submission.Job, out var latest) && fault is null)
         {
-            Accept(latest, jobs.GetValueOrDefault(latest.Job), now);
+            var isExamined = WholeFiles.FileOf(latest.Wish) == WholeFiles.FileOf(submission.Wish);
+            Accept(
+                isExamined
+                    ? latest with
+                    {
+                        NeedsWholeFile = submission.NeedsWholeFile,
+                        ModelFileBytes = submission.ModelFileBytes,
+                    }
+                    : latest,
+                jobs.GetValueOrDefault(latest.Job),
+                now
+            );
         }
         else if (fault is not null)
         {
@@ -163,6 +174,8 @@ internal sealed class JobRequests(
                 Files = files.ToDictionary(StringComparer.Ordinal),
                 Submitted = now.World,
                 IsByDevice = true,
+                LearnsWholeFile = WholeFiles.AreLearned(submission, core.Fleet),
+                ModelFileBytes = submission.ModelFileBytes,
                 Models = known?.Record.Models ?? [],
                 PinnedModels = known?.Record.PinnedModels,
                 LeftModels = known?.Record.LeftModels ?? [],

@@ -85,6 +85,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             Leased = [.. leased.Order(StringComparer.Ordinal)],
             Checkpoints = checkpoints.Count > 0 ? checkpoints : null,
             HasCurrentRules = !hasOlderAgent,
+            LearnsWholeFile = record.LearnsWholeFile,
         };
     }
 

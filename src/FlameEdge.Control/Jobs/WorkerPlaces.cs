@@ -47,7 +47,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             }
 
             Unload(load, worker);
-            var choice = load.Choose(record.Job, job, worker);
+            var choice = load.Choose(record.Job, job, worker, record.ModelFile);
             if (choice.IsGroupAway && worker.Dataset is null)
             {
                 // It would have no work elsewhere, and would stay there after its group is back.
@@ -119,7 +119,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         // Workers with data are placed first, because the others can run anywhere.
         foreach (var worker in record.Workers.Where(worker => worker.Agent is null).OrderBy(worker => worker.Dataset is null))
         {
-            var choice = load.Choose(record.Job, job, worker);
+            var choice = load.Choose(record.Job, job, worker, record.ModelFile);
             worker.Why = choice.Why;
             if (choice.Agent is { } agent)
             {

@@ -59,7 +59,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     /// <summary>Describes the rows. Adds the sums for a pooled scale if the dataset reports them.</summary>
     public DataReport Report(DatasetSpec dataset)
     {
-        var report = Table.Report(Rows) with
+        var report = Table.Report(Rows).For(dataset.Predicts) with
         {
             Standardize = dataset.Standardize.Kind,
             IsScored = dataset.IsScored,

@@ -5,8 +5,8 @@ namespace FlameEdge.Data;
 /// <summary>
 /// The mean and population deviation of every feature. Missing values are skipped, and a deviation of 0 is replaced with 1.
 /// </summary>
-/// <param name="Mean">[features]</param>
-/// <param name="Deviation">[features]</param>
+/// <param name="Mean">One for each feature, or for each equal group of consecutive features.</param>
+/// <param name="Deviation">One for each mean.</param>
 internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
 {
     /// <summary>
@@ -15,7 +15,7 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     /// </summary>
     public static FeatureStatistics Of(IReadOnlyList<(RowTable Table, int[] Rows)> pool)
     {
-        var features = pool[0].Table.FeatureCount;
+        var features = pool[0].Table.ScaleCount;
         var sum = new double[features];
         var count = new long[features];
         var mean = new double[features];
@@ -30,9 +30,10 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
         double[] deviation = [.. squares.Zip(count, (total, n) => Positive(n == 0 ? 0 : Math.Sqrt(total / n)))];
         if (!TensorPrimitives.IsFiniteAll<double>(deviation))
         {
+            var odd = Array.FindIndex(deviation, static value => !double.IsFinite(value));
             throw SourceFile.Fault(
                 pool[0].Table.Name,
-                $"{pool[0].Table.FeatureName(Array.FindIndex(deviation, value => !double.IsFinite(value))):shown} has values too large "
+                $"{pool[0].Table.FeatureName(odd * pool[0].Table.ValuesPerScale):shown} has values too large "
                     + $"to be averaged; scale it or correct the file"
             );
         }
@@ -57,8 +58,16 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     /// <summary>Computes (x − mean) / deviation in place. A missing value becomes 0, the standardized mean.</summary>
     public void Standardize(Span<double> features)
     {
-        TensorPrimitives.Subtract(features, Mean, features);
-        TensorPrimitives.Divide(features, Deviation, features);
+        if (features.Length == Mean.Length)
+        {
+            TensorPrimitives.Subtract(features, Mean, features);
+            TensorPrimitives.Divide(features, Deviation, features);
+        }
+        else
+        {
+            StandardizeGroups(features);
+        }
+
         if (!TensorPrimitives.IsNaNAny<double>(features))
         {
             return;
@@ -70,6 +79,17 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
             {
                 feature = 0;
             }
+        }
+    }
+
+    private void StandardizeGroups(Span<double> features)
+    {
+        var length = features.Length / Mean.Length;
+        for (var scale = 0; scale < Mean.Length; scale++)
+        {
+            var group = features.Slice(scale * length, length);
+            TensorPrimitives.Subtract(group, Mean[scale], group);
+            TensorPrimitives.Divide(group, Deviation[scale], group);
         }
     }
 
@@ -90,23 +110,31 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
 
     private static void Sum(ReadOnlySpan<double> row, double[] sum, long[] count)
     {
-        for (var feature = 0; feature < row.Length; feature++)
+        var length = row.Length / sum.Length;
+        for (var scale = 0; scale < sum.Length; scale++)
         {
-            if (!double.IsNaN(row[feature]))
+            foreach (var value in row.Slice(scale * length, length))
             {
-                sum[feature] += row[feature];
-                count[feature]++;
+                if (!double.IsNaN(value))
+                {
+                    sum[scale] += value;
+                    count[scale]++;
+                }
             }
         }
     }
 
     private static void SumSquares(ReadOnlySpan<double> row, double[] mean, double[] squares)
     {
-        for (var feature = 0; feature < row.Length; feature++)
+        var length = row.Length / mean.Length;
+        for (var scale = 0; scale < mean.Length; scale++)
         {
-            if (!double.IsNaN(row[feature]))
+            foreach (var value in row.Slice(scale * length, length))
             {
-                squares[feature] += (row[feature] - mean[feature]) * (row[feature] - mean[feature]);
+                if (!double.IsNaN(value))
+                {
+                    squares[scale] += (value - mean[scale]) * (value - mean[scale]);
+                }
             }
         }
     }

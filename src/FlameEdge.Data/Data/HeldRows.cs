@@ -14,6 +14,7 @@ internal sealed class HeldRows(Dataset rows) : RowTable
             ClassCount = rows.ClassCount,
             Labels = rows.Labels.ToArray(),
             Measured = rows.Measured,
+            ValuesPerScale = rows.ValuesPerScale,
         };
 
     /// <inheritdoc/>

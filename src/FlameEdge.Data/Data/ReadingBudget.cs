@@ -73,6 +73,9 @@ internal sealed class ReadingBudget
         }
     }
 
+    /// <summary>Stops counting memory that was needed only for a moment.</summary>
+    public void Release(string path, string what) => _held.TryRemove($"{what} {path}", out _);
+
     /// <summary>
     /// Collects garbage before a large allocation. The runtime does not know the agent's limit, and would collect too late.
     /// </summary>

@@ -50,6 +50,15 @@ internal abstract class RowTable
     /// <summary>Values per row.</summary>
     public int FeatureCount { get; private init; }
 
+    /// <summary>The number of consecutive features that share one mean and deviation, such as the pixels of a channel.</summary>
+    public int ValuesPerScale { get; init; } = 1;
+
+    /// <summary>The number of means and deviations.</summary>
+    public int ScaleCount => FeatureCount / ValuesPerScale;
+
+    /// <summary>True if a dataset reads each row from this table when it needs it. All values must then be finite.</summary>
+    public virtual bool IsCompact => false;
+
     /// <summary>Rows to read at once.</summary>
     public int RowsAtOnce => Math.Clamp(BlockValues / Math.Max(1, FeatureCount), 1, BlockRows);
 
@@ -70,6 +79,9 @@ internal abstract class RowTable
             Read(rows[i], block.Slice(i * FeatureCount, FeatureCount));
         }
     }
+
+    /// <summary>The exact sums for each mean and deviation, if there is a faster way than reading each value; or null.</summary>
+    public virtual ExactMoments[]? MomentsOf(ReadOnlySpan<int> rows) => null;
 
     /// <summary>The name of a feature for messages.</summary>
     public virtual string FeatureName(int feature) => $"{feature}";

@@ -11,6 +11,7 @@ internal sealed class SharedCache(long budgetBytes)
 
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, WeakReference> _held = new(StringComparer.Ordinal);
     private long _clock;
     private long _bytes;
 
@@ -39,6 +40,32 @@ internal sealed class SharedCache(long budgetBytes)
         lock (_gate)
         {
             return _entries.GetValueOrDefault(key) is { Value.IsValueCreated: true } entry ? (T)entry.Value.Value : null;
+        }
+    }
+
+    /// <summary>Like <see cref="Get"/>, but also finds a value that has left the cache while others still hold it.</summary>
+    public T GetShared<T>(string key, Func<T> make, Func<T, long> sizeBytes)
+        where T : class
+    {
+        var value = Get(key, () => Held(key) as T ?? make(), sizeBytes);
+        lock (_gate)
+        {
+            foreach (var gone in _held.Where(static pair => !pair.Value.IsAlive).Select(static pair => pair.Key).ToList())
+            {
+                _held.Remove(gone);
+            }
+
+            _held[key] = new(value);
+        }
+
+        return value;
+    }
+
+    private object? Held(string key)
+    {
+        lock (_gate)
+        {
+            return _held.GetValueOrDefault(key)?.Target;
         }
     }
 

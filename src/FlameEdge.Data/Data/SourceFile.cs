@@ -23,9 +23,7 @@ internal static class SourceFile
             }
 
             var file = new FileInfo(path);
-            return file.Exists
-                ? $"{file.FullName}|{file.Length}|{file.LastWriteTimeUtc.Ticks}"
-                : throw Fault(path, "the file does not exist; check the path");
+            return file.Exists ? $"{file.FullName}|{file.Length}|{file.LastWriteTimeUtc.Ticks}" : throw Missing(path, inner: null);
         });
 
     /// <summary>Opens the file and passes its unpacked bytes to <paramref name="read"/>, with an upper bound on their number.</summary>
@@ -82,7 +80,7 @@ internal static class SourceFile
         }
         catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
         {
-            throw Fault(path, "the file does not exist; check the path", error);
+            throw Missing(path, error);
         }
         catch (OutOfMemoryException error)
         {
@@ -105,4 +103,9 @@ internal static class SourceFile
             throw Fault(path, $"the file cannot be read ({error.Message.ReplaceLineEndings(" ")})", error);
         }
     }
+
+    private static DatasetException Missing(string path, Exception? inner) =>
+        Directory.Exists(path)
+            ? Fault(path, "this is a folder; name a file in it, or write format: images for pictures and format: wav for recordings", inner)
+            : Fault(path, "the file does not exist; check the path", inner);
 }

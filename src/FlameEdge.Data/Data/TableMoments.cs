@@ -7,36 +7,41 @@ namespace FlameEdge.Data;
 /// </summary>
 internal static class TableMoments
 {
-    /// <summary>Returns the sums of each feature. Missing values are skipped.</summary>
+    /// <summary>Returns the sums for each mean and deviation. Missing values are skipped.</summary>
     /// <param name="table">
     /// Its features are read as <see cref="FeatureStatistics"/> reads them: scaled, and with two values for a cycle or a compass point.
     /// </param>
     /// <exception cref="Diagnostics.DatasetException">A value is infinite.</exception>
     public static ExactMoments[] Of(RowTable table, ReadOnlySpan<int> rows)
     {
-        var counters = new MomentsCounter[table.FeatureCount];
+        if (table.MomentsOf(rows) is { } known)
+        {
+            return known;
+        }
+
+        var counters = new MomentsCounter[table.ScaleCount];
         for (var feature = 0; feature < counters.Length; feature++)
         {
             counters[feature] = new();
         }
 
-        var block = new double[table.RowsAtOnce * counters.Length];
+        var block = new double[table.RowsAtOnce * table.FeatureCount];
         while (!rows.IsEmpty)
         {
             var some = rows[..Math.Min(rows.Length, table.RowsAtOnce)];
             table.Read(some, block);
-            for (var i = 0; i < some.Length * counters.Length; i++)
+            for (var i = 0; i < some.Length * table.FeatureCount; i++)
             {
-                var feature = i % counters.Length;
+                var feature = i % table.FeatureCount;
                 if (double.IsInfinity(block[i]))
                 {
                     throw SourceFile.Fault(
-                        table.Place(some[i / counters.Length]),
+                        table.Place(some[i / table.FeatureCount]),
                         $"{table.FeatureName(feature):shown} is too large to be averaged; scale it or correct the file"
                     );
                 }
 
-                counters[feature].Add(block[i]);
+                counters[feature / table.ValuesPerScale].Add(block[i]);
             }
 
             rows = rows[some.Length..];

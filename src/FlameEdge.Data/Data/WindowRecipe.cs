@@ -21,9 +21,18 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
     private const double EqualRate = 2 * WindowSpec.SpectrumBands;
     private static readonly double[] s_equalLimits = [.. Enumerable.Range(0, WindowSpec.SpectrumBands + 1).Select(static at => (double)at)];
 
+    /// <summary>The samples of a window that stay as they are; 0 if features are computed from them.</summary>
+    public int RawSamples { get; private init; }
+
     /// <summary>The number of values for one field.</summary>
-    public int Count { get; } =
+    public int Count { get; private init; } =
         Features.Sum(static feature => WindowSpec.Spectra.Contains(feature) ? WindowSpec.SpectrumBands : 1) + Math.Max(0, Bands.Count - 1);
+
+    /// <summary>The recipe for a window of files.</summary>
+    public static WindowRecipe Of(WindowSpec window) => window.IsRaw ? OfRaw(window.Samples) : new(window.UsedFeatures, []);
+
+    /// <summary>The recipe that keeps the samples of a window.</summary>
+    public static WindowRecipe OfRaw(int samples) => new([WindowSpec.Raw], []) { RawSamples = samples, Count = samples };
 
     /// <summary>The mean of the samples that are not missing; NaN if all are.</summary>
     public static double MeanOf(double[] samples) => Present(samples) is { Length: > 0 } present ? present.Average() : double.NaN;
@@ -36,6 +45,16 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
     /// <param name="values">[<see cref="Count"/>]</param>
     public void Write(double[] samples, Span<float> values)
     {
+        if (RawSamples > 0)
+        {
+            for (var sample = 0; sample < RawSamples; sample++)
+            {
+                values[sample] = double.IsNaN(samples[sample]) ? float.NaN : Finite(samples[sample]);
+            }
+
+            return;
+        }
+
         var present = Present(samples);
         if (present.Length == 0)
         {

@@ -13,7 +13,7 @@ internal static class YesNoFeatures
     public static DataReport Fit(DataReport report, DatasetSpec dataset, RowTable table)
     {
         var width = dataset.Standardize.Kind == "given" ? dataset.Standardize.Mean.Count : dataset.ModelInputs;
-        var isFixed = width is not null && width != table.FeatureCount;
+        var isFixed = width is not null && width != table.ScaleCount;
         string[] unfit = [.. table.FoundYesNo.Where(column => isFixed || (dataset.Standardize.Kind == "none" && table.HasGaps(column)))];
         if (unfit.Length == 0 || unfit.Length == report.Columns.Count)
         {

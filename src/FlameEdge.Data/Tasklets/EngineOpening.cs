@@ -22,13 +22,25 @@ internal static class EngineOpening
         TrainingSpec training
     )
     {
-        var trainer = context.Engine.OpenFor(context.Role, model, sampleShape, classCount, training);
+        var trainer = context.Engine.OpenFor(
+            context.Role,
+            model with
+            {
+                HasFormerTensors = context.HasFormerTensors,
+            },
+            sampleShape,
+            classCount,
+            training
+        );
         var reported = s_reported.GetOrCreateValue(context.Engine);
-        foreach (
-            var notice in new[] { context.Engine.Notice, trainer.Notice }.OfType<string>().Where(notice => reported.TryAdd(notice, true))
-        )
+        string?[] lines =
+        [
+            context.Engine.Notice is { } notice ? $"{context.Engine.Name}: {notice}" : null,
+            trainer.Notice is { } doubt ? $"warning: {doubt}" : null,
+        ];
+        foreach (var line in lines.OfType<string>().Where(line => reported.TryAdd(line, true)))
         {
-            context.Observer.Say(context.Worker.Id, $"{context.Engine.Name}: {notice}");
+            context.Observer.Say(context.Worker.Id, line);
         }
 
         return trainer;

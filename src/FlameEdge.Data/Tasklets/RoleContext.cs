@@ -99,6 +99,9 @@ public sealed record RoleContext
     /// <summary>The model that a top aggregator starts from; null for one from the job's seed.</summary>
     internal IStartModel? Start { get; init; }
 
+    /// <inheritdoc cref="ModelSpec.HasFormerTensors"/>
+    internal bool HasFormerTensors { get; init; }
+
     /// <summary>The job.</summary>
     public JobSpec Job => Plan.Job;
 

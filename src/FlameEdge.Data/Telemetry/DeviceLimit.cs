@@ -27,6 +27,9 @@ internal static class DeviceLimit
     // Four weeks of hours, for each field and for the scores.
     private const int BytesOfWeeks = 3 << 10;
 
+    // A monitor keeps the newest windows of a device for answers, and two for its history.
+    private const int RawWindows = 18;
+
     /// <summary>The default limit for a dataset, given the agent's memory. Null means that memory is unlimited.</summary>
     public static int Within(long? memoryBytes, TelemetrySettings settings) =>
         (int)Math.Clamp(memoryBytes / PartsOfMemory / BytesOf(settings) ?? Default, Few, Default);
@@ -40,7 +43,8 @@ internal static class DeviceLimit
         var samples = settings.Window.Samples ?? (long)(settings.Window.Seconds * settings.RateHz ?? 0);
         return BytesOfDevice
             + (settings.HasTimes ? BytesOfTimes : 0)
-            + ((long)WindowFeatures.CountOf(settings) * BytesOfValue)
+            + ((long)WindowFeatures.CountOf(settings.Watched()) * BytesOfValue)
+            + ((long)settings.RawSamples * settings.Fields.Count * sizeof(float) * RawWindows)
             + ((settings.Fields.Count + 1L) * BytesOfWeeks)
             + (samples * settings.Fields.Count * sizeof(double));
     }

@@ -4,4 +4,8 @@ namespace FlameEdge.Telemetry;
 /// <param name="Time">When it was complete, by the agent's clock.</param>
 /// <param name="Values">Its features.</param>
 /// <param name="IsUnusual">True during an alarm for a class or for unusual behaviour. Such a window is not learned as usual.</param>
-internal sealed record HistoryRow(DateTimeOffset Time, float[] Values, bool IsUnusual);
+internal sealed record HistoryRow(DateTimeOffset Time, float[] Values, bool IsUnusual)
+{
+    /// <summary>The input of a model of raw samples. It is kept in memory only, so stored windows have none.</summary>
+    public float[]? Samples { get; init; }
+}

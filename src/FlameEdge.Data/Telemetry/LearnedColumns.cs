@@ -11,10 +11,12 @@ internal sealed class LearnedColumns
 {
     private readonly int[] _ofWindow;
     private readonly int[] _ofValues;
+    private readonly int _samples;
 
     private LearnedColumns(TelemetrySettings settings)
     {
-        string[] names = [.. WindowFeatures.NamesOf(settings)];
+        _samples = settings.RawSamples;
+        var names = WindowFeatures.ColumnsOf(settings);
         var terms = NumberLabelRules.Of(settings);
         var each = names.Length / Math.Max(1, settings.Fields.Count); // The checks call this before they reject settings without fields.
         bool IsLabel(string field) => terms?.Labels.Any(label => label.Column == field) == true;
@@ -50,7 +52,7 @@ internal sealed class LearnedColumns
     /// <param name="older">The measured values at each lag: [lags][labels].</param>
     public float[] Join(float[] window, double[] values, double[][] older) =>
         [
-            .. _ofWindow.Select(at => window[at]),
+            .. NamedValues.Pick(window, _ofWindow, _samples),
             .. _ofValues.Select(at => (float)values[at]),
             .. older.SelectMany(static lag => lag).Select(static value => (float)value),
         ];

@@ -1,5 +1,6 @@
 using System.IO.Hashing;
 using System.Text;
+using System.Text.Json.Serialization;
 using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
@@ -9,15 +10,29 @@ namespace FlameEdge.Telemetry;
 /// <param name="Sampling">How windows are cut. Values of differently cut windows are not comparable.</param>
 internal sealed record RowForm(string[] Values, string Sampling)
 {
+    /// <summary>The raw samples that each name stands for; 0 if each stands for one value.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Samples { get; init; }
+
+    /// <summary>The number of values in a row.</summary>
+    [JsonIgnore]
+    public int Length => Values.Length * Math.Max(1, Samples);
+
     /// <summary>The form of rows that these settings make.</summary>
     public static RowForm Of(TelemetrySettings settings) =>
-        new([.. WindowFeatures.NamesOf(settings)], FormattableString.Invariant($"{settings.RateHz}|{WindowBuffer.LengthText(settings)}"));
+        new(WindowFeatures.ColumnsOf(settings), FormattableString.Invariant($"{settings.RateHz}|{WindowBuffer.LengthText(settings)}"))
+        {
+            Samples = settings.RawSamples,
+        };
 
     /// <summary>A text that is equal for forms whose windows are cut in the same way.</summary>
     public static string SamplingOf(double? rateHz, int samples) => FormattableString.Invariant($"{rateHz}|{samples}");
 
     /// <summary>A hash that identifies the form.</summary>
-    public string Key() => Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes($"{string.Join('\n', Values)}\n{Sampling}")));
+    public string Key() =>
+        Convert.ToHexStringLower(
+            XxHash3.Hash(Encoding.UTF8.GetBytes($"{string.Join('\n', Values)}\n{Sampling}{(Samples > 0 ? "|raw" : "")}"))
+        );
 
     /// <summary>
     /// Converts a row of another form by the names of its values. Values that it lacks become NaN. Returns null if the sampling differs or
@@ -25,12 +40,12 @@ internal sealed record RowForm(string[] Values, string Sampling)
     /// </summary>
     public float[]? Read(ReadOnlySpan<float> row, RowForm other)
     {
-        var read = new float[Values.Length];
-        for (var value = 0; value < read.Length; value++)
+        if (Sampling != other.Sampling || Samples != other.Samples)
         {
-            read[value] = Array.IndexOf(other.Values, Values[value]) is >= 0 and var at ? row[at] : float.NaN;
+            return null;
         }
 
-        return Sampling != other.Sampling || Array.TrueForAll(read, float.IsNaN) ? null : read;
+        var read = NamedValues.Pick(row, Array.ConvertAll(Values, value => Array.IndexOf(other.Values, value)), Samples);
+        return Array.TrueForAll(read, float.IsNaN) ? null : read;
     }
 }

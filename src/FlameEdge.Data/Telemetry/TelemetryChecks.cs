@@ -15,7 +15,6 @@ internal static class TelemetryChecks
 
     private const int MaxNameParts = 4;
     private const int MaxExcepted = 4096;
-    private const long MaximumReservoirBytes = 64L << 20;
 
     /// <summary>Returns each problem, with its key relative to the dataset and the reason.</summary>
     public static IEnumerable<(string Key, string Why)> Of(TelemetrySettings settings)
@@ -151,8 +150,8 @@ internal static class TelemetryChecks
     private static IEnumerable<(string Key, bool IsSound, string Why)> Labels(TelemetrySettings settings)
     {
         var label = settings.Label;
-        var isUnlabelled = settings.Classes.Count <= 1 && !label.IsGiven && label.Otherwise is null;
         var sources = new[] { label.Topic is not null, label.Field is not null, label.Rules.Count > 0 }.Count(static isGiven => isGiven);
+        var isUnlabelled = settings.Classes.Count <= 1 && sources == 0 && label.Fields.Count == 0;
         yield return (
             "classes",
             isUnlabelled || (settings.Classes.Count is >= 2 and <= 1000 && settings.Classes.Distinct().Count() == settings.Classes.Count),
@@ -167,7 +166,7 @@ internal static class TelemetryChecks
         );
         yield return (
             "label",
-            sources == 1 || (sources == 0 && label.Otherwise is null),
+            sources == 1 || (sources == 0 && (label.Otherwise is null || settings.Classes.Count == 1)),
             "give a topic, a field of the messages, or rules"
         );
         yield return ("label.field", label.Field is null || IsName(label.Field), "name a field of the messages, such as status");
@@ -196,7 +195,7 @@ internal static class TelemetryChecks
         var reservoir = settings.Reservoir;
         yield return (
             "reservoir.capacity",
-            (long)reservoir.Capacity * WindowFeatures.CountOf(settings) * sizeof(float) <= MaximumReservoirBytes,
+            reservoir.Capacity <= MostRows(settings),
             "the rows may have at most 64 MB of features; lower it"
         );
         yield return (
@@ -212,6 +211,9 @@ internal static class TelemetryChecks
         settings
             .ReadFields.Where(field => !settings.Topics.ContainsKey(field))
             .Concat(new[] { settings.TimeField, settings.ClassField }.OfType<string>());
+
+    /// <summary>The number of rows whose values fit a reservoir's 64 MB.</summary>
+    public static int MostRows(TelemetrySettings settings) => (64 << 20) / sizeof(float) / Math.Max(1, WindowFeatures.CountOf(settings));
 
     /// <summary>True if the text is a valid field or class name.</summary>
     public static bool IsName(string name) => name.Length is > 0 and <= LongestName && !name.Any(char.IsControl);

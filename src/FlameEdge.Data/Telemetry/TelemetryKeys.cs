@@ -27,7 +27,7 @@ internal static class TelemetryKeys
         }
 
         var usual = new TelemetrySettings();
-        return new()
+        var settings = new TelemetrySettings
         {
             Name = fields.Given("name")?.Quoted("a name such as presses") ?? usual.Name,
             Filter = fields.Given("filter")?.Quoted("a topic filter such as plant/+/state") ?? usual.Filter,
@@ -51,7 +51,7 @@ internal static class TelemetryKeys
             DeviceFields = [.. OneOrList(fields.Value("deviceField")).Select(static field => field.Quoted()).OfType<string>()],
             DevicesIn = fields.Value("devicesIn")?.Quoted(),
             Window = WindowOf(fields.Given("window")),
-            Features = fields.Given("features")?.Texts("""["mean", "std"]""", static one => one.OneOf(WindowSpec.Known)) ?? usual.Features,
+            Features = FeaturesOf(fields.Given("features")) ?? usual.Features,
             Bands =
             [
                 .. fields.Given("bands")?.Items("a list such as [10, 50, 200]")?.Select(static one => one.Number()).OfType<double>() ?? [],
@@ -64,14 +64,20 @@ internal static class TelemetryKeys
             Counters = fields.Given("counters")?.Texts("""["energy"]""") ?? [],
             OfflineTopic = fields.Value("offlineTopic")?.Quoted("a topic filter such as +/status"),
             Rebirth = fields.Given("rebirth")?.Flag() ?? false,
-            Reservoir = ReservoirOf(fields.Given("reservoir")),
             MaximumRate = fields
                 .Given("maximumRate")
                 ?.Number(static rate => rate is > 0 and <= 10_000, "above 0 and at most 10000 messages a second")
                 ?? usual.MaximumRate,
             MaxDevices = fields.Whole("maxDevices", 1, DeviceLimit.Largest),
         };
+        settings.Reservoir = ReservoirOf(fields.Given("reservoir"), settings.IsRaw ? TelemetryChecks.MostRows(settings) : int.MaxValue);
+        return settings;
     }
+
+    private static List<string>? FeaturesOf(FieldValue? value) =>
+        value?.Node is SpecScalar { Text: WindowSpec.Raw }
+            ? [WindowSpec.Raw]
+            : value?.Texts("""["mean", "std"]""", static one => one.OneOf([.. WindowSpec.Known, WindowSpec.Raw]));
 
     // A time stays as it is written, because stored readings are kept only for settings with the same text.
     private static string? TimeOf(FieldValue? value) =>
@@ -134,9 +140,10 @@ internal static class TelemetryKeys
                 Class = fields.Given("class")?.Quoted() ?? string.Empty,
             };
 
-    private static TelemetryReservoirSettings ReservoirOf(FieldValue? value)
+    private static TelemetryReservoirSettings ReservoirOf(FieldValue? value, int mostRows)
     {
         var usual = new TelemetryReservoirSettings();
+        usual.Capacity = Math.Clamp(mostRows, 1, usual.Capacity);
         return value?.Mapping(["capacity", "balanced", "least", "seed"], """a mapping such as { "capacity": 5000 }""") is not { } fields
             ? usual
             : new()

@@ -123,7 +123,8 @@ public sealed class TelemetrySettings
 
     /// <summary>
     /// Features of each field: some of <c>mean</c>, <c>std</c>, <c>min</c>, <c>max</c>, <c>rms</c>, <c>peakToPeak</c>, <c>kurtosis</c>,
-    /// <c>spectrum</c> and <c>envelope</c>. The last two need windows of at least 32 samples.
+    /// <c>spectrum</c> and <c>envelope</c>. The last two need windows of at least 32 samples. <c>samples</c> alone gives a model the
+    /// samples themselves.
     /// </summary>
     public List<string> Features { get; set; } = ["mean", "std", "rms", "peakToPeak", "kurtosis"];
 
@@ -197,6 +198,12 @@ public sealed class TelemetrySettings
     /// <summary>All that is read from a message: the <see cref="NumberFields"/>, and then the states.</summary>
     internal IEnumerable<string> ReadFields => NumberFields.Concat(States ?? []);
 
+    /// <summary>True if a row holds the samples of a window: [fields, samples].</summary>
+    internal bool IsRaw => Features is [Topology.WindowSpec.Raw];
+
+    /// <summary>The samples of each field in a row; 0 if a row holds features.</summary>
+    internal int RawSamples => IsRaw ? WindowBuffer.LengthsOf(this).Samples : 0;
+
     /// <summary>True if readings bring their own time.</summary>
     internal bool HasTimes => TimeField is not null || Format is "influx" or "sparkplug";
 
@@ -222,6 +229,14 @@ public sealed class TelemetrySettings
     {
         var copy = (TelemetrySettings)MemberwiseClone();
         copy.Classes = [.. classes];
+        return copy;
+    }
+
+    /// <summary>The settings whose features a monitor watches. For raw samples, these are the default ones.</summary>
+    internal TelemetrySettings Watched()
+    {
+        var copy = (TelemetrySettings)MemberwiseClone();
+        copy.Features = IsRaw ? new TelemetrySettings().Features : Features;
         return copy;
     }
 
@@ -285,11 +300,11 @@ public sealed class TelemetryLabel
     /// <summary>Rules that compare the mean of a field with a limit. The first rule that holds gives the class.</summary>
     public List<TelemetryRule> Rules { get; set; } = [];
 
-    /// <summary>Class of rows that have none. Without it, the agent drops such rows.</summary>
+    /// <summary>Class of rows that have none. Without it, the agent drops such rows. Alone, it keeps all windows.</summary>
     public string? Otherwise { get; set; }
 
     /// <summary>True if a topic, a field or a rule supplies labels.</summary>
-    internal bool IsGiven => Topic is not null || Field is not null || Fields.Count > 0 || Rules.Count > 0;
+    internal bool IsGiven => Topic is not null || Field is not null || Fields.Count > 0 || Rules.Count > 0 || Otherwise is not null;
 
     /// <summary>Unknown keys; they are refused.</summary>
     [JsonExtensionData]
@@ -319,7 +334,7 @@ public sealed class TelemetryRule
 /// <summary>How many rows the agent keeps. Every row has the same chance to stay, whenever it came.</summary>
 public sealed class TelemetryReservoirSettings
 {
-    /// <summary>The maximum number of rows: 1 to 100000, and at most 64 MB.</summary>
+    /// <summary>The maximum number of rows: 1 to 100000, and at most 64 MB. For raw samples, the default shrinks to fit.</summary>
     public int Capacity { get; set; } = 2000;
 
     /// <summary><c>true</c> gives each class the same share of the rows, so that rare classes stay.</summary>

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;
 
@@ -31,7 +32,9 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
 
     /// <summary>The window for a data description; null for windows by time.</summary>
     public static DescribedWindow? Described(TelemetrySettings settings) =>
-        IsByTime(settings) ? null : new(LengthsOf(settings).Samples, settings.RateHz);
+        IsByTime(settings)
+            ? null
+            : new(LengthsOf(settings).Samples, settings.RateHz) { Features = settings.IsRaw ? [WindowSpec.Raw] : null };
 
     /// <summary>The length of a window and the step between two windows, both in samples.</summary>
     public static (int Samples, int Step) LengthsOf(TelemetrySettings settings)

@@ -12,12 +12,15 @@ internal static class WindowChecks
     private const double LongestSeconds = 7 * 86_400;
     private const double ShortestSeconds = 0.01;
 
+    // A reservoir of 64 MB still holds 128 such rows.
+    private const int MaxRawValues = 1 << 17;
+
     // Each window by time is computed from all its samples.
     private const int MaxOverlapping = 100;
 
     /// <summary>Returns each check with its key relative to the dataset, whether it passed, and the requirement.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> Of(TelemetrySettings settings) =>
-        OfLength(settings).Concat(OfFeatures(settings)).Concat(OfReadings(settings));
+        OfLength(settings).Concat(OfFeatures(settings)).Concat(OfRawSamples(settings)).Concat(OfReadings(settings));
 
     /// <summary>Checks the length and the step, which every window needs.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> OfLength(TelemetrySettings settings)
@@ -91,6 +94,21 @@ internal static class WindowChecks
             "give rateHz, and two or more rising limits in Hz up to half of rateHz"
         );
     }
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> OfRawSamples(TelemetrySettings settings) =>
+        !settings.Features.Contains(WindowSpec.Raw)
+            ? []
+            :
+            [
+                ("features", settings.IsRaw && settings.Bands.Count == 0, "samples must stand alone, without other features and bands"),
+                ("features", !WindowBuffer.IsByTime(settings), "samples needs windows of a fixed length; give window.samples, or rateHz"),
+                ("features", settings.Ahead is null && settings.Lags.Count == 0, "samples does not work with 'ahead' and 'lags'"),
+                (
+                    "window.samples",
+                    (long)settings.RawSamples * settings.Fields.Count <= MaxRawValues,
+                    $"a window of raw samples has at most {MaxRawValues} values of all fields"
+                ),
+            ];
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> OfReadings(TelemetrySettings settings)
     {

@@ -19,9 +19,30 @@ public static class WindowFeatures
 
     /// <summary>A row's columns in order, such as <c>vibration.x rms</c>, or <c>energy per hour mean</c> for a counter.</summary>
     public static IEnumerable<string> NamesOf(TelemetrySettings settings) =>
-        settings
-            .Fields.Select(field => settings.Counters.Contains(field) ? $"{field} per hour" : field)
-            .SelectMany(field => WindowNames.Of(field, settings.Features, settings.Bands));
+        FieldsOf(settings)
+            .SelectMany(field =>
+                settings.IsRaw
+                    ? WindowNames.OfSamples(field, settings.RawSamples)
+                    : WindowNames.Of(field, settings.Features, settings.Bands)
+            );
+
+    /// <summary>A row's columns, of which the raw samples of a field are one.</summary>
+    internal static string[] ColumnsOf(TelemetrySettings settings) => [.. settings.IsRaw ? FieldsOf(settings) : NamesOf(settings)];
+
+    /// <summary>A dataset of rows that have these columns.</summary>
+    internal static Dataset DatasetOf(
+        TelemetrySettings settings,
+        int columns,
+        int classCount,
+        float[] rows,
+        int[] labels,
+        MeasuredLabels? measured = null
+    ) =>
+        new(settings.Name, settings.IsRaw ? [columns, settings.RawSamples] : [columns], classCount, rows, labels)
+        {
+            ValuesPerScale = Math.Max(1, settings.RawSamples),
+            Measured = measured,
+        };
 
     /// <summary>A row: all features of the first field, then of the next.</summary>
     /// <param name="window">[fields][samples], NaN if a value is missing. Fields beyond those of the settings are ignored.</param>
@@ -33,7 +54,7 @@ public static class WindowFeatures
         var row = new float[settings.Fields.Count * recipe.Count];
         foreach (var (field, samples) in window.Take(settings.Fields.Count).Index())
         {
-            if (weights is null || Array.TrueForAll(samples, double.IsNaN))
+            if (weights is null || settings.IsRaw || Array.TrueForAll(samples, double.IsNaN))
             {
                 recipe.Write(samples, row.AsSpan(field * recipe.Count, recipe.Count));
                 continue;
@@ -47,5 +68,9 @@ public static class WindowFeatures
         return row;
     }
 
-    private static WindowRecipe RecipeOf(TelemetrySettings settings) => new(settings.Features, settings.Bands, settings.RateHz);
+    private static IEnumerable<string> FieldsOf(TelemetrySettings settings) =>
+        settings.Fields.Select(field => settings.Counters.Contains(field) ? $"{field} per hour" : field);
+
+    private static WindowRecipe RecipeOf(TelemetrySettings settings) =>
+        settings.IsRaw ? WindowRecipe.OfRaw(settings.RawSamples) : new(settings.Features, settings.Bands, settings.RateHz);
 }

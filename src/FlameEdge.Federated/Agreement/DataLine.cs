@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Agreement;
 
@@ -15,7 +16,13 @@ internal static class DataLine
     public static string Of(SourceReport source, DataDescription? description)
     {
         var report = source.Report;
-        var rows = report.Window is { IsOfFiles: true } window ? $"windows of {window.Samples} rows" : "rows";
+        var rows = report switch
+        {
+            { Format: SampleFormats.Pictures } => $"pictures of {string.Join(" x ", description?.Shape ?? report.Shape ?? [])}",
+            { Format: SampleFormats.Sound, Window: { } window } => $"windows of {window.Samples} samples",
+            { Window: { IsOfFiles: true } window } => $"windows of {window.Samples} rows",
+            _ => "rows",
+        };
         var held = report.HeldOut > 0 ? $" to learn from, {report.HeldOut} held out" : string.Empty;
         List<string> parts = [$"{source.From}: {report.Rows} {rows}{held}"];
         if (report.Classes.Any(static found => found.Rows > 0))
@@ -25,9 +32,10 @@ internal static class DataLine
 
         if ((description?.Features ?? report.Columns) is { Count: > 0 } features)
         {
+            var values = report.Window is { IsRaw: true } ? "the samples" : $"{features.Count} features";
             parts.Add(
                 (description?.Window ?? report.Window)?.Columns is { } columns
-                    ? $"{features.Count} features of {Listed(columns, Excerpt.Of)}"
+                    ? $"{values} of {Listed(columns, Excerpt.Of)}"
                     : $"features {Listed(features, feature => Excerpt.Of(feature.Input))}"
             );
         }

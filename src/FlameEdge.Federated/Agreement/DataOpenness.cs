@@ -18,6 +18,7 @@ internal static class DataOpenness
     /// <summary>True if a worker that has read its file still needs the common description.</summary>
     public static bool IsOpen(JobSpec job, DatasetSpec dataset, DataReport report) =>
         LacksShape(job)
+        || report is { Format: not null } or { PredictsInput: true }
         || (report.Shape is null && !report.HasNamedFeatures)
         || report.Window is { IsOfFiles: true }
         || report.Measured?.Any(static label => label.Mean is null) == true
@@ -34,6 +35,7 @@ internal static class DataOpenness
     private static bool MayBeOpen(DatasetSpec dataset) =>
         dataset.Source is not { } source
         || IsPooled(dataset)
+        || source is { HasSamples: true } or { Predicts: PredictionKind.Input }
         || (source.Format == "csv" && (source.Features.Count == 0 || source.Window is not null || !HasSettledLabel(source)));
 
     // True if the job names the classes, gives bands, or gives the scale of each measured label.

@@ -173,7 +173,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
         var body = arrived.Message.Body;
         var largest = step.Terms.Step.LargestValue;
         _codec.Decode(body, step.Layout, step.Change);
-        if (!(ParameterMath.LargestMagnitude(step.Change) <= largest))
+        if (!step.Terms.Step.Statistics.Allows(step.Change, largest))
         {
             return Refuse(step, worker, $"{Divergence.OutOfRange} not finite, or larger than rounds.largestValue ({largest})");
         }

@@ -39,6 +39,7 @@ internal sealed record RoundTerms(string Run, int Round, string Base, SumStep St
             StepExponent = Step.Exponent,
             WeightLimit = Step.WeightLimit,
             LargestValue = Step.LargestValue,
+            Statistics = Step.Statistics is (var from, > 0 and var count) ? [from, count] : null,
             Traceparent = Traceparent,
         };
 }

@@ -53,11 +53,15 @@ internal sealed record ModelHead
 
     public required float LargestValue { get; init; }
 
+    /// <summary>The index of the first running statistic and their number; null for a model without any.</summary>
+    public int[]? Statistics { get; init; }
+
     /// <summary>The W3C trace context of the round; null if the round is not traced.</summary>
     public string? Traceparent { get; init; }
 
     [JsonIgnore]
-    public SumStep Step => new(StepExponent, WeightLimit, LargestValue);
+    public SumStep Step =>
+        new(StepExponent, WeightLimit, LargestValue) { Statistics = Statistics is [var from, var count] ? new(from, count) : default };
 }
 
 /// <summary>Head of a <see cref="MessageKind.Update"/>. It describes how the delta in the body was made.</summary>

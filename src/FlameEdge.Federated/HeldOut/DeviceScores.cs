@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.Training;
 using FlameEdge.Models;
+using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 
 namespace FlameEdge.Federated.HeldOut;
@@ -40,7 +41,9 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
             );
             if (HeldScores.IsSecret(_context.Job))
             {
-                var figures = score.Numbers is { } numbers ? string.Join(", ", numbers) : $"accuracy {score.Accuracy:0.0000}";
+                var figures = score.Numbers is { } numbers
+                    ? string.Join(", ", NumberSummary.Brief(numbers))
+                    : $"accuracy {score.Accuracy:0.0000}";
                 _context.Observer.Say(_context.Worker.Id, $"{figures} on the {score.Samples} rows that it holds out");
                 return;
             }

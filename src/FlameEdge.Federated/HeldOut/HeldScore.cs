@@ -6,6 +6,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Models;
 using FlameEdge.Rounds;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.HeldOut;
 
@@ -18,7 +19,6 @@ namespace FlameEdge.Federated.HeldOut;
 internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss, ConfusionMatrix? Matrix)
 {
     private const string Step = "score";
-    private const int MaxLabels = 8;
 
     // The limit leaves room for a confusion matrix of 256 classes, which has 65 536 counts.
     private const int MaxBytes = 4 << 20;
@@ -79,7 +79,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
                 && (score.Matrix is null || score.Matrix.Rows == score.Rows)
                 && (
                     score.Numbers is null
-                    || (score.Numbers.Count <= MaxLabels && score.Numbers.All(sums => sums?.AreOf(score.Rows) == true))
+                    || (score.Numbers.Count <= LabelSpec.MaxCount && score.Numbers.All(sums => sums?.AreOf(score.Rows) == true))
                 )
                 ? score
                 : throw new PayloadException("the score is too large, or its counts are invalid");

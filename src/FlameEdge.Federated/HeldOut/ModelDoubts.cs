@@ -52,7 +52,7 @@ internal static class ModelDoubts
         bool mayBeSamples = false
     )
     {
-        List<string?> doubts = [.. (numbers ?? []).Select(static number => number.Doubt)];
+        List<string?> doubts = [.. NumberSummary.Doubts(numbers ?? [])];
         if (rows < MinRows)
         {
             doubts.Add($"the score rests on only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {MinRows}");

@@ -42,6 +42,7 @@ internal sealed class LocalTraining : IDisposable
     {
         var context = _local.Context;
         var seed = _local.SeedOf(round);
+        _local.BeginRound(round);
         var change = new float[Layout.Length];
         var began = context.Time.GetTimestamp();
         var result = await context.Compute.RunAsync(
@@ -50,7 +51,10 @@ internal sealed class LocalTraining : IDisposable
             cancellationToken
         );
         TrainingMetrics.Record(context, context.Time.GetElapsedTime(began));
-        return new(change, _local.WeightOf(result.Samples), double.IsFinite(result.Loss) ? result.Loss : null);
+        return new(change, _local.WeightOf(result.Samples), double.IsFinite(result.Loss) ? result.Loss : null)
+        {
+            Statistics = Layout.Statistics,
+        };
     }
 
     public void Dispose() => _local.Dispose();

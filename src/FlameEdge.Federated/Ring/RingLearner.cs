@@ -182,6 +182,12 @@ internal sealed class RingLearner : IRingWork, IDisposable
         await CommitAsync(outcome.Run, next, kept, hash, result, cancellationToken);
     }
 
+    /// <summary>Why the last model is no result; null if it is one.</summary>
+    public string? Failure =>
+        _rounds is [.., var last] && Divergence.HasNoFiniteLoss(last)
+            ? Divergence.Of(last, _evaluation, _context.Description, _context.Job.Training.LearningRate)
+            : null;
+
     /// <summary>Reports the end of the job. A null reason means that the job completed.</summary>
     public EndHead ReportEnd(string? reason)
     {

@@ -20,7 +20,7 @@ public sealed class RingTrainer(RoleContext context) : IRole
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("join", token => _circle!.JoinAsync(_learner!.Samples, token))
         >> Loop.Until(() => _learner?.CanTrain == false || _circle?.End is not null, new Tasklet("round", token => RoundAsync(token)))
-        >> new Tasklet("finish", token => _circle!.FinishAsync(() => _learner!.ReportEnd(null), token));
+        >> new Tasklet("finish", FinishAsync);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -45,6 +45,16 @@ public sealed class RingTrainer(RoleContext context) : IRole
         var channel = context.ChannelOf(FunctionTags.RingAllReduce);
         _learner = await RingLearner.OpenAsync(context, channel, cancellationToken);
         _circle = new RingCircle(context, channel, _learner, cancellationToken);
+    }
+
+    private async Task FinishAsync(CancellationToken cancellationToken)
+    {
+        var learner = _learner!; // The first step has opened the learner and the circle.
+        await _circle!.FinishAsync(() => learner.ReportEnd(learner.Failure), cancellationToken);
+        if (learner.Failure is { } failure)
+        {
+            throw new JobFailedException(failure);
+        }
     }
 
     private async Task RoundAsync(CancellationToken cancellationToken)

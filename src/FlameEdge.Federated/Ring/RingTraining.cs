@@ -38,7 +38,7 @@ internal sealed class RingTraining(RoleContext context, IRingWork work)
         var largest = context.Job.Rounds.LargestValue;
         var refusal =
             !float.IsFinite(worst) ? "its change is not finite"
-            : worst > largest ? $"a value of {worst:g3} is beyond rounds.largestValue, {largest}"
+            : !change.Statistics.Allows(change.Values, largest) ? $"a value of {worst:g3} is beyond rounds.largestValue, {largest}"
             : null;
         Change = refusal is null ? change : null;
         return refusal;

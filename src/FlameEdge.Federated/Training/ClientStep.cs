@@ -31,6 +31,9 @@ internal sealed class ClientStep : TrainerPart
     /// <summary>The state that the optimizer carries from round to round. It is stored before the state of other parts.</summary>
     public IReadOnlyList<StateVector> State => _correction?.State ?? [];
 
+    /// <summary>The share of the learning rate in this round.</summary>
+    public double RateFactor { get; set; } = 1;
+
     /// <summary>Adds the optimizer's proximal term to the training settings. Open the trainer with the result.</summary>
     public static TrainingSpec With(OptimizerSpec optimizer, TrainingSpec training) =>
         Optimizers.Of(optimizer).Pull is { } pull ? training with { Proximal = pull(optimizer) } : training;
@@ -74,6 +77,7 @@ internal sealed class ClientStep : TrainerPart
                 Received = own,
                 Trained = trained.AsSpan(0, _model.Length),
                 Steps = result.Steps,
+                RateFactor = RateFactor,
             };
             var amount = _correction.Complete(work, change, _correction.SendsSecond ? further : default);
             if (further.Length == 1)

@@ -59,6 +59,16 @@ internal sealed class LocalModel : IDisposable
     /// <summary>Opens another model of the same kind for the same rows; the caller disposes it.</summary>
     public ITrainer Open(TrainingSpec training) => Features.OpenModel(Context, _model, Rows.SampleShape, Rows.ClassCount, training);
 
+    /// <summary>Sets the learning rate of a round, if the job lets it fall.</summary>
+    public void BeginRound(int round)
+    {
+        if (Context.Training.LearningRateDecay?.ShareIn(round, Context.Job.Rounds.Count) is { } share)
+        {
+            Trainer.ScaleLearningRate(share);
+            Step.RateFactor = share;
+        }
+    }
+
     /// <summary>The weight of a change that was trained on this many rows.</summary>
     public long WeightOf(int rows) => Context.Job.CountsAlike ? 1 : rows;
 

@@ -13,6 +13,14 @@ internal static class WindowFit
     /// <exception cref="ModelMismatchException">Its windows have another length.</exception>
     public static IWindowClassifier Checked(IWindowClassifier model, string name, DescribedWindow? own)
     {
+        if (own is { IsRaw: true } && model is IWindowedModel { Window: not { IsRaw: true } })
+        {
+            model.Dispose();
+            throw new ModelMismatchException(
+                $"{name} has not learned from raw samples; remove \"features\" from the dataset, or learn the model again"
+            );
+        }
+
         if (model is not IWindowedModel { Window: { } learned } || Fault(learned, own) is not { } fault)
         {
             return model;

@@ -35,6 +35,9 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     /// <summary>The checks that learn once a day; null if none is chosen.</summary>
     public DailyChecks? Daily { get; set; }
 
+    /// <summary>True while the device's alarm rests. Its checks are off, but the fault is not over.</summary>
+    public bool IsResting { get; set; }
+
     /// <summary>The highest score of the last window as a fraction of its limit; null while that is not known.</summary>
     public double? OfLimit
     {
@@ -87,7 +90,8 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         {
             // On a fast device `range` raises alarms alone. There, only a higher limit can end a false alarm after a drift.
             var isOn = alarms[Check.Range].IsOn;
-            range.Count(found.Score, age, isOn, keepsLimit: isOn && IsSlow);
+            var rests = IsResting && alarms is { IsOn: false, IsSuspended: false };
+            range.Count(found.Score, age, isOn, keepsLimit: (isOn || rests) && IsSlow);
         }
 
         if (settings.Checks.Has(Check.Week))

@@ -57,5 +57,14 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
         return IsOn;
     }
 
+    /// <summary>Turns the state off at once, if its condition is over.</summary>
+    public void ClearIfOver()
+    {
+        if (!IsConditionMet)
+        {
+            (IsOn, Since, _changing) = (false, null, null);
+        }
+    }
+
     private static TimeSpan? Before(TimeSpan now, double? seconds) => seconds is { } known ? now - TimeSpan.FromSeconds(known) : null;
 }

@@ -116,6 +116,25 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         return sum;
     }
 
+    /// <summary>The sum of the logarithms of a window's distances. A fault far from all modes adds about the same to each.</summary>
+    public double Remoteness(ReadOnlySpan<float> window)
+    {
+        var sum = 0.0;
+        for (var value = 0; value < Math.Min(window.Length, lows.Length); value++)
+        {
+            var distance = Math.Abs((2.0 * window[value]) - lows[value] - highs[value]) / ((double)highs[value] - lows[value]);
+            sum += distance > 1 ? Math.Log(Math.Min(distance, MaxScore)) : 0;
+        }
+
+        return sum;
+    }
+
+    /// <summary>True if the ranges of two modes do not overlap in some value that the window has.</summary>
+    public bool IsApartFrom(OperatingMode other, float[] window) =>
+        Enumerable
+            .Range(0, Math.Min(window.Length, lows.Length))
+            .Any(value => !float.IsNaN(window[value]) && (lows[value] > other.Highs[value] || highs[value] < other.Lows[value]));
+
     private static (float Low, float High) RangeOf(float[] column, double outside)
     {
         if (column.Length == 0)

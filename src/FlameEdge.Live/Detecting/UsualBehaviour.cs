@@ -222,6 +222,19 @@ internal sealed class UsualBehaviour
         return ranges;
     }
 
+    /// <summary>True unless a window is of another mode than the window of a fault. Values that the latter lacks do not count.</summary>
+    public bool IsLike(float[] fault, float[] window)
+    {
+        if (!HasModes || Nearest(window) is not { } nearest || _modes.MinBy(mode => mode.Remoteness(fault)) is not { } began)
+        {
+            return true;
+        }
+
+        // A window between two modes counts for neither.
+        var likest = _modes.MinBy(mode => mode.Remoteness(window)) ?? began;
+        return !began.IsApartFrom(_modes[nearest.Mode], fault) && !began.IsApartFrom(likest, fault);
+    }
+
     /// <summary>The learned state, for storing on disk.</summary>
     public UsualMemory Save() =>
         _limit.Save() with

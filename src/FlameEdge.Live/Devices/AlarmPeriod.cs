@@ -12,12 +12,6 @@ internal sealed record AlarmPeriod(string Id, DateTimeOffset From, DateTimeOffse
     /// <summary>The class of the alarm, until people contradict it; null for unusual behaviour.</summary>
     public string? Class { get; init; }
 
-    /// <summary>
-    /// The period of an alarm whose cause has lasted until <paramref name="utc"/>; null for an alarm that people cannot judge.
-    /// </summary>
-    public static AlarmPeriod? Of(LiveAlarm? alarm, string? name, TimeSpan raiseAfter, DateTimeOffset utc) =>
-        alarm is not null && IdOf(alarm) is { } id ? new(id, alarm.Time - raiseAfter, utc) { Class = name } : null;
-
     /// <summary>The id by which answers refer to an alarm for a class or for unusual behaviour; null for other kinds.</summary>
     public static string? IdOf(LiveAlarm alarm) =>
         alarm.Is(CauseKind.Class) || alarm.Is(CauseKind.Behaviour)

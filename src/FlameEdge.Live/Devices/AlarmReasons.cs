@@ -21,6 +21,12 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
         var checks = on.Each().OrderByDescending(begun.Has).ThenBy(static check => check == Check.Range ? Check.Relation : check);
         var found = checks.SelectMany(check => FindingsOf(check).Take(MaxReasons).Index()).OrderBy(static one => one.Index).ToList();
         var chosen = found.Count > 0 ? found.Select(static one => one.Item) : FindingsOf(Check.Range);
+        if (found is [{ Item: { Check: Check.Relation } blamed }, ..] && IsInRange(blamed.Value))
+        {
+            // A wrong value spoils the predictions of the healthy ones.
+            chosen = FindingsOf(Check.Range).Where(static own => own.Is > own.AlarmAbove || own.Is < own.AlarmBelow).Take(1).Concat(chosen);
+        }
+
         return [.. chosen.DistinctBy(static finding => finding.Value).Take(MaxReasons).Select(ReasonOf)];
     }
 
@@ -30,6 +36,9 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
     /// <summary>How far a value is outside its usual range, in widths of that range. Negative inside it.</summary>
     public static double DistanceOf(UsualRange range) =>
         Math.Max(range.Low - range.Is, range.Is - range.High) / Math.Max(range.High - range.Low, double.Epsilon);
+
+    private bool IsInRange(string value) =>
+        ranges.Any(range => names[range.Value] == value && range.Is <= range.AlarmAbove && range.Is >= range.AlarmBelow);
 
     private LiveReason ReasonOf(Finding finding)
     {

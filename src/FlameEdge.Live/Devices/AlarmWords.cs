@@ -22,29 +22,29 @@ internal static class AlarmWords
     private const int LongestPart = 160;
 
     /// <summary>The text for a device that sends nothing.</summary>
-    public static string Silent(TimeSpan lasted) => $"silent for {TimeWords.Of(lasted)}";
+    public static CauseText Silent(TimeSpan lasted) => new("silent", lasted);
 
     /// <summary>The text for a device whose messages contain no values. It names the fields that they contained before.</summary>
-    public static string NoValues(TimeSpan lasted, IReadOnlyList<string> fields) =>
-        $"sends no values for {TimeWords.Of(lasted)}{(fields.Count == 0 ? string.Empty : $": {Lacking(fields)}")}";
+    public static CauseText NoValues(TimeSpan lasted, IReadOnlyList<string> fields) =>
+        new("sends no values", lasted, fields.Count == 0 ? string.Empty : $": {Lacking(fields)}");
 
     /// <summary>The text for fields that arrive without a value.</summary>
-    public static string NoFields(TimeSpan lasted, IReadOnlyList<string> fields) => $"{Lacking(fields)} for {TimeWords.Of(lasted)}";
+    public static CauseText NoFields(TimeSpan lasted, IReadOnlyList<string> fields) => new(Lacking(fields), lasted);
 
     /// <summary>The text and severity for a class. A class that only a neighbour knows is a warning until a label confirms it.</summary>
-    public static (string Text, string Severity) Class(string name, TimeSpan lasted, Resemblance? resemblance) =>
+    public static (CauseText Text, string Severity) Class(string name, TimeSpan lasted, Resemblance? resemblance) =>
         resemblance is null
-            ? ($"{name} for {TimeWords.Of(lasted)}", Major)
-            : ($"looks like {name}, known from {resemblance.From}: {resemblance.Values}", Warning);
+            ? (new CauseText(name, lasted), Major)
+            : (new CauseText($"looks like {name}, known from {resemblance.From}", null, $": {resemblance.Values}"), Warning);
 
-    /// <summary>The text and severity for unusual behaviour. The hint of a neighbour's model helps to find the cause.</summary>
-    public static (string Text, string Severity) Unusual(TimeSpan lasted, IReadOnlyList<LiveReason> because, NeighbourHint? hint)
+    /// <summary>The text for unusual behaviour. The hint of a neighbour's model helps to find the cause.</summary>
+    public static CauseText Unusual(TimeSpan lasted, IReadOnlyList<LiveReason> because, NeighbourHint? hint)
     {
         var reason = because is [var first, ..] ? $": {Reason(first)}" : string.Empty;
         var help = hint is null
             ? string.Empty
             : string.Create(CultureInfo.InvariantCulture, $"; {hint.From} knows this: {hint.Class}, {hint.Confidence:0.0}");
-        return ($"unusual for {TimeWords.Of(lasted)}{reason}{help}", Warning);
+        return new("unusual", lasted, reason + help);
     }
 
     /// <summary>The text for a value outside its usual range.</summary>

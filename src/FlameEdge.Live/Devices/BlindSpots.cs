@@ -66,7 +66,7 @@ internal sealed class BlindSpots(MonitorRules terms, WatchedDevices devices, Dev
     /// <summary>Logs that a device's alarm for missing values has begun or has a new cause.</summary>
     public void Report(WatchedDevice device) =>
         Log(
-            $"cannot see {ReceivedText.Quote(device.Shown)}: {device.Causes[CauseKind.Silence]?.TextWithout(device.Shown)}; "
+            $"cannot see {ReceivedText.Quote(device.Shown)}: {device.Causes[CauseKind.Silence]?.TextOf(device.Shown)}; "
                 + "check the sensor and what it sends"
         );
 

@@ -16,6 +16,8 @@ internal sealed class ChangeWatch(MonitorRules terms, AskedChange? stored)
     private ValueLevel[]? _levels;
     private int _value = stored is null ? -1 : terms.Form.Values.IndexOf(stored.Value);
     private int _windowsBack;
+    private int _modeCount;
+    private DateTimeOffset? _newModeAt;
 
     /// <summary>The last change that people were asked about; null for none.</summary>
     public AskedChange? Last { get; private set; } = stored;
@@ -29,8 +31,11 @@ internal sealed class ChangeWatch(MonitorRules terms, AskedChange? stored)
     /// <summary>Takes a window. Returns the question if this window confirms a change.</summary>
     /// <param name="isLearning">False once alarms report unusual behaviour.</param>
     /// <param name="now">A monotonic clock.</param>
-    public LiveQuestion? Take(float[] window, bool isLearning, TimeSpan now, DateTimeOffset utc)
+    /// <param name="modeCount">The number of modes that the device's states have shown. A new one explains the changes that follow.</param>
+    public LiveQuestion? Take(float[] window, bool isLearning, TimeSpan now, DateTimeOffset utc, int modeCount = 0)
     {
+        _newModeAt = modeCount > _modeCount && _modeCount > 0 ? utc : _newModeAt;
+        _modeCount = modeCount;
         Follow(window, utc);
         if (!isLearning || terms.QuestionsPerDay == 0 || terms.IsReplayed)
         {
@@ -89,7 +94,7 @@ internal sealed class ChangeWatch(MonitorRules terms, AskedChange? stored)
         }
 
         _moved.UnionWith(found.Select(static one => one.Value));
-        if (isSame || asked.Length >= Math.Min(MaxQuestionsPerDay, terms.QuestionsPerDay))
+        if (isSame || change.From - _newModeAt <= s_sameChange || asked.Length >= Math.Min(MaxQuestionsPerDay, terms.QuestionsPerDay))
         {
             return null;
         }

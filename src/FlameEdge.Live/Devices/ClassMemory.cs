@@ -30,6 +30,9 @@ internal sealed record HeldClass(string Name, HeldMemory State, Resemblance? Res
     /// <summary>True if people have rejected the class.</summary>
     public bool IsCorrected { get; init; }
 
+    /// <summary>True if the device's cause names the class, also while it rests.</summary>
+    public bool IsKept { get; init; }
+
     /// <inheritdoc cref="NamedClass.IsRelative"/>
     public bool? IsRelative { get; init; }
 

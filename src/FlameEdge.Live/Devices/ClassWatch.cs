@@ -38,7 +38,8 @@ internal sealed class ClassWatch
                 new(held.Name)
                 {
                     State = state,
-                    IsShown = state.IsConditionMet,
+                    IsShown = held.IsKept && state is { IsOn: false, IsConditionMet: false } ? null : state.IsConditionMet,
+                    IsKept = held.IsKept,
                     Resemblance = held.Resemblance,
                     IsRelative = held.IsRelative ?? held.Resemblance is not null,
                     Missing = held.Missing,
@@ -77,17 +78,34 @@ internal sealed class ClassWatch
     /// <summary>The classes that have lasted and raise an alarm, the newest first.</summary>
     public IReadOnlyList<string> Alarmed => IsOn ? [.. Alarms.Select(static fault => fault.Name)] : [];
 
+    /// <summary>The classes that the device's cause names. They stay while it rests.</summary>
+    public IReadOnlyList<string> Kept =>
+        _faults.Exists(static fault => fault.IsKept) ? [.. KeptFaults.Select(static fault => fault.Name)] : [];
+
+    /// <summary><see cref="Alarmed"/>, or the kept classes during a rest.</summary>
+    public IReadOnlyList<string> OfCause => IsOn ? Alarmed : Kept;
+
+    /// <summary>True if the last window shows a kept class, and false if it rules out all of them; otherwise null.</summary>
+    public bool? ShowsCause =>
+        KeptFaults.Any(static fault => fault.IsShown == true) ? true
+        : KeptFaults.All(static fault => fault.IsShown == false) ? false
+        : null;
+
     /// <summary>False if the last window can neither confirm nor rule out any class of the alarm.</summary>
     public bool CanTell => _faults.Exists(static fault => fault is { IsAlarm: true, IsShown: not null });
 
     /// <summary>Why windows resemble the newest class of the alarm, while only neighbours know its classes; otherwise null.</summary>
     public Resemblance? Resemblance =>
-        Alarms.All(static fault => fault.Resemblance is not null) ? Alarms.FirstOrDefault()?.Resemblance : null;
+        (IsOn ? Alarms : KeptFaults) is var faults && faults.All(static fault => fault.Resemblance is not null)
+            ? faults.FirstOrDefault()?.Resemblance
+            : null;
 
     /// <summary>True if the last window shows a class that raises an alarm, however briefly.</summary>
     public bool ShowsFault => Class is { } name && Find(name)?.IsCorrected != true && _terms.AlarmClasses.Contains(name);
 
     private bool IsOn => _faults.Exists(static fault => fault.IsAlarm);
+
+    private IEnumerable<ShownClass> KeptFaults => _faults.Where(static fault => fault.IsKept);
 
     private IEnumerable<ShownClass> Alarms =>
         _faults.Where(static fault => fault.IsAlarm).OrderByDescending(static fault => fault.State.Since);
@@ -121,6 +139,15 @@ internal sealed class ClassWatch
             {
                 _faults.RemoveAt(at);
             }
+        }
+    }
+
+    /// <summary>Sets <see cref="Kept"/>.</summary>
+    public void Keep(IReadOnlyList<string> names)
+    {
+        foreach (var fault in _faults)
+        {
+            fault.IsKept = names.Contains(fault.Name);
         }
     }
 
@@ -221,7 +248,7 @@ internal sealed class ClassWatch
         {
             var fault = _faults[at];
             fault.LostSince =
-                fault.State is { IsOn: true } or { IsConditionMet: true } && _model?.HasLost(fault.Name) == true
+                (fault.IsKept || fault.State is { IsOn: true } or { IsConditionMet: true }) && _model?.HasLost(fault.Name) == true
                     ? fault.LostSince ?? now
                     : null;
             if (now - fault.LostSince >= s_replacedWithin)

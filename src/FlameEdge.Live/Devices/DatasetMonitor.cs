@@ -38,7 +38,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         _start = time.GetTimestamp();
         var journal = new DatasetJournal(terms.Dataset, time);
         _posts = new(terms, time.GetUtcNow(), new(terms.Dataset, journal.Of(LiveTopic.All, terms.Dataset))) { Announcement = announcement };
-        Recent = new(terms.Values.Count);
+        Recent = new(terms.Values.Count + (terms.Raw?.Length ?? 0));
         _devices = new(terms, _posts, Recent, journal);
         _questions = new(terms, _devices);
         _blind = new(terms, _devices, _posts);
@@ -272,7 +272,10 @@ internal sealed class DatasetMonitor : IWindowObserver
     public void Take(string device, float[] features) => Take(device, features, []);
 
     /// <inheritdoc/>
-    public void Take(string device, float[] features, double[] values)
+    public void Take(string device, float[] features, double[] values) => TakeRaw(device, features, values, []);
+
+    /// <inheritdoc/>
+    public void TakeRaw(string device, float[] features, double[] values, float[] samples)
     {
         Interlocked.Increment(ref _windows);
         LiveMetrics.AddWindows(_terms.Dataset, 1);
@@ -282,9 +285,12 @@ internal sealed class DatasetMonitor : IWindowObserver
             var utc = _time.GetUtcNow();
             if (GetOrAdd(device, Now) is { } sender && sender.Visible(features) is { } window)
             {
-                var named = _model.ClassOf(window, sender.Level);
+                var raw = _terms.Raw?.Join(samples, values, field =>
+                    samples.Length > 0 && !float.IsNaN(window[field * _terms.ValuesOfField])
+                );
+                var named = _model.ClassOf(raw ?? window, sender.Level);
                 sender.Use(_model.Numbers, Now);
-                if (sender.Take(window, named, _model, Now, utc) is { } row)
+                if (sender.Take(window, named, _model, Now, utc, raw) is { } row)
                 {
                     Recent.Add(sender.Level, row, Now);
                 }

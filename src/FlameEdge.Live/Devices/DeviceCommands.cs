@@ -15,7 +15,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private const int MaxHistoryRequests = 16;
     private const string Usage =
-        "write pause 8h, resume, acknowledge, note TEXT, name TEXT, undo, test, forget, "
+        "write pause 8h, resume, acknowledge, repaired, note TEXT, name TEXT, undo, test, forget, "
         + "limit FIELD above 80, history 8h a1 or journal 7d a1";
 
     /// <summary>The pending requests for a device's history.</summary>
@@ -40,9 +40,10 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
         var why = words switch
         {
             _ when devices.Journal.IsFull => "the agent has not stored the earlier commands yet; send it again in a moment",
-            ["acknowledge" or "note", ..] when CommandText.RestOf(text).Length > LiveNote.LongestText =>
+            ["acknowledge" or "repaired" or "note", ..] when CommandText.RestOf(text).Length > LiveNote.LongestText =>
                 $"a note has at most {LiveNote.LongestText} characters; shorten it, or send several",
             ["acknowledge", ..] => Acknowledge(level, meant, words.Length > 1 ? new(CommandText.RestOf(text), utc) : null, utc),
+            ["repaired", ..] => Repair(level, meant, words.Length > 1 ? new(CommandText.RestOf(text), utc) : null, now, utc),
             ["note", _, ..] => Note(level, meant, new(CommandText.RestOf(text), utc)),
             ["pause", var length] when Durations.TryParse(length, out var pause) => ForEach(meant, device =>
                 Pause(device, pause, now, utc)
@@ -101,6 +102,20 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             : Note(level, meant, note);
     }
 
+    private string? Repair(string level, List<WatchedDevice> meant, LiveNote? note, TimeSpan now, DateTimeOffset utc)
+    {
+        var broken = meant.FindAll(static device => device.Causes.Incident is { IsOpen: true });
+        foreach (var device in broken)
+        {
+            device.Journal.Repair(note);
+            device.Repair(now, utc);
+        }
+
+        return broken.Count > 0 ? null
+            : note is null ? "there is no open incident"
+            : Note(level, meant, note);
+    }
+
     private string? Note(string level, List<WatchedDevice> meant, LiveNote note)
     {
         JournalOf(level, meant).Note(note);
@@ -133,6 +148,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
         if (why is null)
         {
             device.Causes.Rename(name.Length == 0 ? null : name);
+            device.Journal.Rename(device.Shown);
             posts.Announce(device);
         }
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Live.Questions;
 using FlameEdge.Live.Settings;
 using FlameEdge.Telemetry;
@@ -79,6 +80,21 @@ internal sealed record DeviceMemory
     /// <summary>All causes of the alarm in full; null unless it has several.</summary>
     public LiveAlarm[]? Causes { get; init; }
 
+    /// <summary>The incident; null for none, and in older states.</summary>
+    public IncidentMemory? Incident { get; init; }
+
+    /// <summary>The fixed limits that belong to the incident; null for none.</summary>
+    public LimitMemory? IncidentLimit { get; init; }
+
+    /// <summary>The mode in which these limits broke.</summary>
+    public ModeMark? LimitMode { get; init; }
+
+    /// <summary>The mode in which the cause for a class began.</summary>
+    public ModeMark? ClassMode { get; init; }
+
+    /// <summary>The mode in which the unusual behaviour began.</summary>
+    public ModeMark? BehaviourMode { get; init; }
+
     /// <inheritdoc cref="LiveState.Note"/>
     public LiveNote? Note { get; init; }
 
@@ -104,6 +120,9 @@ internal sealed record DeviceMemory
     /// When the first window of the alarm's cause arrived; null for an alarm that people cannot judge, and in older states.
     /// </summary>
     public DateTimeOffset? AlarmFrom { get; init; }
+
+    /// <summary>When the last window of a resting cause arrived; otherwise null.</summary>
+    public DateTimeOffset? AlarmTo { get; init; }
 
     /// <summary>The class that raised the alarm; null if the alarm has another cause.</summary>
     public string? AlarmClass { get; init; }
@@ -145,7 +164,19 @@ internal sealed record DeviceMemory
     }
 
     /// <summary>A copy for a device whose retained messages are deleted.</summary>
-    public DeviceMemory Unposted() => this with { IsPosted = false, IsAnnounced = false, Alarm = null, Question = null };
+    public DeviceMemory Unposted() =>
+        this with
+        {
+            IsPosted = false,
+            IsAnnounced = false,
+            Alarm = null,
+            Question = null,
+            Incident = null,
+            IncidentLimit = null,
+            LimitMode = null,
+            ClassMode = null,
+            BehaviourMode = null,
+        };
 
     /// <summary>A copy without the device's present state, which is out of date when an ended monitor starts again.</summary>
     public DeviceMemory WithoutPresent() =>

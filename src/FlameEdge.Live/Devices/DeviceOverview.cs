@@ -50,6 +50,16 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
         }
     }
 
+    /// <summary>Counts the open incidents by state.</summary>
+    public IReadOnlyDictionary<string, int> CountIncidents()
+    {
+        lock (gate)
+        {
+            var open = devices.All.Select(static device => device.Causes.Incident).OfType<LiveIncident>().Where(static one => one.IsOpen);
+            return open.CountBy(static one => one.State).ToDictionary(StringComparer.Ordinal);
+        }
+    }
+
     /// <summary>The topic levels of all devices.</summary>
     public IReadOnlyList<string> Levels()
     {

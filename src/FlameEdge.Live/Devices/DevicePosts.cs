@@ -1,5 +1,4 @@
 using FlameEdge.Channels;
-using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Questions;
 
 namespace FlameEdge.Live.Devices;
@@ -9,8 +8,9 @@ namespace FlameEdge.Live.Devices;
 internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, ImpairmentAlarm impaired)
 {
     private readonly Dictionary<string, LiveAlarm?> _alarms = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (LiveAlarm? Alarm, LiveIncident? Incident, bool IsResting)> _reported = new(StringComparer.Ordinal);
     private readonly Dictionary<string, OpenQuestion?> _questions = new(StringComparer.Ordinal);
-    private readonly List<LivePost> _due = [];
+    private readonly DueMessages _due = new(terms);
     private readonly PostedStates _posted = new(terms.IsMetered);
     private readonly SharedAlarm _shared = new(terms.Dataset);
     private ModelOutputs _outputs = new(terms.AllClasses) { IsAssumed = true };
@@ -43,30 +43,30 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         Announce(device);
         if (wasAnnounced && !terms.IsAnnounced)
         {
-            _due.Add(new(device.Level, LiveKind.Discovery, null));
+            _due.Posts.Add(new(device.Level, LiveKind.Discovery, null));
         }
 
         if (device.Alarm is null)
         {
             // The agent may have been killed after an alarm ended and before it published that.
-            _due.Add(new(device.Level, LiveKind.Alarm, null));
+            _due.ClearAlarm(device.Level, []);
         }
 
         if (ShownQuestion(device) is null)
         {
-            _due.Add(new(device.Level, LiveKind.Question, null));
+            _due.Posts.Add(new(device.Level, LiveKind.Question, null));
         }
     }
 
     /// <summary>Deletes the alarm of all devices, which an earlier run may have published.</summary>
-    public void ClearShared() => _due.Add(new(LiveTopic.All, LiveKind.Alarm, null));
+    public void ClearShared() => _due.ClearAlarm(LiveTopic.All, []);
 
     /// <summary>Announces a device.</summary>
     public void Announce(WatchedDevice device)
     {
         if (Announcement is not null)
         {
-            _due.Add(new(device.Level, LiveKind.Discovery, Announcement(device.Level, device.Shown, _outputs)));
+            _due.Posts.Add(new(device.Level, LiveKind.Discovery, Announcement(device.Level, device.Shown, _outputs)));
         }
     }
 
@@ -81,7 +81,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     /// <summary>Announces all devices again.</summary>
     public void AnnounceAgain(IEnumerable<WatchedDevice> devices)
     {
-        _due.RemoveAll(static post => post is { Kind: LiveKind.Discovery, Payload: not null });
+        _due.Posts.RemoveAll(static post => post is { Kind: LiveKind.Discovery, Payload: not null });
         foreach (var device in devices)
         {
             Announce(device);
@@ -94,10 +94,21 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     /// <param name="why">Why its alarm ends, if it has one.</param>
     public void Forget(string level, LiveAlarmEnd? why)
     {
-        EndedCause[] ended = _alarms.Remove(level, out var alarm) && alarm is not null ? [new(alarm, why)] : [];
+        AlarmEvent[] ends = _alarms.Remove(level, out var alarm) && alarm is not null ? [AlarmEvent.Ended(alarm, why)] : [];
+        _reported.Remove(level);
         _questions.Remove(level);
         _posted.Forget(level);
-        _due.AddRange(RetainedKinds(terms.IsAnnounced).Select(kind => new LivePost(level, kind, null) { Ended = ended }));
+        foreach (var kind in RetainedKinds(terms.IsAnnounced))
+        {
+            if (kind == LiveKind.Alarm)
+            {
+                _due.ClearAlarm(level, ends, isGone: level != LiveTopic.All);
+            }
+            else
+            {
+                _due.Posts.Add(new(level, kind, null));
+            }
+        }
     }
 
     /// <summary>Deletes the retained messages shared by all devices if too few devices are left.</summary>
@@ -145,13 +156,8 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         }
     }
 
-    /// <summary>Removes and returns the queued messages in order. They then count as published.</summary>
-    public IReadOnlyList<LivePost> TakeDue()
-    {
-        LivePost[] taken = [.. _due];
-        _due.Clear();
-        return taken;
-    }
+    /// <summary>Moves the queued messages into the result of a turn. They then count as published.</summary>
+    public LiveOutput MoveTo(LiveOutput output) => _due.MoveTo(output);
 
     // Announcements, alarms and questions list the dataset's classes.
     private void NoteClasses(IReadOnlyCollection<WatchedDevice> devices)
@@ -173,7 +179,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     {
         var before = _shared.Present;
         _shared.Update(devices);
-        EndedCause[] ended = before is not null && before.Kind != _shared.Present?.Kind ? [new(before, _shared.LastEnd)] : [];
+        AlarmEvent[] ends = before is not null && before.Kind != _shared.Present?.Kind ? [AlarmEvent.Ended(before, _shared.LastEnd)] : [];
         if (devices.Count < SharedAlarm.Fewest && !impaired.IsOn)
         {
             ForgetShared(devices.Count, wasShared: before is not null);
@@ -184,11 +190,13 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         if (Announcement is not null && !_isSharedAnnounced)
         {
             _isSharedAnnounced = true;
-            _due.Add(new(LiveTopic.All, LiveKind.Discovery, Announcement(LiveTopic.All, LiveTopic.All, _outputs)));
+            _due.Posts.Add(new(LiveTopic.All, LiveKind.Discovery, Announcement(LiveTopic.All, LiveTopic.All, _outputs)));
         }
 
         var alarm = impaired.AddTo(_shared.Present);
-        if (PostAlarm(LiveTopic.All, alarm, ended))
+        var isPosted = PostAlarm(LiveTopic.All, alarm, ends);
+        Report(LiveTopic.All, (alarm, null, _shared.IsResting && !impaired.IsOn), ends, isPosted);
+        if (isPosted)
         {
             _sharedSince = alarm?.Time ?? utc;
         }
@@ -201,16 +209,20 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         var isCovered = _shared.Covers(device);
         var alarm = terms.HasDevices ? device.Alarm : impaired.AddTo(device.Alarm);
         var state = device.State(now, utc) with { Covered = isCovered ? true : null, Question = ShownQuestion(device)?.Text.Id };
-        PostAlarm(device.Level, isCovered ? null : alarm, device.Causes.TakeEnded(), state);
-        PostQuestion(device);
+        var ends = device.Causes.TakeEnds();
+        var isPosted = PostAlarm(device.Level, isCovered ? null : alarm, ends);
+        var whole = terms.HasDevices ? device.Causes.OfIncident : impaired.AddTo(device.Causes.OfIncident);
+        var isResting = state.Incident?.IsResting == true && (terms.HasDevices || !impaired.IsOn);
+        Report(device.Level, (isCovered ? null : whole, state.Incident, isResting), ends, isPosted, state);
+        PostQuestion(device, state.Device);
         PostState(device.Level, terms.HasDevices ? state : impaired.AddTo(state), now, utc, device, alarm?.Kind);
     }
 
     // Returns true if a message was queued.
-    private bool PostAlarm(string level, LiveAlarm? alarm, IReadOnlyList<EndedCause> ended, LiveState? state = null)
+    private bool PostAlarm(string level, LiveAlarm? alarm, IReadOnlyList<AlarmEvent> ends)
     {
         var hasNewAnswers = _hasNewClasses && alarm is not null && IdOf(alarm) is not null;
-        if (_alarms.GetValueOrDefault(level) == alarm && !hasNewAnswers && !ended.Any(static end => end.Why?.IsAcceptance == true))
+        if (_alarms.GetValueOrDefault(level) == alarm && !hasNewAnswers && !ends.Any(static end => end.End?.IsAcceptance == true))
         {
             return false;
         }
@@ -218,12 +230,40 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         if (level == LiveTopic.All)
         {
             // An alarm that continues after a restart must not be cleared in between.
-            _due.RemoveAll(static post => post is { Level: LiveTopic.All, Kind: LiveKind.Alarm, Payload: null });
+            _due.Posts.RemoveAll(static post => post is { Level: LiveTopic.All, Kind: LiveKind.Alarm, Payload: null });
         }
 
         _alarms[level] = alarm;
-        _due.Add(new(level, LiveKind.Alarm, alarm is null ? null : LivePost.Of(WithAnswers(alarm))) { State = state, Ended = ended });
+        _due.AddAlarm(level, alarm is null ? null : WithAnswers(alarm));
         return true;
+    }
+
+    // Webhooks follow the incident, which also changes while the retained alarm stays.
+    private void Report(
+        string level,
+        (LiveAlarm? Alarm, LiveIncident? Incident, bool IsResting) now,
+        IReadOnlyList<AlarmEvent> ends,
+        bool isPosted,
+        LiveState? state = null
+    )
+    {
+        if (!isPosted && _reported.GetValueOrDefault(level) == now)
+        {
+            return;
+        }
+
+        _reported[level] = now;
+        var source = _due.SourceOf(level, state?.Device ?? (now.Alarm is null ? null : level));
+        _due.AddChange(
+            level,
+            new(source, now.Alarm is null ? null : WithAnswers(now.Alarm))
+            {
+                Incident = now.Incident,
+                IsResting = now.IsResting,
+                Ends = ends,
+                IsCovered = state?.Covered == true,
+            }
+        );
     }
 
     // People can also answer a cause that is not the first one.
@@ -242,13 +282,13 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     private static OpenQuestion? ShownQuestion(WatchedDevice device) =>
         device.IsPaused || device.HasBehaviourAlarm ? null : device.Question;
 
-    private void PostQuestion(WatchedDevice device)
+    private void PostQuestion(WatchedDevice device, string name)
     {
         var shown = ShownQuestion(device);
         if (_questions.GetValueOrDefault(device.Level) != shown || (_hasNewClasses && shown is not null))
         {
             _questions[device.Level] = shown;
-            _due.Add(new(device.Level, LiveKind.Question, shown is null ? null : LivePost.Of(WithAnswers(shown.Text))));
+            _due.AddQuestion(device.Level, name, shown is null ? null : WithAnswers(shown.Text));
         }
     }
 
@@ -266,7 +306,9 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         if (_posted.IsDue(level, state, device?.ShowsValues == true, now))
         {
             var json = LivePost.Of(state with { Time = utc, Values = device?.Values, Cluster = terms.IsCluster ? true : null });
-            _due.Add(new(level, LiveKind.State, json) { Shown = device is null ? null : EarlierOf(state, kind ?? string.Empty, utc) });
+            _due.Posts.Add(
+                new(level, LiveKind.State, json) { Shown = device is null ? null : EarlierOf(state, kind ?? string.Empty, utc) }
+            );
         }
     }
 

@@ -4,19 +4,37 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>The state of a device that a replay reads after a turn.</summary>
 /// <param name="Unusual">The value of <c>unusual</c> in its state.</param>
-/// <param name="Causes">The causes of its alarm that are found at present.</param>
-/// <param name="Ended">The causes that have ended since the last snapshot.</param>
+/// <param name="Causes">The causes of its alarm that are found at present, or rest.</param>
+/// <param name="Ends">The ends of causes since the last snapshot.</param>
 /// <param name="UntilDue">The time until its next fit, its limit of silence or a change of its alarm, whichever comes first.</param>
-internal readonly record struct DeviceSnapshot(double? Unusual, LiveAlarm[] Causes, IReadOnlyList<EndedCause> Ended, TimeSpan UntilDue)
+internal readonly record struct DeviceSnapshot(double? Unusual, LiveAlarm[] Causes, IReadOnlyList<AlarmEvent> Ends, TimeSpan UntilDue)
 {
+    /// <summary>The open incident; null for none.</summary>
+    public LiveIncident? Incident { get; init; }
+
+    /// <summary>True while the cause for unusual behaviour rests.</summary>
+    public bool IsResting { get; init; }
+
+    /// <summary>True while unusual behaviour is found.</summary>
+    public bool IsUnusual => !IsResting && Array.Exists(Causes, static cause => cause.Is(CauseKind.Behaviour));
+
     public static DeviceSnapshot Take(WatchedDevice device, TimeSpan now, DateTimeOffset utc) =>
         new(
             device.State(now, utc).Unusual,
-            device.Alarm is null ? [] : FoundIn(device.Causes),
-            device.Causes.TakeEnded(),
+            device.Alarm is null ? [] : CausesOf(device.Causes),
+            device.Causes.TakeEnds(),
             device.UntilDue(now)
-        );
+        )
+        {
+            Incident = device.Causes.Incident is { IsOpen: true } open ? open : null,
+            IsResting = device.Causes.IsResting(CauseKind.Behaviour),
+        };
 
-    private static LiveAlarm[] FoundIn(DeviceAlarm alarm) =>
-        [.. Enum.GetValues<CauseKind>().Where(alarm.IsFound).Select(kind => alarm[kind]).OfType<LiveAlarm>()];
+    private static LiveAlarm[] CausesOf(DeviceAlarm alarm) =>
+        [
+            .. Enum.GetValues<CauseKind>()
+                .Where(kind => alarm.IsFound(kind) || alarm.IsResting(kind))
+                .Select(kind => alarm[kind])
+                .OfType<LiveAlarm>(),
+        ];
 }

@@ -114,13 +114,9 @@ internal sealed class DeviceTurns(
             _savedAt = now;
         }
 
-        return new(devices.TakeMemories(isAll, isLast, now, utc), rows, posts.TakeDue())
-        {
-            Questions = questions.TakeMemory(),
-            Causes = causes,
-            Journal = devices.Journal.Take(),
-            Dataset = posts.Impaired.TakeMemory(),
-        };
+        return OutputOf(
+            new(devices.TakeMemories(isAll, isLast, now, utc), rows, []) { Questions = questions.TakeMemory(), Causes = causes }
+        );
     }
 
     /// <summary>Takes a turn of the changed devices only. The cost does not depend on the number of other devices.</summary>
@@ -129,13 +125,11 @@ internal sealed class DeviceTurns(
         List<WatchedDevice> fresh = [.. _fresh.Where(IsWatched)];
         var causes = Tick(fresh, now, utc);
         posts.UpdateOnly(fresh.Where(IsWatched), now, utc);
-        return new(devices.TakeMemories(isAll: false, isLast: false, now, utc), [], posts.TakeDue())
-        {
-            Causes = causes,
-            Journal = devices.Journal.Take(),
-            Dataset = posts.Impaired.TakeMemory(),
-        };
+        return OutputOf(new(devices.TakeMemories(isAll: false, isLast: false, now, utc), [], []) { Causes = causes });
     }
+
+    private LiveOutput OutputOf(LiveOutput output) =>
+        posts.MoveTo(output with { Journal = devices.Journal.Take(), Dataset = posts.Impaired.TakeMemory() });
 
     private bool IsWatched(WatchedDevice device) => devices.At(device.Level) == device;
 

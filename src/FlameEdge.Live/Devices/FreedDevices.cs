@@ -31,7 +31,11 @@ internal sealed class FreedDevices(MonitorRules terms, DevicePosts posts, Datase
         {
             journal
                 .Of(memory.Level, WatchedDevice.ShownOf(memory.GivenName ?? memory.Name, terms.Dataset))
-                .Remove(memory.Alarm?.Causes ?? [], "the filters have changed; it is watched again when it sends within them");
+                .Remove(
+                    memory.Alarm?.Causes ?? [],
+                    "the filters have changed; it is watched again when it sends within them",
+                    memory.Incident?.Shown
+                );
             _unsaved.Add(freed);
             posts.Forget(memory.Level, LiveAlarmEnd.Unwatched);
         }

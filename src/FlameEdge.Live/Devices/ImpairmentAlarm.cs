@@ -1,89 +1,81 @@
+using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Journal;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>The alarm for a dataset that the agent cannot see as a whole.</summary>
-/// <remarks>Each run detects the cause again. If it does so soon, the stored alarm goes on with its time and acknowledgement.</remarks>
-/// <param name="dataset">The telemetry dataset.</param>
-/// <param name="journal">The dataset's own part of the journal.</param>
-internal sealed class ImpairmentAlarm(string dataset, DeviceJournal journal)
+/// <summary>The alarm for a dataset that the agent cannot see as a whole, and its place in the messages of <c>all</c>.</summary>
+internal sealed class ImpairmentAlarm
 {
-    // Even with six bytes for each character, the text fits a retained message.
-    private const int LongestText = 400;
-
-    private static readonly TimeSpan s_foundAgainWithin = TimeSpan.FromMinutes(5);
-
-    private string? _why;
-    private LiveAlarm? _alarm;
+    private readonly string _dataset;
+    private readonly ImpairmentCause _cause;
+    private readonly CauseLife _life;
     private DatasetMemory _stored = DatasetMemory.Empty;
 
-    /// <summary>True while there is an alarm.</summary>
-    public bool IsOn => _why is not null;
+    /// <param name="dataset">The telemetry dataset.</param>
+    /// <param name="journal">The dataset's own part of the journal.</param>
+    public ImpairmentAlarm(string dataset, DeviceJournal journal)
+    {
+        _dataset = dataset;
+        _cause = new(dataset);
+        _life = new(new(dataset), _cause, journal.Add);
+        Journal = journal;
+    }
 
-    public DeviceJournal Journal => journal;
+    /// <summary>True while there is an alarm.</summary>
+    public bool IsOn => _cause.Why is not null;
+
+    public DeviceJournal Journal { get; }
 
     /// <summary>Restores the state of an earlier run; null for none.</summary>
     public void Restore(DatasetMemory? memory)
     {
-        _stored = memory ?? DatasetMemory.Empty;
-        _alarm = _stored.Alarm;
-        journal.LastNote = _stored.Note;
+        _life.Restore(memory?.Alarm);
+        Journal.LastNote = memory?.Note;
+        _stored = new(_life.Present, Journal.LastNote);
     }
 
     /// <summary>The state to store; null if it is unchanged.</summary>
     public DatasetMemory? TakeMemory()
     {
-        if (_stored.Alarm == _alarm && _stored.Note == journal.LastNote)
+        if (_stored.Alarm == _life.Present && _stored.Note == Journal.LastNote)
         {
             return null;
         }
 
-        _stored = new(_alarm, journal.LastNote);
+        _stored = new(_life.Present, Journal.LastNote);
         return _stored;
     }
 
-    /// <summary>Sets the present cause; null for none. A changed text does not start a new alarm.</summary>
+    /// <summary>Sets the present cause; null for none.</summary>
     /// <param name="isPaused">True if all devices are paused.</param>
     /// <param name="now">The time since the monitor's start.</param>
     public void Update(string? why, bool isPaused, TimeSpan now, DateTimeOffset utc)
     {
-        var wasOn = IsOn;
-        _why = isPaused ? null : why?[..Math.Min(why.Length, LongestText)];
-        if (IsOn && _alarm is null)
-        {
-            // Released tools and dashboards know this kind, and it means the same to people: values are missing.
-            _alarm = LiveAlarm.Of(CauseKind.Silence, $"{dataset}: {_why}", AlarmWords.Major, utc);
-            journal.Alarm(null, _alarm);
-        }
-        else if (!IsOn && _alarm is not null && (wasOn || now > s_foundAgainWithin))
-        {
-            journal.End(_alarm, isPaused ? LiveAlarmEnd.Paused : null);
-            _alarm = null;
-        }
+        _cause.Set(why, isPaused);
+        _life.Update(new(now, now, utc));
     }
 
     /// <summary>Marks the alarm as seen by a person. Returns false if there is none.</summary>
     public bool Acknowledge(LiveNote? note, DateTimeOffset utc)
     {
-        if (_alarm is null)
+        if (_life.Present is not { } alarm)
         {
             return false;
         }
 
-        _alarm = _alarm with { Acknowledged = utc };
-        journal.Acknowledge(_alarm, note);
+        _life.Acknowledge(utc);
+        Journal.Add(new(AlarmStep.Acknowledged, alarm) { Note = note });
         return true;
     }
 
     /// <summary>The alarm to publish under <c>all</c>. If an alarm exists already, the cause is appended to its text.</summary>
     public LiveAlarm? AddTo(LiveAlarm? alarm) =>
-        (IsOn ? _alarm : null, alarm) switch
+        (_cause.Why, _life.Present, alarm) switch
         {
-            (null, _) => alarm,
-            ({ } own, null or { Kind: "test" }) => own with { Text = $"{dataset}: {_why}" },
-            ({ } own, { } other) => other with
+            (null, _, _) or (_, null, _) => alarm,
+            ({ } why, { } own, null or { Kind: "test" }) => own.With(_dataset, new(why)),
+            ({ } why, { } own, { } other) => other.WithPlain($"{other.Text}; {why}") with
             {
-                Text = $"{other.Text}; {_why}",
                 Severity = AlarmWords.Major,
                 Renewed = own.Time > (other.Renewed ?? other.Time) ? own.Time : other.Renewed,
                 Acknowledged = LiveAlarm.AcknowledgementOf([own, other]),
@@ -93,13 +85,13 @@ internal sealed class ImpairmentAlarm(string dataset, DeviceJournal journal)
     /// <summary>The state to publish under <c>all</c>.</summary>
     public LiveState AddTo(LiveState state)
     {
-        state = state with { Note = journal.LastNote ?? state.Note };
-        return (_why, _alarm) switch
+        state = state with { Note = Journal.LastNote ?? state.Note };
+        return (_cause.Why, _life.Present) switch
         {
             (null, _) or (_, null) => state,
-            (_, { } own) when state.Alarm => state with
+            ({ } why, { } own) when state.Alarm => state with
             {
-                Text = $"{state.Text}; {_why}",
+                Text = $"{state.Text}; {why}",
                 Acknowledged = own.Acknowledged is null ? null : state.Acknowledged,
             },
             ({ } why, { } own) => state with { Alarm = true, Text = why, Since = own.Time, Acknowledged = own.Acknowledged },

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using FlameEdge.Channels;
-using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Questions;
 using FlameEdge.Telemetry;
@@ -26,6 +25,12 @@ internal sealed record LiveOutput(
     /// <summary>Entries to store together with the states.</summary>
     public IReadOnlyList<JournalEntry> Journal { get; init; } = [];
 
+    /// <summary>The alarms that have changed, one for each device. Their sources do not name the agent.</summary>
+    public IReadOnlyList<AlarmChange> Alarms { get; init; } = [];
+
+    /// <summary>The questions that are published. Their sources do not name the agent.</summary>
+    public IReadOnlyList<(AlarmSource Source, LiveQuestion Question)> Asked { get; init; } = [];
+
     /// <summary>Periods that have led to an alarm for a class. The history must not count them as usual.</summary>
     public IReadOnlyList<(string Level, DateTimeOffset From, DateTimeOffset To)> Causes { get; init; } = [];
 }
@@ -41,12 +46,6 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
 
     /// <summary>The state as an entry of the history; null if the message is not a device's state.</summary>
     public LiveEarlierState? Shown { get; init; }
-
-    /// <summary>For a device's alarm or its end, the device's state at that moment. The state's own message may come later.</summary>
-    public LiveState? State { get; init; }
-
-    /// <summary>For an alarm or its end, the causes that have ended since the last such message.</summary>
-    public IReadOnlyList<EndedCause> Ended { get; init; } = [];
 
     /// <summary>Serializes a question. If it is too long, the reasons and then the last classes are left out.</summary>
     public static byte[] Of(LiveQuestion question)
@@ -101,21 +100,29 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
             { Numbers: { Count: > 0 } numbers } => Of(state with { Numbers = Fewer(numbers) }),
             { Limits: [_, ..] limits } => Of(state with { Limits = [.. limits.Take(limits.Count / 2)] }),
             { States: { Count: > 0 } states } => Of(state with { States = Fewer(states) }),
+            { Incident: { Headline.Length: > ShortText } incident } => Of(
+                state with
+                {
+                    Incident = incident with { Headline = Shorter(incident.Headline) },
+                }
+            ),
             { Text.Length: > ShortText } => Of(state with { Text = Shorter(state.Text) }),
             _ => json,
         };
     }
 
     /// <summary>Serializes an alarm. Its reasons, its classes and then its texts are shortened until the message fits.</summary>
-    public static byte[] Of(LiveAlarm alarm)
+    /// <param name="published">The alarm as the message has it.</param>
+    public static byte[] Of(LiveAlarm alarm, out LiveAlarm published)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm);
+        published = alarm.InSeconds();
         return alarm switch
         {
             _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
-            { Because: [_, ..] because } => Of(alarm with { Because = [.. because.Take(because.Count * 3 / 4)] }),
-            { Classes: [_, ..] classes } => Of(alarm with { Classes = [.. classes.Take(classes.Count * 3 / 4)] }),
-            _ when alarm.Causes.Any(static cause => cause.Text.Length > ShortText) => Of(Shorter(alarm)),
+            { Because: [_, ..] because } => Of(alarm with { Because = [.. because.Take(because.Count * 3 / 4)] }, out published),
+            { Classes: [_, ..] classes } => Of(alarm with { Classes = [.. classes.Take(classes.Count * 3 / 4)] }, out published),
+            _ when alarm.Causes.Any(static cause => cause.Text.Length > ShortText) => Of(Shorter(alarm), out published),
             _ => json,
         };
     }
@@ -126,9 +133,8 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
     private static string Shorter(string text) => RetainedForm.Cut(text, Math.Max(ShortText - 1, text.Length / 2)) ?? string.Empty;
 
     private static LiveAlarm Shorter(LiveAlarm alarm) =>
-        alarm with
+        alarm.WithPlain(Shorter(alarm.Text)) with
         {
-            Text = Shorter(alarm.Text),
             Others = alarm.Others?.Select(Shorter).ToList(),
         };
 }

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Description;
@@ -17,6 +18,9 @@ internal sealed record MonitorRules
 
     /// <summary>The meaning of a window's values.</summary>
     public required RowForm Form { get; init; }
+
+    /// <summary>The model's inputs, if it takes raw samples. The monitor itself always watches features.</summary>
+    public RawInputs? Raw { get; init; }
 
     /// <summary>The indices of the dataset's measured labels that are not features. Their values follow the features in a window.</summary>
     public IReadOnlyList<int> Labels { get; init; } = [];
@@ -121,7 +125,7 @@ internal sealed record MonitorRules
     /// <summary>Creates the rules from validated settings.</summary>
     public static MonitorRules Of(MonitorSettings settings, TelemetrySettings dataset)
     {
-        var form = RowForm.Of(dataset);
+        var form = RowForm.Of(dataset.Watched());
         var labels = (NumberLabelRules.Of(dataset)?.Labels ?? [])
             .Select(static label => $"{label.Column} mean")
             .Index()
@@ -132,6 +136,7 @@ internal sealed record MonitorRules
             Dataset = settings.Dataset,
             Form = form with { Values = [.. form.Values, .. labels.Select(static label => label.Item)] },
             Labels = [.. labels.Select(static label => label.Index)],
+            Raw = RawInputs.Of(dataset),
             HasDevices = dataset.HasDevices,
             MaxDevices = dataset.Places,
             Fields = [.. dataset.Fields],
@@ -199,6 +204,7 @@ internal sealed record MonitorRules
     public bool IsSame(MonitorRules other) =>
         WithoutLists() == other.WithoutLists()
         && Form.Key() == other.Form.Key()
+        && Sampling?.IsRaw == other.Sampling?.IsRaw
         && (Scope?.Filters ?? []).SequenceEqual(other.Scope?.Filters ?? [])
         && States.SequenceEqual(other.States)
         && Limits.SequenceEqual(other.Limits)
@@ -210,6 +216,8 @@ internal sealed record MonitorRules
         this with
         {
             Form = s_nothing,
+            Raw = null,
+            Sampling = Sampling is null ? null : Sampling with { Features = null },
             Fields = [],
             Scope = null,
             States = [],

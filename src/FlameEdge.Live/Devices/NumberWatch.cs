@@ -26,9 +26,9 @@ internal sealed class NumberWatch
     }
 
     /// <summary>Returns the window's values, followed by each label's difference from its expected value.</summary>
-    public float[] Take(float[] window, TimeSpan now)
+    public float[] Take(float[] window, float[] input, TimeSpan now)
     {
-        _last = _comparison?.Take([(now, window)])[0];
+        _last = _comparison?.Take([(now, input)])[0];
         return _last is null ? window : [.. window, .. _last.Differences];
     }
 

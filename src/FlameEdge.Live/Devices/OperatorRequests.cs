@@ -74,7 +74,7 @@ internal sealed class OperatorRequests(
                     device.Journal.Answer(name, answer.From, answer.To);
                 }
 
-                device.Judge(answer, windows, isFitDue);
+                device.Judge(answer, windows, isFitDue, utc);
                 device.Answer = new(name, rows, utc)
                 {
                     From = answer.From,

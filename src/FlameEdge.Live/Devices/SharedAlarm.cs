@@ -22,6 +22,9 @@ internal sealed class SharedAlarm(string dataset)
     /// <summary>The alarm for all devices together; null for none.</summary>
     public LiveAlarm? Present { get; private set; }
 
+    /// <summary>True if the cause rests at all devices of the alarm.</summary>
+    public bool IsResting => Present is not null && _members.All(device => device.Causes[_kind] is null || device.Causes.IsResting(_kind));
+
     /// <summary>Why the last shared alarm has ended; null if all its devices were found normal.</summary>
     public LiveAlarmEnd? LastEnd { get; private set; }
 
@@ -29,6 +32,7 @@ internal sealed class SharedAlarm(string dataset)
     public bool Covers(WatchedDevice device) =>
         Present is not null
         && device.Alarm?.Is(_kind) == true
+        && !device.Causes.HoldsLimit
         && (
             device.Alarm.Others is null || (_kind == CauseKind.Class && device.Alarm.Others is [var other] && other.Is(CauseKind.Behaviour))
         );
@@ -65,7 +69,7 @@ internal sealed class SharedAlarm(string dataset)
             Device = LiveTopic.All,
             Silent = Present is not null && _kind == CauseKind.Silence,
             Alarm = Present is not null,
-            Text = Present?.TextWithout(dataset) ?? string.Empty,
+            Text = Present?.TextOf(dataset).ToString() ?? string.Empty,
             Acknowledged = Present?.Acknowledged,
             Ended = Present is null ? LastEnd : null,
             Since = since,
@@ -81,16 +85,19 @@ internal sealed class SharedAlarm(string dataset)
             .. from device in devices
             let cause = CauseOf(device, kind)
             where cause is not null
-            orderby cause.Renewed ?? cause.Time descending
+            orderby JoinedAt(cause) descending
             select new Member(device, cause),
         ];
+
+    // A further check of the same behaviour is no news.
+    private static DateTimeOffset JoinedAt(LiveAlarm cause) => cause.Is(CauseKind.Behaviour) ? cause.Time : cause.Renewed ?? cause.Time;
 
     private static string NamesOf(List<Member> members) =>
         AlarmWords.Some(members.ConvertAll(static member => RetainedForm.Cut(member.Device.Shown, LongestName) ?? string.Empty), MaxNames);
 
     private static string ClassesOf(List<Member> members)
     {
-        var names = AlarmWords.Either([.. members.SelectMany(static member => member.Device.Classes.Alarmed).Distinct()]);
+        var names = AlarmWords.Either([.. members.SelectMany(static member => member.Device.Classes.OfCause).Distinct()]);
         return members[0].Device.Classes.Resemblance is { } known ? $"look like {names}, known from {known.From}" : $"show {names}";
     }
 
@@ -104,9 +111,9 @@ internal sealed class SharedAlarm(string dataset)
             _ => "behave unusually",
         };
         var severity = members.Exists(static member => member.Cause.Severity == AlarmWords.Major) ? AlarmWords.Major : AlarmWords.Warning;
-        var newest = members[0].Cause.Renewed ?? members[0].Cause.Time;
-        var text = $"{dataset}: {members.Count} of {all} devices {words}: {NamesOf(members)}";
-        return LiveAlarm.Of(_kind, text, severity, since) with
+        var newest = JoinedAt(members[0].Cause);
+        var text = new CauseText($"{members.Count} of {all} devices {words}", null, $": {NamesOf(members)}");
+        return LiveAlarm.Of(_kind, dataset, text, severity, since) with
         {
             Renewed = newest > since ? newest : null,
             Acknowledged = LiveAlarm.AcknowledgementOf(members.ConvertAll(static member => member.Cause)),

@@ -32,6 +32,9 @@ internal sealed class ShownClass(string name)
     /// <inheritdoc cref="HeldClass.IsCorrected"/>
     public bool IsCorrected { get; set; }
 
+    /// <inheritdoc cref="HeldClass.IsKept"/>
+    public bool IsKept { get; set; }
+
     /// <summary>True if the class raises an alarm at present.</summary>
     public bool IsAlarm => State.IsOn && !IsCorrected;
 
@@ -59,12 +62,13 @@ internal sealed class ShownClass(string name)
         IsShown = isRuledOut ? false : null;
     }
 
-    /// <summary>The state to restore after a restart; null if the class is off and not about to go on.</summary>
+    /// <summary>The state to restore after a restart; null if the class is off, not about to go on, and not kept.</summary>
     public HeldClass? Save(TimeSpan at) =>
-        State.Save(at) is { } held
+        (State.Save(at) ?? (IsKept ? new() : null)) is { } held
             ? new(Name, held, Resemblance)
             {
                 IsCorrected = IsCorrected,
+                IsKept = IsKept,
                 IsRelative = IsRelative,
                 Missing = Missing,
             }

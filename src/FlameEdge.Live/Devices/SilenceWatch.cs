@@ -105,10 +105,10 @@ internal sealed class SilenceWatch
     public TimeSpan Left(TimeSpan now) => IsSilent ? TimeSpan.MaxValue : Allowed - Lasted(now);
 
     /// <summary>The text of the alarm.</summary>
-    public string Words(TimeSpan now) =>
+    public CauseText Words(TimeSpan now) =>
         Cause switch
         {
-            { Kind: BlindnessKind.Offline } => AlarmWords.Offline,
+            { Kind: BlindnessKind.Offline } => new(AlarmWords.Offline),
             { Kind: BlindnessKind.NoValues, Fields: var fields } => AlarmWords.NoValues(Lasted(now), _fields.NamesOf(fields)),
             { Kind: BlindnessKind.Fields, Fields: var fields } => AlarmWords.NoFields(
                 _fields.Longest(fields, now),
@@ -175,6 +175,9 @@ internal sealed class SilenceWatch
         _valueAt = null;
         IsSilent = false;
     }
+
+    /// <summary>Ends the reason for an alarm at once, if values are coming again.</summary>
+    public void ClearIfOver() => _held.ClearIfOver();
 
     /// <summary>Advances the timers.</summary>
     /// <param name="now">The monitor's clock.</param>

@@ -58,8 +58,14 @@ internal sealed class UsualWatch
     /// <summary>True while the check <c>drift</c> is on.</summary>
     public bool IsDrifting => _alarms[Check.Drift].IsOn;
 
+    /// <summary>True if no check is on but those that judge hours or days. They stay on long after a machine has stopped.</summary>
+    public bool IsOnlyLagging => _alarms.On.Each().All(static check => check is Check.Relation or Check.Week or Check.Drift);
+
     /// <summary>The device's modes, for <see cref="TakeBack"/>.</summary>
     public ModeMemory[] Modes => _usual.Save().Modes;
+
+    /// <inheritdoc cref="UsualBehaviour.HasModes"/>
+    public bool HasModes => _usual.HasModes;
 
     /// <summary>The checks that have gone on at the last <see cref="Tick"/>.</summary>
     public CheckSet Begun { get; private set; }
@@ -113,8 +119,17 @@ internal sealed class UsualWatch
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
     /// <param name="age">How long the device has been watched.</param>
     /// <param name="isKnownFault">True for a class that raises an alarm: no check learns such a window.</param>
-    public void Take(float[] features, ReadOnlySpan<float> peers, TimeSpan age, DateTimeOffset utc, bool isKnownFault)
+    /// <param name="isResting">True while the alarm for unusual behaviour rests.</param>
+    public void Take(
+        float[] features,
+        ReadOnlySpan<float> peers,
+        TimeSpan age,
+        DateTimeOffset utc,
+        bool isKnownFault,
+        bool isResting = false
+    )
     {
+        _detector.IsResting = isResting;
         _window = features;
         _hasNews = true;
         _isJudged = true;
@@ -178,6 +193,17 @@ internal sealed class UsualWatch
         && !_alarms.IsSuspended
         && !_alarms.IsInDoubt
         && (reason is null || !Watches(reason) || (ValueOf(reason.Value) is not null && _detector.HasJudged(CheckOf(reason))));
+
+    /// <inheritdoc cref="UsualBehaviour.IsLike"/>
+    public bool IsLike(float[] fault, float[] window) => _usual.IsLike(fault, window);
+
+    /// <summary>Turns all checks off after a repair. Only new windows can turn them on again.</summary>
+    public void Repair(TimeSpan now)
+    {
+        _detector.Daily?.ForgetHours();
+        _isChanged = true;
+        Drop(isPause: true, now);
+    }
 
     /// <summary>Keeps all checks from learning until the alarm ends, or lets them learn again.</summary>
     public void Confirm(bool isFault = true) => _isConfirmed = isFault;
@@ -249,7 +275,9 @@ internal sealed class UsualWatch
         _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(_window);
 
     /// <summary>The values that the active checks find unusual. If there are none, the values furthest from their usual range.</summary>
-    public IReadOnlyList<LiveReason> Reasons() => new AlarmReasons(_terms, Names, Ranges(), _detector.Daily).Of(_alarms.On, Begun);
+    /// <param name="isBegunFirst">False to leave the checks that have just gone on in their usual order.</param>
+    public IReadOnlyList<LiveReason> Reasons(bool isBegunFirst = true) =>
+        new AlarmReasons(_terms, Names, Ranges(), _detector.Daily).Of(_alarms.On, isBegunFirst ? Begun : default);
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
     public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, Ranges(), null).Limits();

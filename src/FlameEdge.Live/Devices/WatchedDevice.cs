@@ -36,6 +36,7 @@ internal sealed class WatchedDevice
     private DateTimeOffset _since;
     private string? _shownClass;
     private int _lessons;
+    private int _savedVersion;
     private bool _isFitForAnswer;
     private (bool IsSilent, ulong BlindFields, LiveAlarm? Alarm, bool IsPaused, string? Corrected) _ticked;
 
@@ -88,6 +89,7 @@ internal sealed class WatchedDevice
         _pausedUntil = now + memory?.PauseLeft(utc);
         _shownClass = _classes.Class;
         _ticked = Essence;
+        _savedVersion = Causes.Version;
     }
 
     /// <summary>The device's own name.</summary>
@@ -157,6 +159,7 @@ internal sealed class WatchedDevice
         var due = States.Faults.IsChanged
             ? TimeSpan.Zero
             : new(Math.Min(_silence.Left(now).Ticks, _sources.Acceptance.UntilDue(now).Ticks));
+        due = new(Math.Min(due.Ticks, _sources.Incident.UntilStanding(_clock.Seen(now)).Ticks));
         if (_fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds)
         {
             due = TimeSpan.FromSeconds(fit);
@@ -223,7 +226,7 @@ internal sealed class WatchedDevice
     {
         if (_terms.Model is not null && _classes.Named is null && _targets.Last is { } last && !IsBlind)
         {
-            _classes.Take(model.ClassOf(last.Values, Level), model, last.Values.AsSpan().Count(float.NaN));
+            _classes.Take(model.ClassOf(last.Samples ?? last.Values, Level), model, last.Values.AsSpan().Count(float.NaN));
         }
     }
 
@@ -245,28 +248,39 @@ internal sealed class WatchedDevice
 
     /// <summary>Evaluates a complete window.</summary>
     /// <param name="named">The model's prediction; null without a model.</param>
+    /// <param name="samples">The input of a model of raw samples.</param>
     /// <returns>The window as a row of the history; null during a pause.</returns>
-    public HistoryRow? Take(float[] features, NamedClass? named, ModelInUse model, TimeSpan now, DateTimeOffset utc)
+    public HistoryRow? Take(
+        float[] features,
+        NamedClass? named,
+        ModelInUse model,
+        TimeSpan now,
+        DateTimeOffset utc,
+        float[]? samples = null
+    )
     {
         _clock.NoteWindow(now);
         _classes.Take(named, model, named is null ? 0 : features.AsSpan().Count(float.NaN));
-        var compared = _numbers.Take(features, now);
-        if (!IsPaused && _changes.Take(features, _usual.IsLearning, now, utc) is { } question && !_classes.ShowsFault)
+        var compared = _numbers.Take(features, samples ?? features, now);
+        if (!IsPaused && _changes.Take(features, _usual.IsLearning, now, utc, States.ModeCount) is { } question && !_classes.ShowsFault)
         {
             // A change that the model classifies as a fault gets an alarm, so it needs no question.
             Ask(new(question, features));
         }
 
-        var hasClass = Causes[CauseKind.Class] is not null;
-        var last = new HistoryRow(utc, features, hasClass || _usual.IsOn || _changes.ShowsFault);
+        _sources.Incident.Take(features, utc - _targets.Newest?.Time ?? default);
+        var hasClass = Causes[CauseKind.Class] is not null && !Causes.IsResting(CauseKind.Class);
+        var isUnusual = hasClass || _usual.IsOn || _changes.ShowsFault || _sources.Incident.IsInDoubt;
+        var last = new HistoryRow(utc, features, isUnusual) { Samples = samples };
         _targets.Add(last);
         if (_pausedUntil is not null)
         {
             return null;
         }
 
+        var isKnownFault = hasClass || _classes.ShowsFault || _changes.ShowsFault || _sources.MayShowKnownFault;
         var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _usual.Step);
-        _usual.Take(compared, peers, _clock.Age(now), utc, isKnownFault: hasClass || _classes.ShowsFault || _changes.ShowsFault);
+        _usual.Take(compared, peers, _clock.Age(now), utc, isKnownFault, Causes.IsResting(CauseKind.Behaviour));
         _minute.Offer(last);
         _classes.Hints.Take(named, now, utc);
         _targets.Question = _classes.Hints.Ask(Question, _changes.Changed is null ? null : _changes.Last?.Id, HasBehaviourAlarm, last, now);
@@ -348,9 +362,9 @@ internal sealed class WatchedDevice
     /// <summary>Applies an answer from a person, or from <c>acceptAfter</c>.</summary>
     /// <param name="windows">The device's windows in the answer's period.</param>
     /// <param name="isFitDue">True if the usual behaviour must be learned again.</param>
-    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue)
+    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, DateTimeOffset utc)
     {
-        var isPresent = answer.IsByTime || _sources.Judge(answer);
+        var isPresent = answer.IsByTime || _sources.Judge(answer, utc);
         _targets.Close(answer);
         _changes.Judge(answer);
         if (answer.IsUsual == true)
@@ -376,7 +390,7 @@ internal sealed class WatchedDevice
     {
         _classes.Uncorrect();
         _changes.Judge(answer with { IsUsual = null });
-        _sources.Acceptance.Undo(answer);
+        _sources.Undo(answer);
         if (answer.IsUsual == true && windows.Count > 0)
         {
             _usual.Reject(answer, windows, isPresent: false);
@@ -409,6 +423,9 @@ internal sealed class WatchedDevice
         _ticked.Alarm = isShown ? Alarm : _ticked.Alarm;
         return hasAlarm;
     }
+
+    /// <inheritdoc cref="AlarmSources.Repair"/>
+    public void Repair(TimeSpan now, DateTimeOffset utc) => _sources.Repair(new(now, _clock.Seen(now), utc));
 
     /// <summary>Suspends alarms and learning until the given time.</summary>
     public void Pause(TimeSpan until) => _pausedUntil = until;
@@ -462,7 +479,12 @@ internal sealed class WatchedDevice
 
         _shownClass = _classes.Class;
         _ticked = Essence;
-        return isOther || _silence.IsSaveDue(now) || _pending.IsSaveDue(seen) || _usual.IsSaveDue || Question != _savedQuestion;
+        return isOther
+            || _savedVersion != Causes.Version
+            || _silence.IsSaveDue(now)
+            || _pending.IsSaveDue(seen)
+            || _usual.IsSaveDue
+            || Question != _savedQuestion;
     }
 
     /// <summary>The device's state message, without its time.</summary>
@@ -484,6 +506,7 @@ internal sealed class WatchedDevice
             Silent = IsSilent,
             Alarm = Alarm is not null,
             Acknowledged = Alarm?.Acknowledged,
+            Incident = Causes.Incident,
             Note = Journal.LastNote,
             Text = Causes.Text,
             Answer = Answer is { } kept && _terms.NameOf(kept.Class) is { } name ? kept with { Class = name } : null,
@@ -499,6 +522,7 @@ internal sealed class WatchedDevice
         var (learned, last) = _usual.Save(seen);
         _pending.NoteSave(seen);
         _savedQuestion = Question;
+        _savedVersion = Causes.Version;
         var memory = new DeviceMemory
         {
             Name = Name,

@@ -123,7 +123,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     /// <param name="why">The reason, for the journal.</param>
     public void Forget(WatchedDevice device, string why)
     {
-        device.Journal.Remove(device.Causes.Causes, why);
+        device.Journal.Remove(device.Causes.Causes, why, device.Causes.Incident);
         _byName.Remove(device.Name);
         _byLevel.Remove(device.Level);
         TakeDown(device.Level);

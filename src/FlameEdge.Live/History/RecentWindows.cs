@@ -9,7 +9,7 @@ internal sealed class RecentWindows(int valueCount)
     private const int MaxBytes = 8 << 20;
 
     // The bytes for an entry, its array's header, and its slot in a queue that may be half empty.
-    private const int BytesBesideValues = 104;
+    private const int BytesBesideValues = 112;
     private static readonly TimeSpan s_kept = TimeSpan.FromHours(6);
     private readonly Lock _gate = new();
     private readonly int _capacity = Math.Max(1, MaxBytes / (BytesBesideValues + (valueCount * sizeof(float))));
@@ -27,7 +27,7 @@ internal sealed class RecentWindows(int valueCount)
                 _entries.Dequeue();
             }
 
-            _entries.Enqueue(new(level, row.Time, now, row.Values) { IsUnusual = row.IsUnusual });
+            _entries.Enqueue(new(level, row.Time, now, row.Values) { IsUnusual = row.IsUnusual, Samples = row.Samples });
         }
     }
 
@@ -39,7 +39,11 @@ internal sealed class RecentWindows(int valueCount)
         List<HistoryRow> rows;
         lock (_gate)
         {
-            rows = [.. Within(level, from, to).Select(static entry => new HistoryRow(entry.Time, entry.Values, entry.IsUnusual))];
+            rows =
+            [
+                .. Within(level, from, to)
+                    .Select(static entry => new HistoryRow(entry.Time, entry.Values, entry.IsUnusual) { Samples = entry.Samples }),
+            ];
         }
 
         // The history stores milliseconds. Windows of one message may share a time, so only stored ones are left out.
@@ -75,5 +79,7 @@ internal sealed class RecentWindows(int valueCount)
     private sealed record Entry(string Level, DateTimeOffset Time, TimeSpan At, float[] Values)
     {
         public bool IsUnusual { get; set; }
+
+        public float[]? Samples { get; init; }
     }
 }

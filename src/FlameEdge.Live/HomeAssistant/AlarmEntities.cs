@@ -23,6 +23,21 @@ internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
             ["json_attr_tpl"] = "{{ {'text': value_json.text, 'covered': value_json.get('covered', false)} | to_json }}",
         };
 
+    /// <summary>The state of the device's incident. Its id, start and headline are the attributes.</summary>
+    public JsonObject Incident() =>
+        new()
+        {
+            ["p"] = "sensor",
+            ["uniq_id"] = $"{id}_incident",
+            ["name"] = "Incident",
+            ["val_tpl"] = "{{ value_json.get('incident', {}).get('state', 'closed') }}",
+            ["json_attr_t"] = topicOf(LiveKind.State),
+            ["json_attr_tpl"] = "{{ value_json.get('incident', {}) | to_json }}",
+        };
+
+    /// <summary>Closes the incident.</summary>
+    public JsonObject Repaired() => Button("repaired", "Repaired");
+
     /// <summary>Off while the device is silent.</summary>
     public JsonObject Sending() =>
         new()
@@ -48,16 +63,7 @@ internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
         };
 
     /// <summary>Raises a test alarm.</summary>
-    public JsonObject Test() =>
-        new()
-        {
-            ["p"] = "button",
-            ["uniq_id"] = $"{id}_test",
-            ["name"] = "Test alarm",
-            ["cmd_t"] = topicOf(LiveKind.Command),
-            ["qos"] = 1,
-            ["pl_prs"] = "test",
-        };
+    public JsonObject Test() => Button("test", "Test alarm");
 
     /// <summary>Off while the agent is lost. Unlike the other entities it stays available, so that an automation can report it.</summary>
     public JsonObject Agent(string aliveTopic) =>
@@ -98,5 +104,16 @@ internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
             ["val_tpl"] = "{{ 'ON' if value_json.get('question') else 'OFF' }}",
             ["json_attr_t"] = topicOf(LiveKind.Question),
             ["json_attr_tpl"] = "{{ value or '{}' }}",
+        };
+
+    private JsonObject Button(string command, string name) =>
+        new()
+        {
+            ["p"] = "button",
+            ["uniq_id"] = $"{id}_{command}",
+            ["name"] = name,
+            ["cmd_t"] = topicOf(LiveKind.Command),
+            ["qos"] = 1,
+            ["pl_prs"] = command,
         };
 }

@@ -102,6 +102,8 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         }
 
         components["pause"] = entities.Pause();
+        components["incident"] = entities.Incident();
+        components["repaired"] = entities.Repaired();
         if (terms.QuestionsPerDay > 0)
         {
             components["question"] = entities.Question();

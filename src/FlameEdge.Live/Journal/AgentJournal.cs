@@ -55,18 +55,26 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
             return;
         }
 
+        await WriteAsync([.. _waiting, .. Loss()], others, cancellationToken);
+        _waiting.Clear();
+        _dropped = 0;
+    }
+
+    /// <summary>Stores these entries and other changes, all or none. It may run beside the monitors' writes.</summary>
+    /// <exception cref="StateException">The state cannot be written.</exception>
+    public async ValueTask WriteAsync(
+        IReadOnlyList<JournalEntry> entries,
+        IReadOnlyList<StateChange> others,
+        CancellationToken cancellationToken
+    )
+    {
         using var held = await _gate.EnterAsync(cancellationToken);
         var archive = await OpenAsync(cancellationToken);
         var next = _rows is [.., var last] ? last.Number + 1 : archive.End;
-        List<JournalLine> lines =
-        [
-            .. _waiting.Concat(Loss()).Select((entry, index) => JournalLine.Of(entry with { Number = next + index })),
-        ];
+        List<JournalLine> lines = [.. entries.Select((entry, index) => JournalLine.Of(entry with { Number = next + index }))];
         await state.CommitAsync([.. others, .. _deletions, .. lines.Select(static line => RowOf(line))], cancellationToken);
         _rows.AddRange(lines);
-        _waiting.Clear();
         _deletions.Clear();
-        _dropped = 0;
     }
 
     /// <summary>Moves rows to the archive, and deletes what is too old.</summary>

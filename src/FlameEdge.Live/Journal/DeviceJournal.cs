@@ -9,73 +9,86 @@ internal sealed class DeviceJournal(string name, Action<string, JournalEntry> wr
     /// <summary>The last note, which the device's state shows; null for none.</summary>
     public LiveNote? LastNote { get; set; }
 
-    /// <summary>Records a cause that has begun or has grown. Other changes of its text are no event.</summary>
-    public void Alarm(LiveAlarm? before, LiveAlarm cause)
-    {
-        if (before is null)
-        {
-            Add(EntryOf(cause.Is(CauseKind.Test) ? "test" : "alarm", cause) with { Since = null });
-        }
-        else if (cause.IsWorseThan(before))
-        {
-            Add(EntryOf("changed", cause));
-        }
-    }
+    /// <summary>Gives the incident to which answers, notes and commands belong; null for none.</summary>
+    public Func<LiveIncident?> OpenIncident { get; set; } = static () => null;
 
-    /// <summary>Records the end of a cause other than a test.</summary>
-    /// <param name="why">Null if the device was found normal.</param>
-    public void End(LiveAlarm cause, LiveAlarmEnd? why)
+    /// <summary>Records a step of a cause. Other words, and the end of a test, get no entry.</summary>
+    public void Add(AlarmEvent step)
     {
-        if (!cause.Is(CauseKind.Test))
+        var isTest = step.Cause.Is(CauseKind.Test);
+        var text = step.Cause.TextOf(_name);
+
+        // The real duration of a removed device's cause is not known.
+        var words = step.End == LiveAlarmEnd.Unwatched ? text.Timeless : text.Words;
+        var ending = $"{step.End?.Text ?? "back to normal"}. It was: {words}";
+        JournalEntry? entry = step.Step switch
         {
-            Add(
-                EntryOf("ended", cause) with
+            AlarmStep.Began => new(isTest ? "test" : "alarm", words),
+            AlarmStep.Grew => new("changed", words),
+            AlarmStep.Acknowledged => new("acknowledged", step.Note?.Text ?? string.Empty),
+            AlarmStep.Ended when !isTest => new("ended", ending),
+            AlarmStep.Rested => new("resting", "until it is checked in the mode in which it began"),
+            AlarmStep.Released when step.Incident is { IsOpen: false } => new("closed", ending),
+            _ => null,
+        };
+        LastNote = step.Note ?? LastNote;
+        if (entry is not null)
+        {
+            var since = step.Step == AlarmStep.Began ? (DateTimeOffset?)null : step.Cause.Time;
+            Write(
+                entry with
                 {
-                    Text = $"{why?.Text ?? "back to normal"}. It was: {cause.TextWithout(_name)}",
-                    Reason = why?.Reason,
-                }
+                    Kind = step.Cause.Kind,
+                    Severity = step.Cause.Severity,
+                    Since = since,
+                    Reason = step.End?.Reason,
+                },
+                step.Incident
             );
         }
     }
 
     /// <summary>Records a fault that raises no alarm, because the device is paused.</summary>
-    public void Mute(CauseKind kind, string text) => Add(new("muted", text) { Kind = LiveAlarm.Kinds[(int)kind] });
-
-    public void Acknowledge(LiveAlarm alarm, LiveNote? note)
-    {
-        Add(EntryOf("acknowledged", alarm) with { Text = note?.Text ?? string.Empty });
-        LastNote = note ?? LastNote;
-    }
+    public void Mute(CauseKind kind, string text) => Write(new("muted", text) { Kind = LiveAlarm.Kinds[(int)kind] });
 
     public void Note(LiveNote note)
     {
-        Add(new("note", note.Text));
+        Write(new("note", note.Text));
         LastNote = note;
     }
 
-    public void Answer(string answer, DateTimeOffset from, DateTimeOffset to) => Add(new("answered", answer) { Since = from, Until = to });
+    public void Repair(LiveNote? note)
+    {
+        Write(new("repaired", note?.Text ?? string.Empty));
+        LastNote = note ?? LastNote;
+    }
 
-    public void Undo(string answer, DateTimeOffset from, DateTimeOffset to) => Add(new("undone", answer) { Since = from, Until = to });
+    public void Answer(string answer, DateTimeOffset from, DateTimeOffset to) =>
+        Write(new("answered", answer) { Since = from, Until = to });
 
-    public void ChangeClass(string from, string? to) => Add(new("class", to is null ? $"{from} is removed" : $"{from} is now {to}"));
+    public void Undo(string answer, DateTimeOffset from, DateTimeOffset to) => Write(new("undone", answer) { Since = from, Until = to });
 
-    public void Pause(string length, DateTimeOffset until) => Add(new("paused", $"for {length}") { Until = until });
+    public void ChangeClass(string from, string? to) => Write(new("class", to is null ? $"{from} is removed" : $"{from} is now {to}"));
 
-    public void Resume() => Add(new("resumed", "a person has ended the pause"));
+    public void Pause(string length, DateTimeOffset until) => Write(new("paused", $"for {length}") { Until = until });
 
-    public void EndPause(DateTimeOffset time) => Add(new("resumed", "the pause is over") { Time = time });
+    public void Resume() => Write(new("resumed", "a person has ended the pause"));
 
-    public void Limit(string text) => Add(new("limit", text));
+    public void EndPause(DateTimeOffset time) => Write(new("resumed", "the pause is over") { Time = time });
+
+    public void Limit(string text) => Write(new("limit", text));
 
     /// <summary>Records that the device is not watched any more, and that its causes end for this reason.</summary>
-    public void Remove(IEnumerable<LiveAlarm> causes, string why)
+    /// <param name="incident">The device's last incident; null for none.</param>
+    public void Remove(IEnumerable<LiveAlarm> causes, string why, LiveIncident? incident = null)
     {
+        var closed = incident is { IsOpen: true } ? incident with { State = LiveIncident.Closed } : null;
         foreach (var cause in causes)
         {
-            End(cause, LiveAlarmEnd.Unwatched);
+            Add(AlarmEvent.Ended(cause, LiveAlarmEnd.Unwatched) with { Incident = closed });
         }
 
-        Add(new("removed", why));
+        Write(new("removed", why), closed);
     }
 
     public void Rename(string shown)
@@ -87,13 +100,9 @@ internal sealed class DeviceJournal(string name, Action<string, JournalEntry> wr
         }
     }
 
-    private void Add(JournalEntry entry) => write(_name, entry);
-
-    private JournalEntry EntryOf(string what, LiveAlarm cause) =>
-        new(what, cause.TextWithout(_name))
-        {
-            Kind = cause.Kind,
-            Severity = cause.Severity,
-            Since = cause.Time,
-        };
+    private void Write(JournalEntry entry, LiveIncident? incident = null)
+    {
+        incident ??= OpenIncident();
+        write(_name, entry with { IncidentId = incident?.Id, IncidentState = incident?.State });
+    }
 }

@@ -11,7 +11,7 @@ internal sealed record JournalEntry(string Event, string Text)
     /// <summary>Time of the event.</summary>
     public DateTimeOffset Time { get; init; }
 
-    /// <summary>The device's dataset.</summary>
+    /// <summary>The device's dataset. Missing, like <c>device</c>, in entries about the agent itself.</summary>
     public string? Dataset { get; init; }
 
     /// <summary>The device as topics name it; <c>all</c> for the whole dataset.</summary>
@@ -25,6 +25,12 @@ internal sealed record JournalEntry(string Event, string Text)
 
     /// <summary>Severity of the alarm. Missing for other events.</summary>
     public string? Severity { get; init; }
+
+    /// <summary>Identifier of the device's incident to which the entry belongs. Missing without one.</summary>
+    public string? IncidentId { get; init; }
+
+    /// <summary>The state of that incident after the event.</summary>
+    public string? IncidentState { get; init; }
 
     /// <summary>Why an alarm has ended. Missing if the device was found normal.</summary>
     public string? Reason { get; init; }

@@ -102,10 +102,13 @@ internal sealed class AlarmBook(NotifyLog log)
 
         record.Source = change.Source with { Device = change.Source.Device ?? record.Source.Device };
         record.Present = change.Alarm;
+        record.Incident = change.Incident ?? record.Incident;
+        record.IsResting = change.IsResting;
+        record.Refresh(change.Ends);
         if (change.Ending is not null && record.Reported is not null)
         {
             record.Ending = change.Ending;
-            record.Reason = change.Reason;
+            record.Reason = change.End?.Reason;
         }
 
         var message = record.TakeDue(now);
@@ -118,7 +121,10 @@ internal sealed class AlarmBook(NotifyLog log)
     }
 
     private static bool IsRepetition(AlarmRecord record, AlarmChange change) =>
-        !change.IsGone && record.IsSame(record.Present, change.Alarm) && MarksOf(record.Present).SequenceEqual(MarksOf(change.Alarm));
+        !change.IsGone
+        && (record.Incident, record.IsResting) == (change.Incident ?? record.Incident, change.IsResting)
+        && record.IsSame(record.Present, change.Alarm)
+        && MarksOf(record.Present).SequenceEqual(MarksOf(change.Alarm));
 
     private static IEnumerable<(string, DateTimeOffset?, DateTimeOffset?)> MarksOf(LiveAlarm? alarm) =>
         alarm?.Causes.Select(static cause => (cause.Text, cause.Renewed, cause.Acknowledged)) ?? [];
@@ -126,13 +132,14 @@ internal sealed class AlarmBook(NotifyLog log)
     // Each acceptance gets a message, also if its alarm had none of its own.
     private static IEnumerable<Notification> WithAcceptance(AlarmChange change, Notification? message, DateTimeOffset now)
     {
-        if (change.Accepted is { } cause && message?.Ending is null)
+        if (change.Acceptance is { Cause: var cause } && message?.Ending is null)
         {
             var state = change.Alarm is null ? Notification.Ended : Notification.Resumed;
             yield return Notification.Of(change.Source, state, change.Alarm ?? cause, now) with
             {
+                Incident = change.Incident,
                 Ending = change.Ending,
-                Reason = change.Reason,
+                Reason = change.End?.Reason,
             };
         }
 

@@ -21,6 +21,9 @@ internal sealed record Notification(string Id, AlarmSource Source, string State,
     public const string Question = "question";
     public const string Summary = "summary";
 
+    /// <summary>The incident of the alarm; null if it has none.</summary>
+    public LiveIncident? Incident { get; init; }
+
     /// <summary>Why the alarm has ended, if not by itself, such as <c>the device is paused</c>.</summary>
     public string? Ending { get; init; }
 
@@ -60,6 +63,14 @@ internal sealed record Notification(string Id, AlarmSource Source, string State,
     /// <summary>A message with a new id.</summary>
     public static Notification Of(AlarmSource source, string state, LiveAlarm alarm, DateTimeOffset now) =>
         new(Guid.NewGuid().ToString("N"), source, state, alarm, now);
+
+    /// <summary>The message for a question.</summary>
+    public static Notification Of(AlarmSource source, LiveQuestion question, DateTimeOffset now)
+    {
+        var words = question.Text is { } change ? $"{change}. What was it?" : $"is this {question.Guess}?";
+        var asked = new LiveAlarm($"{source.Name}: {words}", AlarmWords.Warning, question.Time, Question, question.Because);
+        return Of(source, Question, asked with { Id = question.Id, Classes = question.Classes }, now);
+    }
 
     /// <summary>A message that only shows that messages arrive.</summary>
     public static Notification TestOf(string agent, DateTimeOffset now) =>

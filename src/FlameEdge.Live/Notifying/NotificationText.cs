@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Live.Devices;
-using FlameEdge.Live.Devices.Alarms;
 
 namespace FlameEdge.Live.Notifying;
 
@@ -31,7 +30,7 @@ internal static class NotificationText
             message.Reason == "accepted" ? "Answer 'unusual' to take this back." : null,
             Counted(message.Skipped, "other alarm since the last message.", "other alarms since the last message."),
             message is { LongestMissed: { } missed, State: not Notification.Missed }
-                ? $"One lasted {TimeWords.Of(missed.Lasted)}: {Brief(missed.Alarm.TextWithout(message.Source.Name))}"
+                ? $"One lasted {TimeWords.Of(missed.Lasted)}: {Brief(missed.Alarm.TextOf(message.Source.Name).Timeless)}"
                 : null,
             message.State == Notification.Question ? "Answer on the page, or in 'flame-edge live'." : null,
         ];
@@ -43,14 +42,15 @@ internal static class NotificationText
     {
         var name = message.Source.Name;
         var alarm = message.Alarm;
-        var others = string.Concat((alarm.Others ?? []).Select(other => $"; also {other.TextWithout(name)}"));
-        var bare = LevelAcceptance.WithoutNotice(alarm.TextWithout(name)) + others;
+        var others = string.Concat((alarm.Others ?? []).Select(other => $"; also {other.TextOf(name)}"));
+        var past = string.Join("; also ", alarm.Causes.Select(cause => cause.TextOf(name).Words));
+        var bare = string.Join("; also ", alarm.Causes.Select(cause => cause.TextOf(name).Timeless));
         var ending = message.Ending ?? "the alarm has ended";
         return Plain(
             message.State switch
             {
                 Notification.Ended when message.Source.Dataset is null => $"{name}: {ending}",
-                Notification.Ended => $"{name}: {ending}. It was: {bare}",
+                Notification.Ended => $"{name}: {ending}. It was: {(message.Ending == LiveAlarmEnd.Unwatched.Text ? bare : past)}",
                 Notification.Resumed => $"{name}: {message.Ending ?? "sends values again"}. Its earlier alarm goes on: {bare}",
                 Notification.Missed when message.LongestMissed is { } missed =>
                     $"{name}: a further alarm lasted {TimeWords.Of(missed.Lasted)} and has ended. It was: {bare}",

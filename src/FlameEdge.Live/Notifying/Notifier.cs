@@ -56,20 +56,20 @@ internal sealed class Notifier : IAsyncDisposable
         return notifier;
     }
 
-    /// <summary>Applies the alarm changes and questions in the messages of a monitor's turn.</summary>
-    public void Take(IReadOnlyList<LivePost> posts, string agent, MonitorRules terms)
+    /// <summary>Applies the alarm changes and questions of a monitor's turn.</summary>
+    public void Take(LiveOutput output, string agent)
     {
         Interlocked.Increment(ref _turns);
-        if (_queues.Length > 0 && PostedAlarms.In(posts, agent, terms) is { Count: > 0 } changes)
+        if (_queues.Length > 0 && output.Alarms.Count > 0)
         {
-            Take(changes);
+            Take([.. output.Alarms.Select(change => change with { Source = change.Source with { Agent = agent } })]);
         }
 
         if (Array.Exists(_queues, static queue => queue.Settings.SendsQuestions))
         {
-            foreach (var question in PostedQuestions.In(posts, agent, terms.Dataset, _time.GetUtcNow()))
+            foreach (var (source, question) in output.Asked)
             {
-                Ask(question);
+                Ask(Notification.Of(source with { Agent = agent }, question, _time.GetUtcNow()));
             }
         }
     }
@@ -94,14 +94,7 @@ internal sealed class Notifier : IAsyncDisposable
             gone = [.. _book.Sources.Where(source => source.Dataset is { } dataset && !datasets.Contains(dataset))];
         }
 
-        Take([
-            .. gone.Select(static source => new AlarmChange(source, null)
-            {
-                IsGone = true,
-                Ending = LiveAlarmEnd.Unwatched.Text,
-                Reason = LiveAlarmEnd.Unwatched.Reason,
-            }),
-        ]);
+        Take([.. gone.Select(static source => new AlarmChange(source, null) { IsGone = true })]);
     }
 
     /// <summary>Returns the status of each webhook. This reads the files with the addresses.</summary>

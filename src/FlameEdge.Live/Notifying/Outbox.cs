@@ -7,14 +7,14 @@ internal sealed class Outbox(AlarmBook book, IReadOnlyList<WebhookQueue> queues)
     public void Take(IReadOnlyList<AlarmChange> changes, DateTimeOffset now)
     {
         var covered = changes
-            .Where(static change => change.IsCovered && change.Accepted is null)
+            .Where(static change => change.IsCovered && change.Acceptance is null)
             .Select(change => book.Find(change.Source.Key) is { Present: { } alarm } ? (change.Source.Key, alarm.Time) : default)
             .ToHashSet();
         var messages = book.Take(changes, now);
         foreach (var queue in queues)
         {
             queue.Drop(IsCovered, "the alarm of all devices replaces it");
-            queue.Drop(IsNeedless, "the alarm is acknowledged, or has changed");
+            queue.Drop(IsNeedless, "the alarm is acknowledged, rests, or has changed");
             messages.ForEach(queue.Add);
         }
 
@@ -69,7 +69,7 @@ internal sealed class Outbox(AlarmBook book, IReadOnlyList<WebhookQueue> queues)
 
         record.RemindedAt = now;
         book.Unsaved.Add(record.Source.Key);
-        var reminder = Notification.Of(record.Source, Notification.Reminder, alarm, now);
+        var reminder = record.MessageOf(Notification.Reminder, alarm, now);
         foreach (var queue in due.Where(queue => !queue.Messages.Any(message => message.Source == record.Source)))
         {
             queue.Add(reminder);

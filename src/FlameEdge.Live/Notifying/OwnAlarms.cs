@@ -1,5 +1,6 @@
 using System.Globalization;
-using FlameEdge.Live.Devices;
+using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Journal;
 
 namespace FlameEdge.Live.Notifying;
 
@@ -7,36 +8,40 @@ namespace FlameEdge.Live.Notifying;
 /// <param name="name">The agent or controller.</param>
 /// <param name="isConnected">False without the broker, also before the first connection.</param>
 /// <param name="certificate">The end of the certificate in use, and whether that is soon; null while none is usable.</param>
+/// <param name="journal">Null for a controller, which has none.</param>
 internal sealed class OwnAlarms(
     string name,
     Notifier notifier,
     Func<bool> isConnected,
     Func<(DateTimeOffset End, bool IsSoon)?> certificate,
-    TimeProvider time
+    TimeProvider time,
+    OwnJournal? journal = null
 )
 {
     /// <summary>The time between two checks.</summary>
     public static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
-
-    private const string Broker = "broker";
-    private const string Certificate = "certificate";
 
     // Reading a certificate is slow, so it happens once a minute. An agent that was switched off has its first minute to renew it.
     private const int ChecksPerReading = 12;
 
     // Long enough for the broker's machine to boot.
     private static readonly TimeSpan s_lostAfter = TimeSpan.FromMinutes(3);
-    private readonly Dictionary<string, string> _reported = [];
+    private readonly OwnCause _broker = new(name, "broker", "the broker is back, and watching goes on");
+    private readonly OwnCause _certificate = new(name, "certificate", "its certificate is renewed");
+    private readonly Dictionary<OwnCause, CauseLife> _lives = [];
+    private readonly List<AlarmEvent> _steps = [];
     private long _connectedAt = time.GetTimestamp();
     private long _checks;
 
     /// <summary>Checks until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
+        await (journal?.LoadAsync(cancellationToken) ?? Task.CompletedTask);
         while (true)
         {
             await Task.Delay(Pause, time, cancellationToken);
             Check();
+            await (journal?.SaveAsync(cancellationToken) ?? Task.CompletedTask);
         }
     }
 
@@ -46,28 +51,40 @@ internal sealed class OwnAlarms(
         if (isConnected())
         {
             _connectedAt = time.GetTimestamp();
-            Report(Broker, isOn: false, "the broker is back, and watching goes on");
+            Update(_broker, null);
         }
         else if (time.GetElapsedTime(_connectedAt) >= s_lostAfter)
         {
-            Report(Broker, isOn: true, $"no connection to the broker for {TimeWords.Of(s_lostAfter)}, so nothing is watched");
+            Update(_broker, new("no connection to the broker", s_lostAfter, ", so nothing is watched"));
         }
 
         if (++_checks % ChecksPerReading == 0 && certificate() is var (end, isSoon))
         {
             var date = end.UtcDateTime.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
             var warning = $"its certificate ends on {date} UTC and is not renewed; 'flame-edge doctor' shows what to do";
-            Report(Certificate, isSoon, isSoon ? warning : "its certificate is renewed");
+            Update(_certificate, isSoon ? new(warning) : null);
         }
     }
 
-    private void Report(string subject, bool isOn, string text)
+    // The first result of a run is always reported, because the notifier may have an alarm of the last run.
+    private void Update(OwnCause cause, CauseText? text)
     {
-        if (_reported.GetValueOrDefault(subject) != text)
+        var isFirst = !_lives.TryGetValue(cause, out var life);
+        if (life is null)
         {
-            _reported[subject] = text;
-            var alarm = isOn ? new LiveAlarm($"{name}: {text}", AlarmWords.Major, time.GetUtcNow(), subject, []) : null;
-            notifier.Take([new(new(name) { Subject = subject }, alarm) { Ending = isOn ? null : text }]);
+            life = _lives[cause] = new(new(name), cause, _steps.Add);
+            life.Restore(journal?.Find(cause.Kind));
+        }
+
+        cause.Set(text);
+        life.Update(new(default, default, time.GetUtcNow()));
+        if (isFirst || _steps.Count > 0)
+        {
+            var source = new AlarmSource(name) { Subject = cause.Kind };
+            AlarmEvent[] ends = [.. _steps.Where(static step => step.Step == AlarmStep.Ended)];
+            notifier.Take([new(source, life.Present) { Ends = ends, Ending = text is null ? cause.Recovery : null }]);
+            _steps.ForEach(step => journal?.Add(step));
+            _steps.Clear();
         }
     }
 }

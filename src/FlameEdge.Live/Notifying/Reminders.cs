@@ -7,7 +7,7 @@ internal static class Reminders
 {
     /// <summary>True if the record's alarm needs reminders. Only the alarm of a device can be acknowledged.</summary>
     public static bool AreNeeded(AlarmRecord? record) =>
-        record is { Source.Dataset: not null, Reported: not null, Present: { Acknowledged: null } alarm, HasNews: false }
+        record is { Source.Dataset: not null, Reported: not null, Present: { Acknowledged: null } alarm, HasNews: false, IsResting: false }
         && alarm.Causes.Any(static cause => cause.Severity == AlarmWords.Major && !cause.Is(CauseKind.Test));
 
     /// <summary>The time until the next reminder, zero if it is due; null for none.</summary>

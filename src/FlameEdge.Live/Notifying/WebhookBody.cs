@@ -69,6 +69,12 @@ internal static class WebhookBody
             member.WriteTo(json);
         }
 
+        if (message.Incident is { } incident)
+        {
+            json.WritePropertyName("incident");
+            JsonSerializer.Serialize(json, incident, LiveJson.Default.LiveIncident);
+        }
+
         if (message.Reason is { } reason)
         {
             json.WriteString("reason", reason);

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Classifying;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Numbers;
@@ -24,19 +25,23 @@ internal sealed class WindowComparison(INumberModel model)
     /// <param name="now">The present time on the clock that later windows use.</param>
     /// <param name="utc">The present time as a date.</param>
     public IReadOnlyList<ComparedWindow> Take(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) =>
-        Take([.. rows.Select(row => (now - (utc - row.Time), row.Values))]);
+        Take([
+            .. rows.Select(row =>
+                (now - (utc - row.Time), model is IWindowedModel { Window.IsRaw: true } ? row.Samples ?? [] : row.Values)
+            ),
+        ]);
 
-    /// <summary>Compares the next windows, each given with its time.</summary>
+    /// <summary>Compares the next windows, each given with its time. An empty window gets no prediction.</summary>
     public IReadOnlyList<ComparedWindow> Take(IReadOnlyList<(TimeSpan At, float[] Window)> windows)
     {
-        var inputs = windows.Select(window => InputsOf(window.At, window.Window)).ToList();
+        var inputs = windows.Select(window => window.Window.Length == 0 ? null : InputsOf(window.At, window.Window)).ToList();
         var predicted = Predict([.. inputs.OfType<float[]>()]);
         var compared = new List<ComparedWindow>(windows.Count);
         var next = 0;
         foreach (var (index, (at, window)) in windows.Index())
         {
             var given = inputs[index] is null ? Missing() : predicted[next++];
-            float[] measured = [.. model.Places.Select(place => place < 0 ? float.NaN : window[place])];
+            float[] measured = [.. model.Places.Select(place => (uint)place < window.Length ? window[place] : float.NaN)];
             if (model.Ahead is not { } ahead)
             {
                 compared.Add(new(measured, given, null));

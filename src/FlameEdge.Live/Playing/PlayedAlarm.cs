@@ -1,4 +1,4 @@
-using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Live.Playing;
 
@@ -16,17 +16,16 @@ internal sealed record PlayedAlarm(string Device, LiveAlarm Alarm, DateTimeOffse
     public DateTimeOffset From => Alarm.Renewed ?? Alarm.Time;
 
     /// <summary>The alarm's reason: its text without the device's name and, for unusual behaviour, without the duration.</summary>
-    public string Why
-    {
-        get
-        {
-            var text = LevelAcceptance.WithoutNotice(Alarm.TextWithout(Device));
-            return text.StartsWith(Unusual, StringComparison.Ordinal) && text.Split(": ", 2) is [_, var reason] ? reason : text;
-        }
-    }
+    public string Why => IsUnusual && Alarm.Because is [var first, ..] ? AlarmWords.Reason(first) : Alarm.TextOf(Device).Words;
 
     /// <summary>Why the alarm has ended; null if the device was found normal, or the alarm went on.</summary>
     public LiveAlarmEnd? End { get; init; }
+
+    /// <summary>The id of its incident.</summary>
+    public string? IncidentId { get; init; }
+
+    /// <summary>How long the cause has rested between <see cref="From"/> and <see cref="To"/>.</summary>
+    public TimeSpan Rested { get; init; }
 
     /// <summary>True for missing values.</summary>
     public bool IsSilence => Alarm.Is(CauseKind.Silence);

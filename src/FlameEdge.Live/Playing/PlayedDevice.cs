@@ -2,14 +2,16 @@ using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Live.Playing;
 
-/// <summary>Follows one device of a replay, and collects its alarms.</summary>
+/// <summary>Follows one device of a replay, and collects its alarms and incidents.</summary>
 /// <param name="place">The device's index among the recording's devices.</param>
 /// <param name="takeWindow">Receives each window, once the next one has come.</param>
 internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> takeWindow)
 {
     private readonly List<PlayedAlarm> _ended = [];
-    private readonly List<LiveAlarm> _open = [];
+    private readonly List<PlayedAlarm> _open = [];
+    private readonly List<PlayedIncident> _incidents = [];
     private PlayedWindow? _window;
+    private string? _unusualId;
 
     public string Name => name;
 
@@ -30,16 +32,19 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
     {
         for (; NewWindows > 0; NewWindows--)
         {
+            CountRest(glance, now - _window?.Time ?? default);
             PassWindow();
             StillHasLimit = glance.Unusual is not null;
             HasLimit |= StillHasLimit;
-            _window = new(place, now, glance.Unusual, Array.Exists(glance.Causes, static cause => cause.Is(CauseKind.Behaviour)), null);
+            _window = new(place, now, glance.Unusual, glance.IsUnusual, null) { IsResting = glance.IsResting };
         }
 
         if (_open.Count + glance.Causes.Length > 0)
         {
             Follow(glance, now);
         }
+
+        FollowIncident(glance, now);
     }
 
     /// <summary>
@@ -48,39 +53,99 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
     public IEnumerable<PlayedAlarm> End()
     {
         PassWindow();
-        var all = _ended.Concat(_open.Select(cause => new PlayedAlarm(name, cause, DateTimeOffset.MaxValue)));
+        var all = _ended.Concat(_open);
         return all.Where(alarm => alarm.IsUnusual || alarm.From <= LastRow)
             .Select(alarm => alarm.To <= LastRow ? alarm : alarm with { To = alarm.From > LastRow ? alarm.From : LastRow, IsOpen = true });
+    }
+
+    /// <summary>The incidents that have other alarms than those for missing values.</summary>
+    /// <param name="alarms">The result of <see cref="End"/>.</param>
+    public IEnumerable<PlayedIncident> Incidents(IEnumerable<PlayedAlarm> alarms)
+    {
+        var own = alarms.OrderBy(static alarm => alarm.From).ToLookup(static alarm => alarm.IncidentId, StringComparer.Ordinal);
+        return from incident in _incidents
+            let whole = incident with
+            {
+                Alarms = [.. own[incident.Id]],
+            }
+            where whole.Faults.Count > 0
+            select whole.To <= LastRow ? whole : whole with { To = whole.From > LastRow ? whole.From : LastRow, IsOpen = true, End = null };
     }
 
     private static bool IsSamePost(LiveAlarm? one, LiveAlarm? other) =>
         (one?.Time, one?.Renewed, one?.Kind) == (other?.Time, other?.Renewed, other?.Kind);
 
+    private void CountRest(DeviceSnapshot glance, TimeSpan passed)
+    {
+        if (glance.IsResting && _open.FindIndex(static alarm => alarm.IsUnusual) is >= 0 and var at)
+        {
+            _open[at] = _open[at] with { Rested = _open[at].Rested + passed };
+        }
+
+        if (glance.Incident is { IsResting: true } && _incidents is [.., { IsOpen: true } last])
+        {
+            _incidents[^1] = last with { Rested = last.Rested + passed };
+        }
+    }
+
+    private void FollowIncident(DeviceSnapshot glance, DateTimeOffset now)
+    {
+        if (_incidents is [.., { IsOpen: true } last] && last.Id != glance.Incident?.Id)
+        {
+            _incidents[^1] = last with { To = now, IsOpen = false, End = glance.Ends.Select(static end => end.End).FirstOrDefault() };
+        }
+
+        if (glance.Incident is not { } open || _incidents is [.., { IsOpen: true }])
+        {
+            return;
+        }
+
+        if (_incidents is [.., var closed] && closed.Id == open.Id)
+        {
+            _incidents[^1] = closed with { To = DateTimeOffset.MaxValue, IsOpen = true };
+        }
+        else
+        {
+            _incidents.Add(new(name, open.Id, now, DateTimeOffset.MaxValue));
+        }
+    }
+
     // A cause whose text has changed is still the same one.
     private void Follow(DeviceSnapshot glance, DateTimeOffset now)
     {
-        foreach (var cause in _open.FindAll(open => !Array.Exists(glance.Causes, one => IsSamePost(one, open))))
+        foreach (var alarm in _open.FindAll(open => !Array.Exists(glance.Causes, one => IsSamePost(one, open.Alarm))))
         {
-            _open.Remove(cause);
-            _ended.Add(new(name, cause, now) { End = glance.Ended.FirstOrDefault(ended => ended.Cause.Kind == cause.Kind)?.Why });
+            _open.Remove(alarm);
+            _ended.Add(alarm with { To = now, End = glance.Ends.FirstOrDefault(end => end.Cause.Kind == alarm.Alarm.Kind)?.End });
         }
 
-        foreach (var cause in Array.FindAll(glance.Causes, one => !_open.Exists(open => IsSamePost(one, open))))
+        foreach (var cause in Array.FindAll(glance.Causes, one => !_open.Exists(open => IsSamePost(one, open.Alarm))))
         {
-            _open.Add(cause);
-            if (cause.Is(CauseKind.Behaviour) && _window is { } window)
-            {
-                // An alarm that goes on after a silence is still the same one.
-                var last = _ended.FindLastIndex(static ended => ended.IsUnusual);
-                var goesOn = last >= 0 && IsSamePost(_ended[last].Alarm, cause);
-                if (goesOn)
-                {
-                    _ended.RemoveAt(last);
-                }
-
-                _window = window with { IsInAlarm = true, Posted = window.Posted ?? (goesOn ? null : now) };
-            }
+            var alarm = new PlayedAlarm(name, cause, DateTimeOffset.MaxValue) { IncidentId = glance.Incident?.Id };
+            _open.Add(alarm.IsUnusual ? Post(alarm, now) : alarm);
         }
+
+        if (glance.IsUnusual && _window is { } window)
+        {
+            _window = window with { IsInAlarm = true, IsResting = false };
+        }
+    }
+
+    // An alarm that goes on after a silence is still the same one.
+    private PlayedAlarm Post(PlayedAlarm alarm, DateTimeOffset now)
+    {
+        if (_ended.FindLastIndex(static ended => ended.IsUnusual) is >= 0 and var last && IsSamePost(_ended[last].Alarm, alarm.Alarm))
+        {
+            alarm = alarm with { Rested = _ended[last].Rested };
+            _ended.RemoveAt(last);
+        }
+        else if (_window is { } window)
+        {
+            _window = window with { Posted = window.Posted ?? now, OpensIncident = window.OpensIncident || _unusualId != alarm.IncidentId };
+        }
+
+        _unusualId = alarm.IncidentId;
+        return alarm;
     }
 
     private void PassWindow()

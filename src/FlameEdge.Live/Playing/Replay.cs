@@ -61,6 +61,9 @@ internal sealed class Replay
     /// <inheritdoc cref="ReplayIntake.Gaps"/>
     public long Gaps => _intake.Gaps;
 
+    /// <summary>After the last row, the incidents in the order of their starts. Those of missing values alone are left out.</summary>
+    public IReadOnlyList<PlayedIncident> Incidents { get; private set; } = [];
+
     /// <summary>The device of this name; null for none.</summary>
     public PlayedDevice? Named(string name) => Array.Find(_devices, device => device.Name == name);
 
@@ -90,7 +93,9 @@ internal sealed class Replay
 
         await TurnAsync(cancellationToken);
         await _run.EndAsync(cancellationToken);
-        return [.. _devices.SelectMany(static device => device.End()).OrderBy(static alarm => alarm.From)];
+        var alarms = Array.ConvertAll(_devices, static device => device.End().ToList());
+        Incidents = [.. _devices.Zip(alarms).SelectMany(static one => one.First.Incidents(one.Second)).OrderBy(static one => one.From)];
+        return [.. alarms.SelectMany(static own => own).OrderBy(static alarm => alarm.From)];
     }
 
     private async Task AdvanceAsync(DateTimeOffset until, CancellationToken cancellationToken)

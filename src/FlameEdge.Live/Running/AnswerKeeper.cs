@@ -112,7 +112,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             await _editors.Undo.RememberAsync(answer, labelledFrom, shown, cancellationToken);
         }
 
-        var kept = answer.IsByTime ? 0 : await rows.PutAsync(answer, TimeSpread.Of(shown, AnswerRows.MaxPerClass), cancellationToken);
+        var kept = answer.IsByTime ? 0 : await PutAsync(answer, shown, cancellationToken);
         var keptBefore = await KeepBeforeAsync(answer, shown[^1].Time - shown[0].Time, cancellationToken);
         var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
 
@@ -155,8 +155,11 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
 
         HistoryRow[] meant = [.. free.Where(row => free[^1].Time - row.Time <= length)];
         var before = new GivenAnswer(answer.Level, meant[0].Time, meant[^1].Time, []) { Class = name, KeepsOtherClasses = true };
-        return await rows.PutAsync(before, TimeSpread.Of(meant, AnswerRows.MaxPerClass), cancellationToken);
+        return await PutAsync(before, meant, cancellationToken);
     }
+
+    private Task<int> PutAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> windows, CancellationToken cancellationToken) =>
+        rows.PutAsync(answer, TimeSpread.Of(monitor.Terms.Raw?.RowsOf(windows) ?? windows, AnswerRows.MaxPerClass), cancellationToken);
 
     // The model's prediction for a window may depend on earlier windows, so those are read too.
     private async Task<IReadOnlyList<float[]>> ComparedAsync(

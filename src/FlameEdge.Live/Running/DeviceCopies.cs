@@ -21,6 +21,7 @@ internal static class DeviceCopies
     public static bool IsOutdated(DeviceMemory copy, DeviceMemory memory) =>
         EssenceOf(copy) != EssenceOf(memory)
         || copy.Alarm?.Acknowledged != memory.Alarm?.Acknowledged
+        || (copy.IncidentLimit is null) != (memory.IncidentLimit is null)
         || copy.GivenName != memory.GivenName
         || copy.Causes?.Length != memory.Causes?.Length
         || !(copy.Limits ?? []).SequenceEqual(memory.Limits ?? [])

@@ -12,6 +12,9 @@ public sealed record LiveFigures(
     IReadOnlyDictionary<string, long> Windows
 )
 {
+    /// <summary>Number of open incidents by state.</summary>
+    internal IReadOnlyDictionary<string, int> Incidents { get; init; } = new Dictionary<string, int>(StringComparer.Ordinal);
+
     /// <summary>A description of the devices that cannot be seen, by dataset. Datasets without such devices are left out.</summary>
     internal IReadOnlyDictionary<string, string> Blind { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
@@ -30,6 +33,7 @@ public sealed record LiveFigures(
             monitors.ToDictionary(static monitor => monitor.Terms.Dataset, static monitor => monitor.Windows, StringComparer.Ordinal)
         )
         {
+            Incidents = Sum(monitors.SelectMany(static monitor => monitor.Overview.CountIncidents())),
             Blind = monitors
                 .Select(static monitor => (monitor.Terms.Dataset, Text: monitor.Overview.Blind))
                 .Where(static one => one.Text is not null)

@@ -49,7 +49,7 @@ public sealed class LiveMonitors : IAsyncDisposable
     {
         _collector = collector;
         _board = new(host.Board, host.Time);
-        var journal = new AgentJournal(host.State, host.Time);
+        var journal = host.Journal ?? new AgentJournal(host.State, host.Time);
         _host = host with { Board = _board, Journal = journal };
         _store = new(host.State, journal);
         _removed = new(_host, _store, journal);

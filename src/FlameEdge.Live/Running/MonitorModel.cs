@@ -59,7 +59,10 @@ internal sealed class MonitorModel
         };
 
         IWindowClassifier Open(byte[] content, string name) =>
-            RenamingClassifier.Of(WindowFit.Checked(host.Open(content, name, terms.Values, terms.Classes), name, terms.Sampling), terms);
+            RenamingClassifier.Of(
+                WindowFit.Checked(host.Open(content, name, terms.Raw?.Names() ?? terms.Values, terms.Classes), name, terms.Sampling),
+                terms
+            );
     }
 
     /// <summary>The topic that describes the model in use.</summary>
@@ -183,7 +186,7 @@ internal sealed class MonitorModel
         var count = 0;
         foreach (var level in _monitor.Overview.Levels())
         {
-            var rows = await _history.ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
+            var rows = await ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
             await Task.Run(() => trial.Take(rows, now - JobModelWatch.Trial), cancellationToken);
             count += rows.Count;
             if (count >= MaxWindows)
@@ -195,6 +198,17 @@ internal sealed class MonitorModel
         return trial.Fault();
     }
 
+    // The history stores no raw samples.
+    private async Task<IReadOnlyList<HistoryRow>> ReadAsync(
+        string level,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    ) =>
+        _monitor.Terms.Raw is null
+            ? await _history.ReadAsync(level, from, to, cancellationToken)
+            : _monitor.Recent.With([], level, from, to);
+
     // Reads the windows of one device after another, until there are enough.
     private async Task<IReadOnlyList<float[]>> WindowsAsync(CancellationToken cancellationToken)
     {
@@ -203,7 +217,9 @@ internal sealed class MonitorModel
         foreach (var level in _monitor.Overview.Levels())
         {
             windows.AddRange(
-                (await _history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row => row.Values)
+                (await ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row =>
+                    row.Samples ?? row.Values
+                )
             );
             if (windows.Count >= MaxWindows)
             {

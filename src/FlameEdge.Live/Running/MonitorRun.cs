@@ -49,7 +49,7 @@ internal sealed class MonitorRun
         _store = new(host.State, Journal);
         _history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
         _shown = new(host.State, monitor.Terms.Dataset);
-        _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);
+        _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Raw?.Form ?? monitor.Terms.Form);
         _model = new(monitor, _history, _labelled, host);
         _replies = new(monitor, _history, _shown, _labelled, host);
         _usual = new(monitor, _history, host);
@@ -112,7 +112,7 @@ internal sealed class MonitorRun
         Record(output);
 
         // Webhooks come first, because publishing waits while the broker is offline.
-        _host.Notifier?.Take(output.Posts, _host.Agent.Value, _monitor.Terms);
+        _host.Notifier?.Take(output, _host.Agent.Value);
         while (_monitor.Lines.TryTake(out var line))
         {
             _host.Tell(line);

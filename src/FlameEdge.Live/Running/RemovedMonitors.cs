@@ -42,11 +42,12 @@ internal sealed class RemovedMonitors(MonitorHost host, MonitorStore store, Agen
         var entries = new DatasetJournal(dataset, host.Time);
         foreach (var device in devices)
         {
-            foreach (var cause in device.Alarm?.Causes ?? [])
+            var closed = device.Incident?.Shown is { IsOpen: true } open ? open with { State = LiveIncident.Closed } : null;
+            foreach (var cause in (device.Alarm ?? device.IncidentLimit?.Cause)?.Causes ?? [])
             {
                 entries
                     .Of(device.Level, WatchedDevice.ShownOf(device.GivenName ?? device.Name, dataset))
-                    .End(cause, LiveAlarmEnd.Unwatched);
+                    .Add(AlarmEvent.Ended(cause, LiveAlarmEnd.Unwatched) with { Incident = closed });
             }
         }
 

@@ -76,13 +76,8 @@ internal sealed class PeerTrust : IDisposable
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var now = time.GetUtcNow();
-        using var made = new CertificateRequest($"CN={agent.Value}", key, HashAlgorithmName.SHA256).CreateSelfSigned(
-            now - s_lifetime,
-            now + s_lifetime
-        );
-
-        // Export to PKCS#12 and load again, because TLS on Windows cannot use a key that exists only in memory.
-        return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pkcs12), password: null);
+        var request = new CertificateRequest($"CN={agent.Value}", key, HashAlgorithmName.SHA256);
+        return TlsKey.Usable(request.CreateSelfSigned(now - s_lifetime, now + s_lifetime));
     }
 
     private static string FingerprintOf(X509Certificate2 certificate) => certificate.GetCertHashString(HashAlgorithmName.SHA256);

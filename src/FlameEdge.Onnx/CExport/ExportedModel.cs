@@ -26,7 +26,7 @@ internal sealed class ExportedModel
         Inputs = MeasuredColumns.Of(Description).Numbers;
         Outputs = Description.Measured is { } labels ? [.. labels.Select(static label => label.Column)] : file.Classes;
         Window = ModelWindow.Of(Description);
-        Layers = FindLayers();
+        Layers = Description.Version == DataDescription.CurrentVersion || Obstacle() is null ? FindLayers() : [];
         if (Obstacle() is { } obstacle)
         {
             throw Refusal(obstacle);
@@ -92,6 +92,8 @@ internal sealed class ExportedModel
         Description switch
         {
             { Shape: not null } => "it takes images. Learn from columns of numbers",
+            { Window.IsRaw: true } => "it takes raw samples. Learn it from the features of a window",
+            { PredictsInput: true } or { Measured: [{ IsClass: true }, ..] } => "only 'predict: class' and 'predict: number' are exported",
             { Standardize: "local" } => "with 'standardize: local' it has no scale inside. Learn it with 'standardize: pooled'",
             { Scale: <= 0 } => "its 'scale' is not above 0. Learn it with a positive scale",
             { Window: not null } when Window is null => "its features do not come from one window with a fixed number of samples. "

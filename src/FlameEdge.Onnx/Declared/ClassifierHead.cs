@@ -1,5 +1,6 @@
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Topology;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Declared;
@@ -33,22 +34,41 @@ internal static class ClassifierHead
         DropUnread(graph);
     }
 
-    /// <summary>
-    /// Turns the single logit z of a binary classifier into the two logits 0 and z, whose softmax equals the sigmoid of z. Returns their
-    /// name.
-    /// </summary>
-    public static string Widen(GraphProto graph, string output)
+    /// <summary>Makes the output a row of <paramref name="width"/> values for the job's loss. Returns its name if it has changed.</summary>
+    public static string? Fit(ForwardGraph forward, string output, int width, PredictionKind predicts, SampleLayout layout)
     {
-        var z = graph.Node.FirstOrDefault(node => node.OpType == "Sigmoid" && node.Output[0] == output)?.Input[0] ?? output;
+        var graph = forward.Graph;
+        var sizes = forward.Types.Of(output)?.Dimensions.Skip(1).ToList() ?? [];
+        var isWhole = sizes.Count > 0 && sizes.Aggregate(1.0, static (product, size) => product * size) == width;
         var writer = new GraphWriter(graph);
-        // Use a Constant node, because a stored tensor would be trained.
-        var isSecond = writer.Op("Constant", [], Attributes.Of("value", Tensors.Of("", [1, 2], [0f, 1f])));
-        var logits = writer.Op("Mul", writer.Existing(z), isSecond).Name;
+        var logit = writer.Existing(
+            graph.Node.FirstOrDefault(node => node.OpType == "Sigmoid" && node.Output[0] == output)?.Input[0] ?? output
+        );
+        var fitted = predicts switch
+        {
+            PredictionKind.Class when width == 2 && sizes is [1] => Widened(logit),
+            _ when !isWhole => writer.Existing(output),
+            PredictionKind.Classes => Flat(logit),
+            PredictionKind.Input when layout.Order is not null => Flattened(layout.Restore(writer.Existing(output))),
+            _ => Flat(writer.Existing(output)),
+        };
+        if (fitted.Name == output)
+        {
+            return null;
+        }
+
         graph.Output.Clear();
-        graph.Output.Add(new ValueInfoProto { Name = logits });
+        graph.Output.Add(new ValueInfoProto { Name = fitted.Name });
         DropUnread(graph);
-        return logits;
+        return fitted.Name;
+
+        Value Flat(Value value) => sizes.Count == 1 ? value : Flattened(value);
+
+        Value Flattened(Value value) => writer.Op("Flatten", [value], Attributes.Of("axis", 1));
     }
+
+    // The softmax of the two logits 0 and z equals the sigmoid of z. A Constant node is used, because a stored tensor would be trained.
+    private static Value Widened(Value z) => z * z.Graph.Op("Constant", [], Attributes.Of("value", Tensors.Of("", [1, 2], [0f, 1f])));
 
     private static bool IsLabel(ValueInfoProto output) =>
         output.Type?.TensorType is { } type && (DataType)type.ElemType is DataType.Int64 or DataType.Int32 or DataType.String;

@@ -21,6 +21,9 @@ internal sealed record ClassifierModel(
 {
     /// <summary>A note for users about how the model is trained; null if nothing is special.</summary>
     public string? Notice { get; init; }
+
+    /// <summary>Not null if the model takes whole numbers.</summary>
+    public WholeNumbers? Codes { get; init; }
 }
 
 /// <summary>Writes a model's first parameters, in the order of <paramref name="layout"/>.</summary>

@@ -9,7 +9,12 @@ internal static class ClassifierModels
 {
     /// <summary>Builds the model, or reads it from its file.</summary>
     /// <exception cref="ModelMismatchException">There is no such model, or it cannot take such samples.</exception>
-    public static ClassifierModel Of(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
+    public static ClassifierModel Of(
+        ModelSpec spec,
+        IReadOnlyList<int> sampleShape,
+        int classCount,
+        PredictionKind predicts = PredictionKind.Class
+    )
     {
         if (classCount < 1 || sampleShape.Count == 0 || sampleShape.Any(size => size < 1))
         {
@@ -19,11 +24,11 @@ internal static class ClassifierModels
         return spec.Kind switch
         {
             _ when DeclaredModel.IsDeclared(spec) => LayerGraph.Of(DeclaredModel.Of(spec, sampleShape, classCount)),
-            "onnx" => FileModel.Open(spec, sampleShape, classCount),
+            "onnx" => FileModel.Open(spec, sampleShape, classCount, predicts),
             "torch" => throw new ModelMismatchException(
                 $"the module '{spec.Module}' is a program of the torch runtime; set training.runtime to torch, or choose another model.kind"
             ),
-            _ => throw new ModelMismatchException($"there is no model of kind '{spec.Kind}'; write softmax, mlp, lenet or onnx"),
+            _ => throw new ModelMismatchException($"there is no model of kind '{spec.Kind}'; write softmax, mlp, lenet, cnn or onnx"),
         };
     }
 }

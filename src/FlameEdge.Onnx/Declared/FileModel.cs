@@ -18,36 +18,65 @@ internal static class FileModel
     /// <exception cref="ModelMismatchException">
     /// The file cannot be understood, or is not a classifier for such samples. The message gives the reason.
     /// </exception>
-    public static ClassifierModel Open(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
+    public static ClassifierModel Open(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount, PredictionKind predicts)
     {
-        var path = spec.Path ?? throw new ModelMismatchException("a model of kind onnx needs the path of its file");
-        var graph = TrainableFile.Read(spec.Folder, path);
+        var file = TrainableFile.Read(spec);
+        var graph = file.Graph;
         var input = InputOf(graph);
-        var shape = FitInput(graph, input, sampleShape);
+        var codes = WholeNumbers.Takes(input) ? WholeNumbers.AddCast(graph) : null;
+        var layout = SampleLayout.Fit(graph, input, sampleShape);
         var logits = LogitsOf(graph);
-        var weights = TrainableTensors.Of(graph);
+        var weights = file.Weights;
         if (weights.Count == 0)
         {
             throw new ModelMismatchException(TrainableTensors.WhyNone(graph));
         }
 
-        var frozen = FrozenTensors.Of(WithoutConstants(spec, graph), weights);
+        var doubts = ExportDoubts.Of(file, spec);
+        var frozen = Frozen(WithoutConstants(spec, graph), weights, doubts);
         var trainables = weights.Where(name => !frozen.Contains(name)).ToList();
 
         // Check before the runtime does: a list of all unsupported operators is more useful than the runtime's first error.
-        _ = new GradientPath(graph.Graph, graph.Name, trainables, [logits], []);
-        if (classCount == 2 && graph.Types.Of(logits) is { Dimensions: [_, 1] })
+        RequireRules(file, trainables, logits);
+        if (ClassifierHead.Fit(graph, logits, classCount, predicts, layout) is { } fitted)
         {
-            logits = ClassifierHead.Widen(graph.Graph, logits);
+            logits = fitted;
             graph = new ForwardGraph(graph.Model, graph.Name);
         }
 
-        CheckLogits(graph, logits, classCount);
+        CheckLogits(graph, logits, classCount, predicts);
         StateOutputs(graph);
-        return new ClassifierModel(graph, input.Name, shape, logits, trainables, Starts.Stored(graph))
+        return new ClassifierModel(graph, input.Name, layout.Shape, logits, trainables, Starts.Stored(graph))
         {
-            Notice = UntrainedLayers.NoticeOf(graph),
+            Notice = doubts,
+            Codes = codes,
         };
+    }
+
+    // Without its optimizer, PyTorch's default exporter leaves operators such as SplitToSequence in the file.
+    private static void RequireRules(TrainableFile file, IReadOnlyList<string> trainables, string logits)
+    {
+        try
+        {
+            _ = new GradientPath(file.Graph.Graph, file.Graph.Name, trainables, [logits], []);
+        }
+        catch (ModelMismatchException refusal) when (file.Marks.HasKinds)
+        {
+            throw new ModelMismatchException($"{refusal.Message}. First try to {ExportDoubts.WholeExport}", refusal);
+        }
+    }
+
+    // A pattern may match nothing because the exporter has renamed the weights.
+    private static IReadOnlySet<string> Frozen(ModelSpec spec, IReadOnlyList<string> weights, string? doubts)
+    {
+        try
+        {
+            return FrozenTensors.Of(spec, weights);
+        }
+        catch (ModelMismatchException refusal) when (doubts is not null)
+        {
+            throw new ModelMismatchException($"{refusal.Message}. {doubts}", refusal);
+        }
     }
 
     // Constants are already frozen, so remove them from the job's freeze list.
@@ -71,52 +100,12 @@ internal static class FileModel
 
         var input = graph.Graph.Input[0];
         var type = (DataType)(input.Type?.TensorType?.ElemType ?? 0);
-        return type == DataType.Float
+        return type == DataType.Float || WholeNumbers.Takes(input)
             ? input
             : throw new ModelMismatchException(
-                $"{graph.Name}: samples are float32, but the input '{input.Name}' is {type}; export the model for float32 samples"
+                $"{graph.Name}: samples are float32, but the input '{input.Name}' is {type}; export the model for float32 samples, or for int64 codes"
             );
     }
-
-    private static List<int> FitInput(ForwardGraph graph, ValueInfoProto input, IReadOnlyList<int> sampleShape)
-    {
-        var stated = input.Type.TensorType.Shape?.Dim.Skip(1).ToList();
-        var shape = stated is null || Fits(stated, sampleShape) ? [.. sampleShape] : Reinterpreted(stated, sampleShape);
-        if (shape is null)
-        {
-            var text = string.Join(", ", stated!.Select(size => size.HasDimValue ? $"{size.DimValue}" : "?"));
-            throw new ModelMismatchException(
-                $"{graph.Name}: samples are [{string.Join(", ", sampleShape)}], but the input '{input.Name}' takes [{text}]; "
-                    + "export the model for such samples, or choose the dataset's features to fit"
-            );
-        }
-
-        input.Type = GraphWriter.ValueInfo(input.Name, DataType.Float, ["N", .. shape.Cast<object>()]).Type;
-        foreach (var output in graph.Graph.Output)
-        {
-            // The stored type was for the file's own batch size, so it is inferred again.
-            output.Type = null;
-        }
-
-        return shape;
-    }
-
-    private static bool Fits(List<TensorShapeProto.Types.Dimension> stated, IReadOnlyList<int> sampleShape) =>
-        stated.Count == sampleShape.Count
-        && stated.Zip(sampleShape, (size, own) => !size.HasDimValue || size.DimValue == own).All(fits => fits);
-
-    // A flat row and an image with as many values have the same memory layout. So does a grey image with its channel last.
-    private static List<int>? Reinterpreted(List<TensorShapeProto.Types.Dimension> stated, IReadOnlyList<int> sampleShape)
-    {
-        var sizes = stated.Select(size => size.HasDimValue && size.DimValue <= int.MaxValue ? (int)size.DimValue : 0).ToList();
-        var isSameOrder =
-            sizes.Count == 1
-            || sampleShape.Count == 1
-            || sizes.Where(size => size != 1).SequenceEqual(sampleShape.Where(size => size != 1));
-        return isSameOrder && sizes.Count > 0 && sizes.All(size => size > 0) && Count(sizes) == Count(sampleShape) ? sizes : null;
-    }
-
-    private static double Count(IEnumerable<int> sizes) => sizes.Aggregate(1.0, (product, size) => product * size);
 
     private static string LogitsOf(ForwardGraph graph)
     {
@@ -128,7 +117,7 @@ internal static class FileModel
             );
     }
 
-    private static void CheckLogits(ForwardGraph graph, string logits, int classCount)
+    private static void CheckLogits(ForwardGraph graph, string logits, int classCount, PredictionKind predicts)
     {
         if (MakerOf(logits, graph) is { OpType: "Softmax" })
         {
@@ -149,9 +138,17 @@ internal static class FileModel
                 var text = other is null
                     ? "of unknown shape"
                     : $"[{string.Join(", ", other.Dimensions.Select(size => size < 0 ? "N" : $"{size}"))}]";
+                var (meaning, remedy) = predicts switch
+                {
+                    PredictionKind.Input => ("one value per input", "let the model give a sample of the size that it takes"),
+                    PredictionKind.Number => (
+                        "one value per label",
+                        $"give the model's last layer {classCount} outputs, or correct the job's labels"
+                    ),
+                    _ => ("one logit per class", $"give the model's last layer {classCount} outputs, or correct the job's classes"),
+                };
                 throw new ModelMismatchException(
-                    $"{graph.Name}: the output '{logits}' must be [N, {classCount}], one logit per class, but is {text}; "
-                        + $"give the model's last layer {classCount} outputs, or correct the job's classes"
+                    $"{graph.Name}: the output '{logits}' must be [N, {classCount}], {meaning}, but is {text}; {remedy}"
                 );
         }
     }

@@ -8,15 +8,16 @@ namespace FlameEdge.Onnx.Declared;
 /// </summary>
 internal sealed class LayerFinder
 {
-    // The modules around a node, outermost first, then the operation: ['', 'blocks.0', 'blocks.0.norm', 'layer_norm'].
-    private const string ScopesKey = "pkg.torch.onnx.name_scopes";
-
     private readonly ILookup<string, (NodeProto Node, int Index)> _readers;
     private readonly Dictionary<string, NodeProto> _makers = new(StringComparer.Ordinal);
     private readonly List<TensorProto> _weights;
+    private readonly bool _isFormer;
 
-    public LayerFinder(GraphProto graph)
+    /// <param name="graph">The graph of a file.</param>
+    /// <param name="isFormer">True to find only the layers that versions up to 3d9c7400 found.</param>
+    public LayerFinder(GraphProto graph, bool isFormer)
     {
+        _isFormer = isFormer;
         _readers = graph
             .Node.SelectMany(node => node.Input.Select((input, index) => (Tensor: input, Reader: (node, index))))
             .ToLookup(pair => pair.Tensor, pair => pair.Reader, StringComparer.Ordinal);
@@ -91,16 +92,12 @@ internal sealed class LayerFinder
             ? node.Input.Where(Matrices.Contains)
             : node.Input.SelectMany(input => _makers.GetValueOrDefault(input)?.Input.Where(Matrices.Contains) ?? []);
 
-    private static string? ModuleOf(NodeProto node)
-    {
-        var scopes = node.MetadataProps.FirstOrDefault(entry => entry.Key == ScopesKey)?.Value.Trim('[', ']').Split(", ");
-        if (scopes is not [.., var module, _])
-        {
-            return null;
-        }
-
-        // A module that is called again may carry the number of the call.
-        var name = module.Trim('\'');
-        return name.LastIndexOf('@') is > 0 and var mark ? name[..mark] : name;
-    }
+    // The exporter's optimizer drops the module of a node that it rewrites. The node before it is usually in the same layer.
+    private string? ModuleOf(NodeProto node) =>
+        ExportMarks.ModuleOf(node)
+        ?? (
+            !_isFormer && node is { OpType: "Gemm" or "Conv", Input: [var x, ..] } && _makers.GetValueOrDefault(x) is { } maker
+                ? ExportMarks.ModuleOf(maker)
+                : null
+        );
 }

@@ -73,13 +73,20 @@ internal sealed class LayerGraph
             ConvolutionLayer convolution => _writer.Op(
                 "Conv",
                 [value, .. Tensors(convolution.Name)],
-                Attributes.Of("kernel_shape", [convolution.Window, convolution.Window]),
-                Attributes.Of("pads", Enumerable.Repeat((long)convolution.Padding, 4))
+                Attributes.Of("kernel_shape", PerAxis(layer, convolution.Window)),
+                Attributes.Of("pads", [.. PerAxis(layer, convolution.Padding), .. PerAxis(layer, convolution.Padding)])
             ),
-            MaxPoolLayer => _writer.Op("MaxPool", [value], Attributes.Of("kernel_shape", [2, 2]), Attributes.Of("strides", [2, 2])),
+            MaxPoolLayer => _writer.Op(
+                "MaxPool",
+                [value],
+                Attributes.Of("kernel_shape", PerAxis(layer, 2)),
+                Attributes.Of("strides", PerAxis(layer, 2))
+            ),
             ActivationLayer activation => _writer.Op(OperatorOf(activation.Function), value),
             _ => throw new ModelMismatchException($"the onnx runtime has no layer {layer.GetType().Name}"),
         };
+
+    private static long[] PerAxis(Layer layer, long size) => [.. layer.Shape.Skip(1).Select(_ => size)];
 
     private static string OperatorOf(string function) =>
         function switch

@@ -9,20 +9,14 @@ namespace FlameEdge.Onnx.Declared;
 /// </summary>
 internal static class LiftedConstants
 {
-    // torch.export marks each tensor of a module as PARAMETER, BUFFER or CONSTANT_TENSOR.
-    private const string KindKey = "pkg.torch.export.graph_signature.InputSpec.kind";
-
     private static readonly string[] s_endings = ["/x:0", "/y:0", "_recip:0"];
 
     /// <summary>
     /// Converts the tensors in <paramref name="graph"/> that are used like weights, but are not parameters, into Constant nodes.
+    /// The tensors in <paramref name="parameters"/> are known to be parameters.
     /// </summary>
-    public static void Restore(GraphProto graph)
+    public static void Restore(GraphProto graph, ExportMarks marks, IReadOnlySet<string> parameters)
     {
-        var kinds = graph
-            .ValueInfo.DistinctBy(value => value.Name)
-            .Where(value => KindOf(value) is not null)
-            .ToDictionary(value => value.Name, KindOf, StringComparer.Ordinal);
         var weights = WeightPlaces.Of(graph);
         var factors = WeightPlaces.OfProducts(graph);
         var constants = graph.Initializer.ToLookup(tensor =>
@@ -44,9 +38,8 @@ internal static class LiftedConstants
 
         // Tensors that the exporter precomputed have no mark. A factor of a product then counts as a weight, and any other as a constant.
         bool IsMeant(string name) =>
-            kinds.TryGetValue(name, out var kind)
-                ? kind == "PARAMETER"
-                : factors.Contains(name) || (kinds.Count == 0 && !IsNameOfConstant(name));
+            parameters.Contains(name)
+            || (marks.IsParameter(name) ?? (factors.Contains(name) || (!marks.HasKinds && !IsNameOfConstant(name))));
     }
 
     private static NodeProto Constant(TensorProto tensor)
@@ -60,8 +53,6 @@ internal static class LiftedConstants
         node.Attribute.Add(Attributes.Of("value", tensor));
         return node;
     }
-
-    private static string? KindOf(ValueInfoProto value) => value.MetadataProps.FirstOrDefault(entry => entry.Key == KindKey)?.Value;
 
     // PyTorch numbers the values that it computes. TensorFlow names a literal operand x or y, and an inverted divisor recip.
     private static bool IsNameOfConstant(string name) =>

@@ -30,9 +30,9 @@ internal sealed class MergedTensors
     /// model in errors.
     /// </summary>
     /// <exception cref="ModelMismatchException">The copies would be huge.</exception>
-    public static void Separate(GraphProto graph, string where)
+    public static void Separate(GraphProto graph, string where, bool isFormer)
     {
-        var layers = new LayerFinder(graph);
+        var layers = new LayerFinder(graph, isFormer);
 
         // Training changes every value. So a shared tensor with a single repeated value shows that the model is untrained.
         if (!layers.SharedTensors.Any(tensor => Count(tensor) > 1 && LayerFinder.IsUniform(tensor)))

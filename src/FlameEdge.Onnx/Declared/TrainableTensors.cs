@@ -5,11 +5,11 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 namespace FlameEdge.Onnx.Declared;
 
 /// <summary>Finds the trainable tensors of a model file: stored float tensors that an operator uses as weights, biases or scales.</summary>
-/// <remarks>Scalars, limits, exponents and shapes are constants of the model.</remarks>
+/// <remarks>Limits, exponents and shapes are constants of the model.</remarks>
 internal static class TrainableTensors
 {
-    /// <summary>The names of the tensors, in the order of their first use.</summary>
-    public static IReadOnlyList<string> Of(ForwardGraph graph)
+    /// <summary>The names of the tensors, in the order of their first use. <paramref name="further"/> learn in any case.</summary>
+    public static IReadOnlyList<string> Of(ForwardGraph graph, IReadOnlySet<string> further)
     {
         var weights = WeightPlaces.Of(graph.Graph);
         return
@@ -17,7 +17,10 @@ internal static class TrainableTensors
             .. graph
                 .Graph.Node.SelectMany(node => node.Input)
                 .Distinct()
-                .Where(name => weights.Contains(name) && graph.Initializers.TryGetValue(name, out var tensor) && CanLearn(tensor)),
+                .Where(name =>
+                    further.Contains(name)
+                    || (weights.Contains(name) && graph.Initializers.TryGetValue(name, out var tensor) && CanLearn(tensor))
+                ),
         ];
     }
 

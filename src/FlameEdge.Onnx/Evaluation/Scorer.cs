@@ -11,14 +11,13 @@ namespace FlameEdge.Onnx.Evaluation;
 /// <summary>Runs the forward model alone and scores its logits. Not thread-safe.</summary>
 internal sealed class Scorer : IDisposable
 {
-    // Large enough to keep the matrix kernels busy, small enough that activations of a convolution stay within a few megabytes.
-    private const int RowsPerRun = 256;
-
     private readonly ClassifierModel _model;
     private readonly int _classCount;
     private readonly TrainingSpec _training;
     private readonly StateSession _session;
     private readonly float[] _logits;
+    private readonly int _rowsPerRun;
+    private float[] _converted = [];
 
     public Scorer(ClassifierModel model, StateBuffers state, int classCount, TrainingSpec training)
     {
@@ -27,17 +26,18 @@ internal sealed class Scorer : IDisposable
         _training = training;
         var forward = EvaluationForm.Of(model.Graph).WithInputs([.. state.Layout.Entries.Select(entry => entry.Name)]);
         _session = new StateSession(forward, state, model.Graph.Name, training.Threads);
-        _logits = new float[RowsPerRun * classCount];
+        _rowsPerRun = Scoring.RowsAtOnce(model.SampleShape.Aggregate(1, static (product, size) => product * size));
+        _logits = new float[_rowsPerRun * classCount];
     }
 
     /// <summary>Scores the present parameters on all rows of <paramref name="data"/>.</summary>
     public EvaluationResult Score(Dataset data, CancellationToken cancellationToken)
     {
         var score = new ScoreCounter(_training, _classCount);
-        for (var row = 0; row < data.Count; row += RowsPerRun)
+        for (var row = 0; row < data.Count; row += _rowsPerRun)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var count = Math.Min(RowsPerRun, data.Count - row);
+            var count = Math.Min(_rowsPerRun, data.Count - row);
             Run(data, row, count);
             for (var i = 0; i < count; i++)
             {
@@ -52,7 +52,7 @@ internal sealed class Scorer : IDisposable
 
     private void Run(Dataset data, int row, int count)
     {
-        var features = MemoryMarshal.AsMemory(data.Features).Slice(row * data.FeatureCount, count * data.FeatureCount);
+        var features = MemoryMarshal.AsMemory(data.RowsAt(row, count, ref _converted));
         using var samples = OrtValue.CreateTensorValueFromMemory(
             OrtMemoryInfo.DefaultInstance,
             features,

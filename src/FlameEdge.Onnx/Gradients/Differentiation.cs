@@ -82,19 +82,20 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
 
         try
         {
-            var elements = types.ElementsOf(node.Output[0]);
+            var elements = types.ElementsOf(node.Output.First(static output => output.Length > 0));
+            var rule = GradientRules.Find(node.OpType);
             if (node.OpType is not ("Cast" or "CastLike") && elements is not (TensorElementType.Float or TensorElementType.Double))
             {
                 return $"{node.OpType} '{node.Name}': a gradient passes float32 and double, not {elements}";
             }
 
-            if (node.OpType != "Split" && node.Output.Skip(1).Any(_shares.ContainsKey))
+            if (rule?.HasSeveralOutputs != true && node.Output.Skip(1).Any(_shares.ContainsKey))
             {
                 return $"{node.OpType} '{node.Name}': only its first output passes a gradient";
             }
 
             writer.Precision = elements == TensorElementType.Double ? DataType.Double : DataType.Float;
-            GradientRules.Find(node.OpType)?.Differentiate?.Invoke(new NodeGradient(node, this));
+            rule?.Differentiate?.Invoke(new NodeGradient(node, this));
             return null;
         }
         catch (UnsupportedNodeException refusal)

@@ -19,6 +19,7 @@ internal static class GradientRules
         ReductionRules.All,
         IndexingRules.All,
         NormalizationRules.All,
+        RecurrentRules.All,
         OpaqueRules.All,
     }
         .SelectMany(family => family)

@@ -50,6 +50,9 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
     /// <summary>The int64 list at input <paramref name="index"/>; null if it is not a constant.</summary>
     public long[]? ConstantAt(int index) => Has(index) ? differentiation.Types.ConstantOf(node.Input[index]) : null;
 
+    /// <summary>The floating-point numbers at input <paramref name="index"/>; null if they are not a constant.</summary>
+    public float[]? FloatsAt(int index) => Has(index) ? differentiation.Types.FloatsOf(node.Input[index]) : null;
+
     /// <summary>Adds <paramref name="gradient"/> to the gradient of input <paramref name="index"/>; its shape is the input's.</summary>
     public void Give(int index, Value gradient) => differentiation.Give(node.Input[index], gradient);
 

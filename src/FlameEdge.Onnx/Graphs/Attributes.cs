@@ -39,6 +39,14 @@ internal static class Attributes
             T = value,
         };
 
+    public static AttributeProto Of(string name, GraphProto value) =>
+        new()
+        {
+            Name = name,
+            Type = AttributeType.Graph,
+            G = value,
+        };
+
     public static AttributeProto Of(string name, IEnumerable<long> values)
     {
         var attribute = new AttributeProto { Name = name, Type = AttributeType.Ints };

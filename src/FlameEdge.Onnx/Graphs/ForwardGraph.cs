@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs.Sizes;
 
 namespace FlameEdge.Onnx.Graphs;
 
@@ -11,6 +12,8 @@ internal sealed class ForwardGraph
 
     private readonly Dictionary<string, TensorProto> _initializers;
     private readonly Dictionary<string, NodeProto> _constants;
+    private readonly Dictionary<string, ValueInfoProto> _stated = new(StringComparer.Ordinal);
+    private GraphWriter? _writer;
 
     /// <summary>Checks <paramref name="model"/> and takes ownership of it. <paramref name="name"/> names the model in errors.</summary>
     /// <exception cref="ModelMismatchException">
@@ -92,21 +95,70 @@ internal sealed class ForwardGraph
     /// <summary>Adds a constant list of integers and returns its name.</summary>
     public string Store(long[] values)
     {
-        var name = new GraphWriter(Graph).Integers(values).Name;
-        _initializers.Add(name, Graph.Initializer[^1]);
+        var name = (_writer ??= new GraphWriter(Graph)).Integers(values).Name;
+        _initializers.TryAdd(name, Graph.Initializer[^1]);
         return name;
     }
 
+    /// <summary>Stores each tensor in place of the node that computes the value of its name.</summary>
+    public void ReplaceNodes(IReadOnlyList<TensorProto> tensors)
+    {
+        foreach (var tensor in tensors)
+        {
+            _initializers.Add(tensor.Name, tensor);
+            Graph.Initializer.Add(tensor);
+        }
+
+        List<NodeProto> nodes = [.. Graph.Node.Where(node => !_initializers.ContainsKey(node.Output[0]))];
+        Graph.Node.Clear();
+        Graph.Node.AddRange(nodes);
+    }
+
+    /// <summary>States the shape of a value that the runtime cannot infer. Returns false if this shape was stated before.</summary>
+    public bool State(ValueInfoProto value)
+    {
+        var isNew = !value.Equals(_stated.GetValueOrDefault(value.Name));
+        _stated[value.Name] = value;
+        return isNew;
+    }
+
+    /// <summary>The stated shape of a value; null if there is none.</summary>
+    public ValueInfoProto? StatedOf(string value) => _stated.GetValueOrDefault(value);
+
     private ValueTypes Infer()
     {
+        var nodes = Graph.Node.Count;
         var types = new ValueTypes(this);
-        for (var round = 0; round < MaxRounds && ComputedShapes.Settle(this, types); round++)
+        for (var round = 0; round < MaxRounds && new ComputedShapes(this, types).Settle(); round++)
         {
             types = new ValueTypes(this);
         }
 
         SizeLimits.Check(this, types);
+        if (Graph.Node.Count < nodes)
+        {
+            DropUnreadSizes();
+        }
+
         return types;
+    }
+
+    // The runtime of a program that opens the exported model would warn of each of them.
+    private void DropUnreadSizes()
+    {
+        var read = Graph
+            .Node.SelectMany(static node => node.Input)
+            .Concat(Graph.Output.Select(static output => output.Name))
+            .ToHashSet(StringComparer.Ordinal);
+        List<TensorProto> tensors =
+        [
+            .. Graph.Initializer.Where(tensor => read.Contains(tensor.Name) || tensor.DataType == (int)TensorProto.Types.DataType.Float),
+        ];
+        List<NodeProto> nodes = [.. Graph.Node.Where(node => node.OpType != "Constant" || read.Contains(node.Output[0]))];
+        Graph.Initializer.Clear();
+        Graph.Initializer.AddRange(tensors);
+        Graph.Node.Clear();
+        Graph.Node.AddRange(nodes);
     }
 
     private static Dictionary<string, TensorProto> Index(GraphProto graph, string name)

@@ -9,17 +9,27 @@ internal sealed class GraphWriter
 {
     private readonly GraphProto _graph;
     private readonly HashSet<string> _names;
-    private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, int> _numbers;
     private readonly Dictionary<string, Value> _constants = new(StringComparer.Ordinal);
 
     public GraphWriter(GraphProto graph)
     {
         _graph = graph;
+        _numbers = new(StringComparer.Ordinal);
         _names = graph
             .Initializer.Select(tensor => tensor.Name)
             .Concat(graph.Input.Select(input => input.Name))
             .Concat(graph.Node.SelectMany(node => node.Output.Append(node.Name)))
             .ToHashSet(StringComparer.Ordinal);
+    }
+
+    /// <summary>Writes the body of a loop in the graph of <paramref name="outer"/>. The body can read the values of that graph.</summary>
+    public GraphWriter(GraphProto body, GraphWriter outer)
+    {
+        _graph = body;
+        _names = outer._names;
+        _numbers = outer._numbers;
+        Precision = outer.Precision;
     }
 
     /// <summary>The value that the graph already calls <paramref name="name"/>.</summary>
@@ -60,6 +70,10 @@ internal sealed class GraphWriter
         _graph.Node.Add(node);
         return [.. node.Output.Select(Existing)];
     }
+
+    /// <summary>Joins values along an axis.</summary>
+    public Value Concat(long axis, params ReadOnlySpan<Value> parts) =>
+        parts is [var only] ? only : Op("Concat", parts, Attributes.Of("axis", axis));
 
     /// <summary>The type of the constants in formulas: float32, or double if the surrounding values are double.</summary>
     public DataType Precision { get; set; } = DataType.Float;
@@ -145,9 +159,12 @@ internal sealed class GraphWriter
         foreach (var dimension in dimensions)
         {
             shape.Dim.Add(
-                dimension is string symbol
-                    ? new TensorShapeProto.Types.Dimension { DimParam = symbol }
-                    : new TensorShapeProto.Types.Dimension { DimValue = Convert.ToInt64(dimension, CultureInfo.InvariantCulture) }
+                dimension switch
+                {
+                    "" => new TensorShapeProto.Types.Dimension(),
+                    string symbol => new() { DimParam = symbol },
+                    _ => new() { DimValue = Convert.ToInt64(dimension, CultureInfo.InvariantCulture) },
+                }
             );
         }
 

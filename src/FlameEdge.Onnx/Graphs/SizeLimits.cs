@@ -1,6 +1,6 @@
-using System.Globalization;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs.Sizes;
 
 namespace FlameEdge.Onnx.Graphs;
 
@@ -42,7 +42,7 @@ internal static class SizeLimits
             var isConstant = node.Input.All(input => input.Length == 0 || constants.Contains(input));
             foreach (var output in node.Output.Where(output => output.Length > 0))
             {
-                var count = Count(Sizes(types.Of(output)));
+                var count = Count(SizesOf(types.Of(output)));
                 total += isConstant ? count : 0;
                 RefuseAbove(Math.Max(count, total), node, output, forward);
             }
@@ -54,7 +54,7 @@ internal static class SizeLimits
 
             if (s_growing.Contains(node.OpType))
             {
-                var stated = Stated(node, sizes) ?? Sizes(types.Of(node.Output[0]));
+                var stated = Stated(node, sizes) ?? SizesOf(types.Of(node.Output[0]));
                 RefuseAbove(Count(stated), node, node.Output[0], forward);
 
                 // The runtime's sizes are 32-bit integers here, and a product of repeats may wrap around.
@@ -79,31 +79,23 @@ internal static class SizeLimits
         }
     }
 
-    private static string?[]? Sizes(TensorInfo? type) => type is null ? null : [.. type.Dimensions.Zip(type.Symbols, (size, symbol) => size
-                    >= 0
-                        ? Text(size)
-                    : symbol.Length > 0 ? symbol
-                    : null)];
+    private static Size[]? SizesOf(TensorInfo? type) => type is null ? null : Size.Of(type);
 
-    private static string?[]? Stated(NodeProto node, SizeArithmetic sizes) =>
+    private static Size[]? Stated(NodeProto node, SizeArithmetic sizes) =>
         node.OpType switch
         {
             "ConstantOfShape" => sizes.Of(node.Input[0]),
             "Expand" => sizes.Of(node.Input[1]),
-            "Range" => sizes.Of(node.Input[0]) is ["0"] && sizes.Of(node.Input[2]) is ["1"] && sizes.Of(node.Input[1]) is [{ } limit]
-                ? [limit]
+            "Range" when sizes.Of(node.Input[0]) is [{ Number: 0 }] && sizes.Of(node.Input[2]) is [{ Number: 1 }] => sizes.Of(node.Input[1])
+                is [{ Number: not null } or { IsNamed: true }] limit
+                ? limit
                 : null,
             _ => null,
         };
 
     // An open size is the batch and counts as 1.
-    private static double Count(string?[]? sizes) =>
-        sizes?.Aggregate(1.0, (product, size) =>
-            double.TryParse(size, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-                ? product * Math.Abs(number)
-                : product
-        )
-        ?? 0;
+    private static double Count(Size[]? sizes) =>
+        sizes?.Aggregate(1.0, static (product, size) => product * Math.Abs((double)(size.Number ?? 1))) ?? 0;
 
     private static void RefuseAbove(double count, NodeProto node, string output, ForwardGraph forward)
     {
@@ -117,9 +109,9 @@ internal static class SizeLimits
     }
 
     // One size may be open and unnamed, as a multiple of the batch. A constant has no batch, so all its sizes must be known.
-    private static void RefuseUnknown(string?[]? stated, bool isConstant, NodeProto node, ForwardGraph forward)
+    private static void RefuseUnknown(Size[]? stated, bool isConstant, NodeProto node, ForwardGraph forward)
     {
-        var open = stated?.Count(size => size is null || size.StartsWith('-')) ?? int.MaxValue;
+        var open = stated?.Count(static size => size is { Number: null, IsNamed: false } or { Number: < 0 }) ?? int.MaxValue;
         if (open > (isConstant ? 0 : 1))
         {
             throw new ModelMismatchException(
@@ -127,6 +119,4 @@ internal static class SizeLimits
             );
         }
     }
-
-    private static string Text(long size) => size.ToString(CultureInfo.InvariantCulture);
 }

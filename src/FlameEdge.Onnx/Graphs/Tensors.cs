@@ -28,6 +28,15 @@ internal static class Tensors
     public static TensorProto Of(string name, IEnumerable<long> shape, ReadOnlySpan<long> values) =>
         Raw(name, shape, DataType.Int64, MemoryMarshal.AsBytes(values));
 
+    /// <summary>An int64, int32 or boolean tensor; <paramref name="values"/> row-major.</summary>
+    public static TensorProto OfWhole(DataType type, string name, IEnumerable<long> shape, long[] values) =>
+        type switch
+        {
+            DataType.Bool => Raw(name, shape, type, Array.ConvertAll(values, static value => (byte)value)),
+            DataType.Int32 => Raw(name, shape, type, MemoryMarshal.AsBytes<int>(Array.ConvertAll(values, static value => (int)value))),
+            _ => Of(name, shape, values),
+        };
+
     /// <summary>The tensor of a Constant node, or null if the node holds another kind of value.</summary>
     public static TensorProto? Of(NodeProto constant) =>
         constant.Attribute.FirstOrDefault() switch

@@ -124,7 +124,7 @@ internal sealed class TrainingForm
                 node.Output[index] = writer.Fresh($"{node.Output[0]}.next{index}");
             }
 
-            _buffers.Add(new StateBuffer(statistic, node.Output[index]));
+            _buffers.Add(new StateBuffer(statistic, node.Output[index], IsVariance: index == 2));
         }
     }
 }
@@ -140,4 +140,5 @@ internal sealed record DropoutMask(string Input, IReadOnlyList<int> SampleShape,
 /// <summary>A stored tensor that the forward pass updates, such as a running mean.</summary>
 /// <param name="Name">The initializer with its first value.</param>
 /// <param name="Next">The value of the training form that holds its next state.</param>
-internal sealed record StateBuffer(string Name, string Next);
+/// <param name="IsVariance">True for a running variance.</param>
+internal sealed record StateBuffer(string Name, string Next, bool IsVariance);

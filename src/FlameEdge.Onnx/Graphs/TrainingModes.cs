@@ -3,7 +3,7 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Finds the nodes that behave differently during training. The model file sets the mode of each node, not the program.</summary>
+/// <summary>Finds the nodes that behave differently during training. The model file sets the mode of each node.</summary>
 internal static class TrainingModes
 {
     /// <summary>True if the node is a Dropout or BatchNormalization that the file puts in training mode.</summary>
@@ -15,6 +15,27 @@ internal static class TrainingModes
             "Dropout" => node.Input.Count > 2 && node.Input[2].Length > 0 && IsTrue(node, graph),
             _ => false,
         };
+
+    /// <summary>Makes every BatchNormalization of a graph use the statistics of the batch, and every Dropout drop.</summary>
+    public static void SwitchOn(GraphProto graph)
+    {
+        var writer = new GraphWriter(graph);
+        foreach (var node in graph.Node)
+        {
+            if (node.OpType == "BatchNormalization" && node.Int("training_mode", 0) == 0)
+            {
+                node.Attribute.Remove(node.Find("training_mode") ?? new());
+                node.Attribute.Add(Attributes.Of("training_mode", 1));
+                node.Output.Add([writer.Fresh($"{node.Output[0]}.mean"), writer.Fresh($"{node.Output[0]}.variance")]);
+            }
+            else if (node is { OpType: "Dropout", Input: [var x, { Length: > 0 } ratio, ..] })
+            {
+                var isOn = writer.Add(Tensors.OfWhole(TensorProto.Types.DataType.Bool, writer.Fresh("training_mode"), [], [1]));
+                node.Input.Clear();
+                node.Input.Add([x, ratio, isOn.Name]);
+            }
+        }
+    }
 
     /// <summary>The share of values that a Dropout drops.</summary>
     /// <exception cref="ModelMismatchException">The ratio is not a constant in [0, 1).</exception>

@@ -65,5 +65,14 @@ internal readonly record struct Value(GraphWriter Graph, string Name)
 
     public Value Expand(Value shape) => Graph.Op("Expand", this, shape);
 
+    /// <summary>The part of an axis from <paramref name="start"/> to before <paramref name="end"/>. Negative places count from its end.</summary>
+    public Value Slice(long axis, long start, long end) =>
+        Graph.Op("Slice", this, Graph.Integers(start), Graph.Integers(end), Graph.Integers(axis));
+
+    /// <summary>The entry at one index of an axis, without that axis.</summary>
+    public Value At(long axis, long index) => Graph.Op("Gather", [this, Graph.Integer(index)], Attributes.Of("axis", axis));
+
+    public Value MatMul(Value right) => Graph.Op("MatMul", this, right);
+
     public Value Unsqueeze(params long[] axes) => Graph.Op("Unsqueeze", this, Graph.Integers(axes));
 }

@@ -28,7 +28,7 @@ internal sealed class ValueTypes
     public ValueTypes(ForwardGraph forward)
     {
         _forward = forward;
-        using var session = Sessions.Open(WithAllValuesAsOutputs(forward.Model), forward.Name, GraphOptimizationLevel.ORT_DISABLE_ALL);
+        using var session = Sessions.Open(WithAllValuesAsOutputs(forward), forward.Name, GraphOptimizationLevel.ORT_DISABLE_ALL);
         _values = session
             .OutputMetadata.Concat(session.InputMetadata)
             .DistinctBy(pair => pair.Key, StringComparer.Ordinal)
@@ -63,13 +63,16 @@ internal sealed class ValueTypes
         return tensor is { DataType: (int)TensorElementType.Int64 or (int)TensorElementType.Int32 } ? Tensors.Integers(tensor) : null;
     }
 
-    private static byte[] WithAllValuesAsOutputs(ModelProto model)
+    /// <summary>The numbers of <paramref name="value"/>, or null if it is not a constant of floating-point numbers.</summary>
+    public float[]? FloatsOf(string value) => _forward.ConstantOf(value) is { } tensor ? Tensors.TryFloats(tensor) : null;
+
+    private static byte[] WithAllValuesAsOutputs(ForwardGraph forward)
     {
-        var open = model.Clone();
+        var open = forward.Model.Clone();
         var outputs = open.Graph.Output.Select(output => output.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var value in open.Graph.Node.SelectMany(node => node.Output).Where(value => value.Length > 0 && outputs.Add(value)))
         {
-            open.Graph.Output.Add(new ValueInfoProto { Name = value });
+            open.Graph.Output.Add(forward.StatedOf(value) ?? new ValueInfoProto { Name = value });
         }
 
         return open.ToByteArray();

@@ -1,7 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Training;
-using Google.Protobuf;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Inspection;
@@ -17,7 +16,7 @@ internal sealed class CheckRun : IDisposable
     public CheckRun(ModelProto model, string name, IEnumerable<(string Name, OrtValue Value)> inputs)
     {
         _name = name;
-        _session = Sessions.Open(model.ToByteArray(), name, GraphOptimizationLevel.ORT_ENABLE_ALL);
+        _session = Sessions.OpenBuilt(model, name);
         _inputs = inputs
             .Where(input => _session.InputMetadata.ContainsKey(input.Name))
             .ToDictionary(input => input.Name, input => input.Value, StringComparer.Ordinal);

@@ -34,10 +34,11 @@ public sealed class GradientCheck : IDisposable
     private readonly List<string> _outputs;
     private readonly string _name;
 
-    private GradientCheck(ForwardGraph graph, IReadOnlyDictionary<string, IReadOnlyList<long>> shapes)
+    private GradientCheck(TrainableFile file, IReadOnlyDictionary<string, IReadOnlyList<long>> shapes)
     {
+        var graph = file.Graph;
         _name = graph.Name;
-        _trainables.AddRange(TrainableTensors.Of(graph));
+        _trainables.AddRange(file.Weights);
         if (_trainables.Count == 0)
         {
             throw new ModelMismatchException(TrainableTensors.WhyNone(graph));

@@ -17,8 +17,9 @@ public static class ModelInspection
     /// <exception cref="ModelMismatchException">The file is missing or is not a supported model.</exception>
     public static ModelReport Of(string path)
     {
-        var graph = TrainableFile.Read(path);
-        var trainables = TrainableTensors.Of(graph);
+        var file = TrainableFile.Read(path);
+        var (graph, trainables, _) = file;
+        var doubts = ExportDoubts.Of(file, spec: null);
         var buffers = Buffers(graph);
         var obstacle = Obstacle(graph, trainables);
         var types = TypesOf(graph, ref obstacle);
@@ -43,7 +44,7 @@ public static class ModelInspection
             Buffers = Count(nodes, TensorUse.Buffer),
             Constant = Count(nodes, TensorUse.Constant),
             Obstacle = obstacle,
-            Notice = obstacle is null ? UntrainedLayers.NoticeOf(graph) : null,
+            Notice = obstacle is null ? doubts : null,
         };
     }
 

@@ -38,7 +38,7 @@ public sealed record ModelReport
     /// <summary>The reason why the model cannot be trained, with every node that prevents it. Null if it can be trained.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>A notice about layers that keep their stored weights although the model can be trained. Null if there are none.</summary>
+    /// <summary>How the file learns differently from the network that was exported, and what to do. Null if there is no sign of it.</summary>
     public string? Notice { get; init; }
 }
 

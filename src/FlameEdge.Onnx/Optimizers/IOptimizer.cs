@@ -19,8 +19,8 @@ internal interface IOptimizer
     /// <summary>The names of the optimizer's scalar inputs, which change from step to step.</summary>
     IReadOnlyList<string> Scalars { get; }
 
-    /// <summary>Writes the scalars of step <paramref name="step"/>, counted from 1.</summary>
-    void Write(long step, Span<float> scalars);
+    /// <summary>Writes the scalars of step <paramref name="step"/>, counted from 1, for a share of the learning rate.</summary>
+    void Write(long step, double rateFactor, Span<float> scalars);
 
     /// <summary>Appends one step; <paramref name="gradient"/> is scaled, slots and scalars come in the order of their names.</summary>
     OptimizerStep Step(Value parameter, Value gradient, IReadOnlyList<Value> slots, IReadOnlyList<Value> scalars);

@@ -13,7 +13,13 @@ internal sealed record StepRule(IOptimizer Optimizer, float Proximal = 0, float?
     public static StepRule Of(TrainingSpec training) =>
         new(
             training.Optimizer == OptimizerKind.Sgd
-                ? new SgdOptimizer(training.LearningRate, training.Momentum, training.Nesterov, training.WeightDecay)
+                ? new SgdOptimizer(
+                    training.LearningRate,
+                    training.Momentum,
+                    training.Nesterov,
+                    training.WeightDecay,
+                    training.LearningRateDecay is not null
+                )
                 : new AdamOptimizer(
                     training.LearningRate,
                     training.Beta1,

@@ -29,6 +29,19 @@ public static class ForwardModel
             return TreeGraph.Of(trees, shape).ToByteArray();
         }
 
+        try
+        {
+            return OfNetwork(job, model, shape, classes, parameters);
+        }
+        catch (ModelMismatchException) when (parameters is not null && model is { Kind: "onnx", HasFormerTensors: false })
+        {
+            // An older version may have learned the values, with fewer tensors.
+            return OfNetwork(job, model with { HasFormerTensors = true }, shape, classes, parameters);
+        }
+    }
+
+    private static byte[] OfNetwork(JobSpec job, ModelSpec model, IReadOnlyList<int> shape, int classes, ReadOnlyMemory<byte>? parameters)
+    {
         using var trainer = (OnnxTrainer)new OnnxEngine().Open(model, shape, classes, job.Training);
         trainer.Initialize(job.Seed);
         if (parameters is { } learned)

@@ -8,19 +8,26 @@ namespace FlameEdge.Onnx.Predicting;
 /// <summary>Uses the <c>predictor.onnx</c> of a job on live data.</summary>
 public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
 {
+    // The class of a window whose error is above an autoencoder's limit. Answers reserve the word "unusual".
+    private const string Anomaly = "anomaly";
+
+    // A raw window has thousands of values.
+    private const int MaxListed = 64;
+
     private readonly Predictor _predictor;
     private readonly int[] _places;
     private readonly float[] _row;
 
-    private LiveClassifier(Predictor predictor, int[] places)
+    private LiveClassifier(Predictor predictor, int[] places, IReadOnlyList<string> classes)
     {
+        Classes = classes;
         _predictor = predictor;
         _places = places;
         _row = new float[places.Length];
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<string> Classes => _predictor.Classes;
+    public IReadOnlyList<string> Classes { get; }
 
     /// <inheritdoc/>
     public bool NeedsScale => _predictor.Description.Standardize == "local";
@@ -34,22 +41,31 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
     {
         if (!PredictorFile.IsPredictor(ModelFile.Parse(content, name)))
         {
-            return new OwnClassifier(content, name, values.Count, classes);
+            return new OwnClassifier(content, name, values, classes);
         }
 
         var predictor = Predictor.Open(content, name);
         try
         {
-            if (predictor.Labels.Count > 0)
+            if (predictor.Description.Shape is not null)
+            {
+                throw new ModelMismatchException($"{name} has learned from pictures or arrays; use a model that has learned from windows");
+            }
+
+            if (predictor.Description.Measured is not null)
             {
                 return new LiveNumbers(predictor, name, values);
             }
 
-            var columns = predictor.Columns;
-            var places = ColumnPlaces.Of(columns.Numbers, values);
-            string[] missing = [.. columns.Numbers.Where((_, index) => places[index] < 0), .. columns.Texts];
+            var inputs = predictor.InputNames();
+            var places = ColumnPlaces.Of(inputs, values);
+            string[] missing = [.. inputs.Where((_, index) => places[index] < 0), .. predictor.Columns.Texts];
             return missing.Length == 0
-                ? new LiveClassifier(predictor, places)
+                ? new LiveClassifier(
+                    predictor,
+                    places,
+                    predictor.Description.PredictsInput ? ClassesOf(predictor, name, classes) : predictor.Classes
+                )
                 : throw Missing(name, predictor.Description, missing, values);
         }
         catch
@@ -64,10 +80,7 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
     {
         if (description.Window is not { Columns: { } columns, Features: { } features } window)
         {
-            return new(
-                $"{name} needs {string.Join(", ", missing)}, which the dataset's windows do not have; "
-                    + $"they have {string.Join(", ", values)}"
-            );
+            return new($"{name} needs {Some(missing)}, which the dataset's windows do not have; " + $"they have {Some(values)}");
         }
 
         // A model of windows has hundreds of inputs, so the message names the three settings that produce them.
@@ -77,6 +90,9 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
             $"{name} needs {missing[0]}, which the dataset's windows do not have; write {fields}"
                 + $"\"window\": {{ \"samples\": {window.Samples} }}, \"features\": {Listed(features)} in the dataset"
         );
+
+        static string Some(IReadOnlyList<string> names) =>
+            string.Join(", ", names.Take(MaxListed)) + (names.Count > MaxListed ? $" and {names.Count - MaxListed} more" : string.Empty);
 
         static string Listed(IEnumerable<string> names) => $"[{string.Join(", ", names.Select(static one => $"\"{one}\""))}]";
     }
@@ -93,10 +109,25 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
             _row[column] = window[_places[column]];
         }
 
-        var found = _predictor.ForMeasuredRows().Predict(new(1, _row, []))[0];
+        var predictor = _predictor.ForMeasuredRows();
+        if (predictor.Description.PredictsInput)
+        {
+            return predictor.IsUnusual(predictor.PredictNumbers(new(1, _row, []))[0]) is { } isUnusual
+                ? (Classes[isUnusual ? 1 : 0], 1)
+                : null;
+        }
+
+        var found = predictor.Predict(new(1, _row, []))[0];
         return found.Index >= 0 ? (found.Class, found.Confidence) : null;
     }
 
     /// <inheritdoc/>
     public void Dispose() => _predictor.Dispose();
+
+    // A dataset with only its healthy class takes the further classes of a model. Any other dataset would raise no alarm.
+    private static string[] ClassesOf(Predictor autoencoder, string name, IReadOnlyList<string> classes) =>
+        autoencoder.Origin.Limit is null
+            ? throw new ModelMismatchException($"{name} has no limit for its error; learn it again with holdOut: 20%")
+        : classes is [var healthy and not Anomaly, ..] && (classes.Count == 1 || classes.Contains(Anomaly)) ? [healthy, Anomaly]
+        : throw new ModelMismatchException($"{name} is an autoencoder; write \"classes\": [\"ok\", \"{Anomaly}\"] in the dataset");
 }

@@ -19,17 +19,10 @@ internal sealed class LiveNumbers : INumberModel, IWindowedModel
     public LiveNumbers(Predictor predictor, string name, IReadOnlyList<string> values)
     {
         var description = predictor.Description;
-        var columns = predictor.Columns;
+        var inputs = predictor.InputNames();
         DescribedFeature[] older = [.. description.Features.Where(static feature => feature.Kind == "lag")];
-        _places =
-        [
-            .. columns.Numbers.Select(column =>
-                Array.FindIndex(older, feature => feature.Input == column) is >= 0 and var at && PlaceOf(older[at].Column, values) >= 0
-                    ? values.Count + at
-                    : PlaceOf(column, values)
-            ),
-        ];
-        string[] missing = [.. columns.Numbers.Where((_, index) => _places[index] < 0), .. columns.Texts];
+        _places = description.Window is { IsRaw: true } ? ColumnPlaces.Of(inputs, values) : [.. inputs.Select(PlaceOfInput)];
+        string[] missing = [.. inputs.Where((_, index) => _places[index] < 0), .. predictor.Columns.Texts];
         if (missing.Length > 0)
         {
             throw LiveClassifier.Missing(name, description, missing, values);
@@ -38,6 +31,11 @@ internal sealed class LiveNumbers : INumberModel, IWindowedModel
         _predictor = predictor;
         Older = [.. older.Select(feature => new OlderValue(PlaceOf(feature.Column, values), TimeSpan.FromSeconds(feature.Offset ?? 0)))];
         Places = [.. predictor.Labels.Select(label => PlaceOf(label.Column, values))];
+
+        int PlaceOfInput(string column) =>
+            Array.FindIndex(older, feature => feature.Input == column) is >= 0 and var at && PlaceOf(older[at].Column, values) >= 0
+                ? values.Count + at
+                : PlaceOf(column, values);
     }
 
     /// <inheritdoc/>

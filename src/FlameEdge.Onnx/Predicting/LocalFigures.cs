@@ -23,7 +23,7 @@ internal static class LocalFigures
         );
         using var options = new RunOptions();
         var inputs = new RowInputs(session.InputNames, description);
-        var moments = new Moments(description.Width);
+        var moments = new Moments(description.ScaleCount, description.Width / description.ScaleCount);
         foreach (var some in rows.Where(some => some.Count > 0))
         {
             using var values = inputs.Of(some, figures: null);
@@ -47,7 +47,7 @@ internal static class LocalFigures
     }
 
     // Welford's algorithm, which loses no precision if the mean is large.
-    private sealed class Moments(int width)
+    private sealed class Moments(int width, int valuesPerScale)
     {
         private readonly double[] _mean = new double[width];
         private readonly double[] _squares = new double[width];
@@ -59,7 +59,7 @@ internal static class LocalFigures
             {
                 if (!double.IsNaN(features[at]))
                 {
-                    var feature = at % width;
+                    var feature = at / valuesPerScale % width;
                     var distance = features[at] - _mean[feature];
                     _mean[feature] += distance / ++_count[feature];
                     _squares[feature] += distance * (features[at] - _mean[feature]);

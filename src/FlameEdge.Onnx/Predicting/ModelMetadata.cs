@@ -34,6 +34,9 @@ internal static class ModelMetadata
     /// <summary>A JSON list with the name of each output column, if the model predicts measured values.</summary>
     public const string Labels = "flameedge.labels";
 
+    /// <summary>The error above which a row is unusual, if the model is an autoencoder.</summary>
+    public const string Limit = "flameedge.limit";
+
     /// <summary>JSON: the job's data description, with all preprocessing.</summary>
     public const string Data = "flameedge.data";
 
@@ -67,7 +70,15 @@ internal static class ModelMetadata
         Set(model, Round, origin.Round.ToString(CultureInfo.InvariantCulture));
         Set(model, Model, origin.Model);
         Set(model, Rows, rows);
-        Set(model, Features, JsonOf(rows == Measured ? MeasuredColumns.Of(description).Numbers : FeatureNames.Of(description)));
+        Set(
+            model,
+            Features,
+            JsonOf(
+                rows == Measured || description.Window is { IsRaw: true }
+                    ? MeasuredColumns.Of(description).Numbers
+                    : FeatureNames.Of(description)
+            )
+        );
         if (rows == Measured)
         {
             Set(model, Needs, JsonOf(description.Standardize == "local" ? [Preparation.Mean, Preparation.Deviation] : []));
@@ -77,9 +88,14 @@ internal static class ModelMetadata
         {
             Set(model, Labels, JsonOf([.. labels.Select(static label => label.Column)]));
         }
-        else
+        else if (!description.PredictsInput)
         {
             Set(model, Classes, JsonOf(ClassesOf(description)));
+        }
+
+        if (origin.Limit is { } limit)
+        {
+            Set(model, Limit, limit.ToString("R", CultureInfo.InvariantCulture));
         }
 
         Set(model, Data, Encoding.UTF8.GetString(DescriptionText.Write(description)));

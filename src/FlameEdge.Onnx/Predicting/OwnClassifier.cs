@@ -2,7 +2,9 @@ using FlameEdge.Collaborative.Networks;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Training;
+using FlameEdge.Telemetry;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;
@@ -18,9 +20,12 @@ internal sealed class OwnClassifier : IWindowClassifier
     private readonly string _output;
     private readonly string _name;
     private readonly float[] _probabilities;
+    private readonly long[] _shape = [];
+    private readonly int[]? _order;
 
-    public OwnClassifier(byte[] content, string name, int valueCount, IReadOnlyList<string> classes)
+    public OwnClassifier(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes)
     {
+        var valueCount = values.Count;
         if (classes.Count == 0)
         {
             throw new ModelMismatchException(
@@ -51,6 +56,7 @@ internal sealed class OwnClassifier : IWindowClassifier
                 );
             }
 
+            (_shape, _order) = LayoutOf(_session.InputMetadata.Values.Single(), values);
             Classify(new float[valueCount]);
         }
         catch
@@ -68,7 +74,10 @@ internal sealed class OwnClassifier : IWindowClassifier
     {
         try
         {
-            using var input = OrtValue.CreateTensorValueFromMemory(window.ToArray(), [1, window.Length]);
+            using var input = OrtValue.CreateTensorValueFromMemory(
+                _order is null ? window.ToArray() : NamedValues.Pick(window, _order, 0),
+                _shape
+            );
             using var outputs = _session.Run(_options, _session.InputNames, [input], [_output]);
             var found = outputs[0].GetTensorDataAsSpan<float>();
             if (found.Length != Classes.Count)
@@ -102,6 +111,21 @@ internal sealed class OwnClassifier : IWindowClassifier
     {
         _options.Dispose();
         _session.Dispose();
+    }
+
+    // A network of raw samples takes [rows, fields, samples] or [rows, samples, fields].
+    private static (long[] Shape, int[]? Order) LayoutOf(NodeMetadata input, IReadOnlyList<string> values)
+    {
+        var samples = WindowNames.SamplesIn(values);
+        if (samples == 0 || input is not { IsTensor: true, Dimensions: [_, var first, var last] })
+        {
+            return ([1, values.Count], null);
+        }
+
+        var fields = values.Count / samples;
+        return first == fields || (first < 0 && last != fields)
+            ? ([1, fields, samples], null)
+            : ([1, samples, fields], [.. Enumerable.Range(0, fields * samples).Select(at => (at % fields * samples) + (at / fields))]);
     }
 
     // Outputs that are not a probability distribution are treated as logits.

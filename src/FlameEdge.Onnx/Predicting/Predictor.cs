@@ -39,8 +39,10 @@ public sealed class Predictor : IDisposable
     /// <summary>Names of the classes, in the order of the probabilities; empty for a model that gives measured values.</summary>
     public IReadOnlyList<string> Classes { get; }
 
-    /// <summary>The measured values that the model gives, with their units; empty for a model of classes.</summary>
-    public IReadOnlyList<NumberLabel> Labels => field ??= [.. (Description.Measured ?? []).Select(static label => label.Scaled)];
+    /// <summary>The measured values that the model gives, with their units; empty for a model of one class per row.</summary>
+    /// <remarks>An autoencoder gives <c>error</c>. A model of <c>predict: classes</c> gives the probability of each class.</remarks>
+    public IReadOnlyList<NumberLabel> Labels =>
+        field ??= Description.PredictsInput ? [new(PredictorGraph.Error, null, 0, 1)] : Description.ScoredLabels;
 
     /// <summary>How long after a row's time the predicted value applies. Null if the value applies at the row's own time.</summary>
     public TimeSpan? Ahead => Description.Ahead is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
@@ -114,8 +116,11 @@ public sealed class Predictor : IDisposable
     /// <exception cref="InvalidOperationException">The model predicts classes. Use <see cref="Predict(MeasuredRows)"/>.</exception>
     public float[] PredictNumbers(MeasuredRows rows) =>
         Labels.Count > 0
-            ? Run(rows, PredictorGraph.Values, Labels.Count)
+            ? Run(rows, Description.PredictsInput ? PredictorGraph.Error : PredictorGraph.Values, Labels.Count)
             : throw new InvalidOperationException("the model gives classes, not measured values");
+
+    /// <summary>True if an autoencoder's error is above its limit. Null for other models, without a limit, and for NaN.</summary>
+    public bool? IsUnusual(float error) => Origin.Limit is { } limit && !float.IsNaN(error) ? error > (float)limit : null;
 
     /// <inheritdoc/>
     public void Dispose()
@@ -123,6 +128,9 @@ public sealed class Predictor : IDisposable
         _options.Dispose();
         _session.Dispose();
     }
+
+    /// <summary>The names of the numbers of a row, with one for each raw sample.</summary>
+    internal IReadOnlyList<string> InputNames() => Description.Window is { IsRaw: true } ? FeatureNames.Of(Description) : Columns.Numbers;
 
     /// <summary>Returns this predictor after checking that it can take measured rows.</summary>
     /// <exception cref="InvalidOperationException">The predictor still needs the mean and deviation.</exception>

@@ -50,12 +50,19 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
             return new PredictorFile(
                 content,
                 description,
-                description.Measured is null ? ModelMetadata.ListOf(properties[ModelMetadata.Classes].First()) : [],
+                description is { Measured: null, PredictsInput: false }
+                    ? ModelMetadata.ListOf(properties[ModelMetadata.Classes].First())
+                    : [],
                 new(
                     properties[ModelMetadata.Job].First(),
                     int.Parse(properties[ModelMetadata.Round].First(), CultureInfo.InvariantCulture),
                     properties[ModelMetadata.Model].First()
                 )
+                {
+                    Limit = properties[ModelMetadata.Limit].FirstOrDefault() is { } limit
+                        ? double.Parse(limit, CultureInfo.InvariantCulture)
+                        : null,
+                }
             );
         }
         catch (Exception error)

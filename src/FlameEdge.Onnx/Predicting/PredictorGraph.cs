@@ -23,6 +23,12 @@ internal sealed class PredictorGraph
     /// <summary>The output of a model that gives measured values.</summary>
     public const string Values = "values";
 
+    /// <summary>The output of an autoencoder: the mean square of the differences between a prepared row and the network's answer.</summary>
+    public const string Error = "error";
+
+    /// <summary>The output that is true if an autoencoder's error is above its limit.</summary>
+    public const string Unusual = "unusual";
+
     private readonly ModelProto _network;
     private readonly ValueInfoProto _input;
     private readonly string _logits;
@@ -41,20 +47,26 @@ internal sealed class PredictorGraph
         _graph = new GraphProto { Name = network.Graph.Name };
         _writer = new GraphWriter(_graph);
         _names[_logits] = _writer.Fresh(Logits);
-        _writer.Fresh(description.Measured is null ? Probabilities : Values);
+        string[] outputs = description.PredictsInput ? [Error, Unusual] : [description.Measured is null ? Probabilities : Values];
+        Array.ForEach(outputs, output => _writer.Fresh(output));
     }
 
     /// <summary>Builds the predictor of a network that this engine exported. The network is not changed.</summary>
     /// <exception cref="ModelMismatchException">The network's input does not match the rows of the description.</exception>
-    public static ModelProto Of(ModelProto network, DataDescription description, LossKind loss) =>
-        new PredictorGraph(network, description).Build(loss);
+    public static ModelProto Of(ModelProto network, DataDescription description, LossKind loss, double? limit) =>
+        new PredictorGraph(network, description).Build(loss, limit);
 
-    private ModelProto Build(LossKind loss)
+    private ModelProto Build(LossKind loss, double? limit)
     {
-        _names[_input.Name] = Shaped(Preparation.Append(_graph, _writer, _description)).Name;
+        var rows = Preparation.Append(_graph, _writer, _description);
+        _names[_input.Name] = Shaped(rows).Name;
         _writer.Precision = DataType.Float;
         CopyNetwork();
-        if (_description.Measured is { } labels)
+        if (_description.PredictsInput)
+        {
+            AppendError(rows, limit);
+        }
+        else if (_description.Measured is { } labels)
         {
             AppendValues([.. labels.Select(static label => label.Scaled)]);
         }
@@ -74,17 +86,42 @@ internal sealed class PredictorGraph
         return model;
     }
 
+    private void AppendError(Value rows, double? limit)
+    {
+        var difference = _writer.Existing(Logits) - _writer.Op("Flatten", [rows], Attributes.Of("axis", 1));
+        _ = (difference * difference).Sum([1], keep: true) / _writer.Scalar(_description.Width);
+        Name(Error, DataType.Float, 1);
+        if (limit is { } largest)
+        {
+            _writer.Existing(Error).Above((float)largest);
+            Name(Unusual, DataType.Bool, 1);
+        }
+    }
+
+    // Makes the last node's result an output.
+    private void Name(string output, DataType type, object width)
+    {
+        _graph.Node[^1].Output[0] = output;
+        _graph.Output.Add(GraphWriter.ValueInfo(output, type, [Preparation.Rows, width]));
+    }
+
     // Computes in double, because a value may be large relative to its deviation.
     private void AppendValues(NumberLabel[] labels)
     {
+        if (labels[0].IsClass)
+        {
+            _writer.Op("Sigmoid", _writer.Existing(Logits));
+            Name(Values, DataType.Float, "labels");
+            return;
+        }
+
         var outputs = _writer.Op("Cast", [_writer.Existing(Logits)], Attributes.Of("to", (long)DataType.Double));
         _writer.Precision = DataType.Double;
         var values =
             (outputs * _writer.Store([.. labels.Select(static label => label.Deviation)]))
             + _writer.Store([.. labels.Select(static label => label.Mean)]);
         _writer.Op("Cast", [values], Attributes.Of("to", (long)DataType.Float));
-        _graph.Node[^1].Output[0] = Values;
-        _graph.Output.Add(GraphWriter.ValueInfo(Values, DataType.Float, [Preparation.Rows, "labels"]));
+        Name(Values, DataType.Float, "labels");
     }
 
     private void AppendProbabilities(LossKind loss)
@@ -116,9 +153,7 @@ internal sealed class PredictorGraph
             );
         }
 
-        return sizes.SequenceEqual(_description.Shape?.Select(size => (long)size) ?? [_description.Width])
-            ? rows
-            : rows.Reshape([0, .. sizes]);
+        return sizes.SequenceEqual(_description.SampleShape.Select(size => (long)size)) ? rows : rows.Reshape([0, .. sizes]);
     }
 
     // Renames values of the network whose names collide with a column.

@@ -17,7 +17,7 @@ public static class PredictorModel
     /// <exception cref="ModelMismatchException">The network's input does not match the rows of the description.</exception>
     public static byte[] Of(ReadOnlySpan<byte> network, DataDescription description, LossKind loss, ModelOrigin origin)
     {
-        var predictor = PredictorGraph.Of(ModelProto.Parser.ParseFrom(network), description, loss);
+        var predictor = PredictorGraph.Of(ModelProto.Parser.ParseFrom(network), description, loss, origin.Limit);
         ModelMetadata.Write(predictor, description, origin, ModelMetadata.Measured);
         return predictor.ToByteArray();
     }

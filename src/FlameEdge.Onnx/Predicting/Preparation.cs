@@ -11,7 +11,7 @@ namespace FlameEdge.Onnx.Predicting;
 /// </summary>
 internal sealed class Preparation
 {
-    /// <summary>The input of all columns that hold numbers, or of images.</summary>
+    /// <summary>The input of all columns that hold numbers, or of images, arrays and raw windows.</summary>
     public const string Numbers = "numbers";
 
     /// <summary>The input for the mean of each feature, if trainers standardize by their own rows.</summary>
@@ -26,7 +26,6 @@ internal sealed class Preparation
     private readonly GraphProto _graph;
     private readonly GraphWriter _writer;
     private readonly DataDescription _description;
-    private readonly long[] _shape;
 
     private Preparation(GraphProto graph, GraphWriter writer, DataDescription description)
     {
@@ -34,7 +33,6 @@ internal sealed class Preparation
         _writer = writer;
         _writer.Precision = DataType.Double;
         _description = description;
-        _shape = description.Shape is { } shape ? [.. shape.Select(size => (long)size)] : [description.Width];
     }
 
     /// <summary>Writes the inputs and all steps into a graph. Returns the prepared rows, float32 [rows, …].</summary>
@@ -44,6 +42,10 @@ internal sealed class Preparation
     /// <summary>Writes the inputs and the steps before standardization. Returns double [rows, …], with NaN for missing values.</summary>
     public static Value AppendMeasured(GraphProto graph, GraphWriter writer, DataDescription description) =>
         new Preparation(graph, writer, description).Measured();
+
+    /// <summary>The shape of the means and of the deviations. It repeats the figure of a channel or column over all its values.</summary>
+    public static long[] FigureShape(DataDescription description) =>
+        [.. description.SampleShape.Select((size, axis) => axis == 0 || description.ScaleCount == description.Width ? size : 1L)];
 
     private Value Standardized()
     {
@@ -60,9 +62,9 @@ internal sealed class Preparation
     }
 
     private Value Measured() =>
-        _description.Shape is null
+        _description.Axes is not { } axes
             ? new ColumnFeatures(_graph, _writer, _description).Append()
-            : _writer.Scaled(_writer.Input(Numbers, DataType.Float, [Rows, .. _shape.Cast<object>()]).ToFloat(), _description.Scale);
+            : _writer.Scaled(_writer.Input(Numbers, DataType.Float, [Rows, .. axes.Cast<object>()]).ToFloat(), _description.Scale);
 
     private (Value Mean, Value Deviation)? Figures()
     {
@@ -74,15 +76,19 @@ internal sealed class Preparation
                 return (Default(Mean, 0), Default(Deviation, 1));
             default:
                 var figures = StandardFigures.Of(_description);
-                return (_writer.Store(_shape, figures.Mean), _writer.Store(_shape, figures.Deviation));
+                return (
+                    _writer.Store(FigureShape(_description), figures.Mean),
+                    _writer.Store(FigureShape(_description), figures.Deviation)
+                );
         }
     }
 
     // An optional input, with a stored default value.
     private Value Default(string name, double value)
     {
-        var input = _writer.Input(name, DataType.Double, _shape.Cast<object>());
-        _graph.Initializer.Add(Tensors.Of(input.Name, _shape, Enumerable.Repeat(value, _description.Width).ToArray()));
+        var shape = FigureShape(_description);
+        var input = _writer.Input(name, DataType.Double, shape.Cast<object>());
+        _graph.Initializer.Add(Tensors.Of(input.Name, shape, Enumerable.Repeat(value, _description.ScaleCount).ToArray()));
         return input;
     }
 }

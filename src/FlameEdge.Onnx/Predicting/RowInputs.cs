@@ -15,7 +15,7 @@ internal sealed class RowInputs(IReadOnlyList<string> names, DataDescription des
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
     public Inputs Of(MeasuredRows rows, StandardFigures? figures)
     {
-        var sample = description.Shape ?? [_columns.Numbers.Count];
+        var sample = description.Axes ?? [_columns.Numbers.Count];
         var width = sample.Aggregate(1, (product, size) => product * size);
         if (
             rows.Numbers.Length != (long)rows.Count * width
@@ -40,7 +40,7 @@ internal sealed class RowInputs(IReadOnlyList<string> names, DataDescription des
 
         if (figures is not null)
         {
-            long[] shape = description.Shape is null ? [description.Width] : [.. sample.Select(size => (long)size)];
+            var shape = Preparation.FigureShape(description);
             inputs.Add(Preparation.Mean, OrtValue.CreateTensorValueFromMemory(figures.Mean, shape));
             inputs.Add(Preparation.Deviation, OrtValue.CreateTensorValueFromMemory(figures.Deviation, shape));
         }

@@ -1,4 +1,7 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Kernels;
+using Google.Protobuf;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
@@ -9,11 +12,63 @@ namespace FlameEdge.Onnx.Training;
 /// </summary>
 internal static class Sessions
 {
+    // The time of the runtime's optimizer grows faster than the graph. For 6 000 nodes it is several seconds.
+    private const int MostOptimizedNodes = 1500;
+
+    // The runtime's memory plan compares shapes with each other. That is fast while they match, and slowest when many are partly known.
+    private const int MostComputedShapes = 50;
+
+    // A session registers the domain of our operators for the whole process. The runtime fails if two do so at once.
+    private static readonly Lock s_registering = new();
+
+    /// <summary>Opens a graph that this library has built from a checked model. It may contain our own operators.</summary>
+    /// <exception cref="ModelMismatchException">The runtime found an operator, a type or a size that does not fit.</exception>
+    public static InferenceSession OpenBuilt(ModelProto model, string name, int threads = 1)
+    {
+        using var options = new SessionOptions();
+        var isLarge = model.Graph.Node.Count > MostOptimizedNodes;
+        var hasUnclearShapes = isLarge && model.Graph.Node.Count(static node => node.OpType == "Shape") > MostComputedShapes;
+        var bytes = (hasUnclearShapes ? WithoutShapes(model) : model).ToByteArray();
+        var optimization = isLarge ? GraphOptimizationLevel.ORT_DISABLE_ALL : GraphOptimizationLevel.ORT_ENABLE_ALL;
+        if (model.Graph.Node.All(static node => node.Domain != OwnOperators.Domain))
+        {
+            return Open(bytes, name, optimization, threads, options);
+        }
+
+        OwnOperators.AddTo(options);
+        lock (s_registering)
+        {
+            return Open(bytes, name, optimization, threads, options);
+        }
+    }
+
     /// <summary>Opens a model from memory.</summary>
     /// <exception cref="ModelMismatchException">The runtime found an operator, a type or a size that does not fit.</exception>
     public static InferenceSession Open(byte[] model, string name, GraphOptimizationLevel optimization, int threads = 1)
     {
         using var options = new SessionOptions();
+        return Open(model, name, optimization, threads, options);
+    }
+
+    private static ModelProto WithoutShapes(ModelProto model)
+    {
+        var copy = model.Clone();
+        foreach (var input in copy.Graph.Input)
+        {
+            input.Type?.TensorType?.Shape = null;
+        }
+
+        return copy;
+    }
+
+    private static InferenceSession Open(
+        byte[] model,
+        string name,
+        GraphOptimizationLevel optimization,
+        int threads,
+        SessionOptions options
+    )
+    {
         options.ExecutionMode = ExecutionMode.ORT_SEQUENTIAL;
         options.IntraOpNumThreads = threads;
         options.InterOpNumThreads = 1;

@@ -53,18 +53,17 @@ internal sealed class ShuffledFeed : BatchFeed
     private void Gather(ReadOnlySpan<int> rows)
     {
         var width = Data.FeatureCount;
-        var features = Data.Features.Span;
         var labels = Data.Labels.Span;
         for (var i = 0; i < rows.Length; i++)
         {
-            features.Slice(rows[i] * width, width).CopyTo(_features.AsSpan(i * width));
+            Data.CopyRow(rows[i], _features.AsSpan(i * width));
             if (_targets.Length == 0)
             {
                 _classes[i] = labels[rows[i]];
             }
             else
             {
-                Data.Targets.Span.Slice(rows[i] * Data.ClassCount, Data.ClassCount).CopyTo(_targets.AsSpan(i * Data.ClassCount));
+                Data.CopyTargets(rows[i], _targets.AsSpan(i * Data.ClassCount));
             }
         }
     }

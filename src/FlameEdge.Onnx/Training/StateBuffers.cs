@@ -28,6 +28,9 @@ internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDis
     /// <summary>The number of steps since the optimizer was last reset.</summary>
     public long StepCount { get; private set; }
 
+    /// <summary>The share of the learning rate that steps use.</summary>
+    public double RateFactor { get; set; } = 1;
+
     /// <summary>The current parameters and buffers, in the order of the layout. Valid until the next step.</summary>
     public Span<float> Parameters => _sides[Current].Parameters;
 

@@ -1,7 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Format;
-using Google.Protobuf;
 using Microsoft.ML.OnnxRuntime;
+using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace FlameEdge.Onnx.Training;
 
@@ -10,6 +10,7 @@ internal sealed class StateSession : IDisposable
 {
     private readonly InferenceSession _session;
     private readonly StateBuffers _state;
+    private readonly Dictionary<string, TypeProto.Types.Tensor> _inputs;
     private readonly RunOptions _options = new();
     private readonly OrtIoBinding[] _bindings;
 
@@ -18,7 +19,8 @@ internal sealed class StateSession : IDisposable
     public StateSession(ModelProto model, StateBuffers state, string name, int threads)
     {
         _state = state;
-        _session = Sessions.Open(model.ToByteArray(), name, GraphOptimizationLevel.ORT_ENABLE_ALL, threads);
+        _session = Sessions.OpenBuilt(model, name, threads);
+        _inputs = model.Graph.Input.ToDictionary(static input => input.Name, static input => input.Type.TensorType, StringComparer.Ordinal);
         _bindings = [_session.CreateIoBinding(), _session.CreateIoBinding()];
         for (var side = 0; side < 2; side++)
         {
@@ -63,15 +65,17 @@ internal sealed class StateSession : IDisposable
     // The runtime would detect a mismatch too, but only during the first step.
     private void CheckFits(string input, OrtTensorTypeAndShapeInfo value)
     {
-        var takes = _session.InputMetadata.GetValueOrDefault(input) ?? throw new DatasetException($"the model has no input '{input}'");
+        var takes = _inputs.GetValueOrDefault(input) ?? throw new DatasetException($"the model has no input '{input}'");
+        var type = (TensorElementType)takes.ElemType;
+        long[] sizes = [.. takes.Shape?.Dim.Select(static size => size.HasDimValue ? size.DimValue : -1) ?? []];
         var fits =
-            takes.ElementDataType == value.ElementDataType
-            && takes.Dimensions.Length == value.Shape.Length
-            && takes.Dimensions.Zip(value.Shape, (open, size) => open < 0 || open == size).All(same => same);
+            type == value.ElementDataType
+            && sizes.Length == value.Shape.Length
+            && sizes.Zip(value.Shape, (open, size) => open < 0 || open == size).All(same => same);
         if (!fits)
         {
             throw new DatasetException(
-                $"the input '{input}' takes {takes.ElementDataType} [{string.Join(", ", takes.Dimensions)}], "
+                $"the input '{input}' takes {type} [{string.Join(", ", sizes)}], "
                     + $"not {value.ElementDataType} [{string.Join(", ", value.Shape)}]"
             );
         }

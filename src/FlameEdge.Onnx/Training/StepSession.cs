@@ -47,7 +47,7 @@ internal sealed class StepSession : IDisposable
     /// <summary>Makes one step and returns the loss before it.</summary>
     public float Step()
     {
-        _optimizer.Write(_state.StepCount + 1, _scalars);
+        _optimizer.Write(_state.StepCount + 1, _state.RateFactor, _scalars);
         _session.Run();
         _state.Advance();
         return _loss[0];

@@ -1,5 +1,6 @@
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Kernels;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Optimizers;
 using FlameEdge.Parameters;
@@ -40,6 +41,7 @@ internal sealed class TrainingGraph
         var slopes = Slopes();
         Parameters = [.. _backward.Trainables.Select(tensor => Append(tensor, slopes.GetValueOrDefault(tensor.Name), scalars))];
         Buffers = [.. _backward.Buffers.Select(Append)];
+        ReluFusion.Apply(Model.Graph);
     }
 
     /// <summary>The model to run.</summary>
@@ -73,7 +75,9 @@ internal sealed class TrainingGraph
 
     /// <summary>The flat buffer that holds <see cref="State"/>, in its order.</summary>
     public ParameterLayout ToLayout() =>
-        ParameterLayout.Of(Entries(Parameters, ParameterKind.Trainable).Concat(Entries(Buffers, ParameterKind.Buffer)));
+        ParameterLayout
+            .Of(Entries(Parameters, ParameterKind.Trainable).Concat(Entries(Buffers, ParameterKind.Buffer)))
+            .WithVariances(name => _backward.Buffers.Any(buffer => buffer.IsVariance && buffer.Name == name));
 
     private static IEnumerable<(string, IReadOnlyList<int>, ParameterKind)> Entries(
         IReadOnlyList<TrainedTensor> tensors,

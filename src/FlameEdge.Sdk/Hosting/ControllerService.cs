@@ -6,6 +6,7 @@ using FlameEdge.LiteDb;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
+using FlameEdge.Onnx.Declared;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -97,6 +98,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             Senders = () => rules.Present,
             TakeDownAsync = (agent, cancellation) => FormerNotices.TakeDownAsync(session, mqtt.Prefix, agent, cancellation),
             MakeModel = LearnedModel.PredictorAsync,
+            NeedsWholeFile = NewerNeeds.AreIn,
             Live = session.Live,
         };
         await using var beside = await started(controller, session);

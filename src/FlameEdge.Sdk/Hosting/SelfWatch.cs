@@ -1,3 +1,4 @@
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Waiting;
@@ -20,16 +21,16 @@ internal sealed class SelfWatch(Notifier notifier, ILogger logger, TimeProvider 
     /// <summary>The status of the heartbeat; null without one.</summary>
     public WebhookStatus? HeartbeatStatus => _heartbeat?.Status;
 
-    /// <summary>Starts the alarms if the notifier has a webhook, and the heartbeat if there is one.</summary>
-    public void Start(string name, MqttOptions mqtt, HeartbeatSettings? heartbeat = null)
+    /// <summary>Starts the alarms if there is a webhook or a journal, and the heartbeat if there is one.</summary>
+    public void Start(string name, MqttOptions mqtt, HeartbeatSettings? heartbeat = null, OwnJournal? journal = null)
     {
-        if (notifier.Statuses().Count > 0)
+        if (journal is not null || notifier.Statuses().Count > 0)
         {
             var credentials = new Credentials(mqtt, time);
             _tasks.StartAndRestart(
                 OwnAlarms.Pause,
                 time,
-                new OwnAlarms(name, notifier, HasBroker, () => EndOf(credentials), time).RunAsync
+                new OwnAlarms(name, notifier, HasBroker, () => EndOf(credentials), time, journal).RunAsync
             );
         }
 

@@ -106,6 +106,13 @@ internal sealed record JobParcel(
         string Packed(string file, Func<string, byte[]> read)
         {
             var source = Path.Combine(folder, file);
+            if (Directory.Exists(source))
+            {
+                throw new DatasetException(
+                    $"{source} is a folder, which is not sent with a job; copy it to the gateways and declare it there"
+                );
+            }
+
             if (
                 !File.Exists(source)
                 || new FileInfo(source).Length > LargestFile

@@ -47,7 +47,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             var hash = document.Files.GetValueOrDefault(Path.GetRelativePath("/", path))
                 ?? throw new TopologyException($"the model's file '{path[1..]}' was not sent with the job: it is on the gateways");
             DurableFile.Write(file, new ReadOnlySequence<byte>(await fetch(hash)));
-            return Of(job, model with { Path = file }, snapshot);
+            return OfFile(job, model with { Path = file }, snapshot);
         }
         finally
         {
@@ -68,6 +68,19 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             ?? throw new ModelMismatchException(
                 files.Notes is [var why, ..] ? why : "its workers agreed on no description of their data, so no predictor.onnx can be made"
             );
+    }
+
+    private static LearnedModel OfFile(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot)
+    {
+        try
+        {
+            return Of(job, model, snapshot);
+        }
+        catch (ModelMismatchException)
+        {
+            // An older version may have begun the run, with fewer tensors.
+            return Of(job, model with { HasFormerTensors = true }, snapshot);
+        }
     }
 
     private static LearnedModel Of(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot)
@@ -96,6 +109,9 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
                 network,
                 parameters.WrittenMemory,
                 new ModelOrigin(job.Name.Value, round, learned.ContentHash())
+                {
+                    Limit = description is { PredictsInput: true } ? ModelFiles.LimitOf(RunSnapshot.RoundsOf(snapshot)) : null,
+                }
             )
         );
     }

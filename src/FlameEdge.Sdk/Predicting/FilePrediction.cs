@@ -1,7 +1,8 @@
+using FlameEdge.Data;
+using FlameEdge.Data.Loading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
-using FlameEdge.Models.Loading.Csv;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Rounds;
 
@@ -10,7 +11,7 @@ namespace FlameEdge.Predicting;
 /// <summary>
 /// Predicts classes or measured values for the rows of a file, in batches. The totals for the file are available after all rows are read.
 /// </summary>
-internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
+internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
 {
     // A batch of this size keeps the runtime busy. A row of ten columns takes about 100 bytes.
     private const int BatchRows = 4096;
@@ -25,12 +26,13 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     private readonly NumberCounter? _errors = file.Measured is { } measured ? new(measured) : null;
     private int _scored;
     private int _gaps;
+    private int _unusual;
     private string? _firstGap;
     private bool _lacksOlder;
 
     private readonly OlderValues _older = new(predictor);
 
-    public MeasuredFile File => file;
+    public IMeasuredRows File => file;
 
     /// <summary>Explains why some rows have no prediction, after all rows are read. Null if every row has one.</summary>
     public string? Gaps =>
@@ -42,6 +44,17 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
                         ? "Begin the file that much earlier."
                         : "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean."
                 );
+
+    /// <summary>How many rows are above an autoencoder's limit, after all rows are read. Null for other models.</summary>
+    public string? Unusual =>
+        predictor.Origin.Limit is { } limit
+            ? FormattableString.Invariant(
+                $"{_unusual} of {file.Count - _gaps} rows are unusual: their error is above {limit:G4}. Of usual rows, 1 % are."
+            )
+            : null;
+
+    /// <summary>True if each row is judged by an autoencoder's limit.</summary>
+    public bool HasLimit => predictor.Origin.Limit is not null;
 
     /// <summary>The confusion matrix; null if the file has no labels that the model knows.</summary>
     public ConfusionMatrix? Matrix => _scored == 0 || IsOfNumbers ? null : _score.ToMatrix().Named(predictor.Classes);
@@ -64,7 +77,7 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     {
         if (predictor.Description.Standardize == "local")
         {
-            var known = like is null ? file : MeasuredFile.Read(like, predictor.Description, decimalMark);
+            var known = like is null ? file : MeasuredSamples.Read(like, predictor.Description, decimalMark);
             predictor.StandardizeBy(Batches(known).Select(batch => known.Rows(batch.First, batch.Count)));
             FewRows =
                 like is null && file.Count is > 0 and < LeastForFigures
@@ -116,7 +129,9 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
                     _errors!.Add(Array.ConvertAll(own, static value => (double)value), first + at);
                 }
 
-                yield return new PredictedRow(first + at, cells.Current, default, default, own);
+                var isUnusual = predictor.IsUnusual(own[0]);
+                _unusual += isUnusual == true ? 1 : 0;
+                yield return new PredictedRow(first + at, cells.Current, default, default, own) { IsUnusual = isUnusual };
             }
         }
     }
@@ -171,14 +186,15 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     {
         var numbers = predictor.Columns.Numbers;
         var texts = predictor.Columns.Texts;
+        var each = predictor.Description.Window is { IsRaw: true } window ? window.Samples : 1;
         var odd = numbers
-            .Where((_, at) => !float.IsFinite(rows.Numbers[(row * numbers.Count) + at]))
+            .Where((_, at) => !rows.Numbers.Skip(((row * numbers.Count) + at) * each).Take(each).All(float.IsFinite))
             .Concat(texts.Where((_, at) => rows.Texts[at][row].Length == 0))
             .FirstOrDefault();
         return odd is null ? "the model gives no number for this row" : $"column '{Excerpt.Of(odd)}' is empty or too large";
     }
 
-    private IEnumerable<(int First, int Count)> Batches(MeasuredFile rows)
+    private IEnumerable<(int First, int Count)> Batches(IMeasuredRows rows)
     {
         var maxRows = Math.Clamp(BatchValues / Math.Max(1, predictor.Description.Width), 1, BatchRows);
         for (var first = 0; first < rows.Count; first += maxRows)

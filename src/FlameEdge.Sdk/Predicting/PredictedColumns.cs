@@ -15,7 +15,7 @@ internal static class PredictedColumns
         var later = predictor.Ahead is { } ahead ? $" in {Durations.Text(ahead)}" : string.Empty;
         IEnumerable<string> names =
             predictor.Labels.Count > 0 ? predictor.Labels.Select(label => label.Column + later) : ["class", "confidence"];
-        return [.. names.Select(name => Free(name, columns))];
+        return [.. names.Concat(predictor.Origin.Limit is null ? [] : ["unusual"]).Select(name => Free(name, columns))];
     }
 
     private static string Free(string name, IReadOnlyList<string> columns)

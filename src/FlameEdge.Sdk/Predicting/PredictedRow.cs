@@ -14,4 +14,8 @@ internal readonly record struct PredictedRow(
     Found Prediction,
     ReadOnlyMemory<float> Probabilities,
     IReadOnlyList<float> Values
-);
+)
+{
+    /// <inheritdoc cref="FlameEdge.Prediction.IsUnusual"/>
+    public bool? IsUnusual { get; init; }
+}

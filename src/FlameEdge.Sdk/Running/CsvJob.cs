@@ -6,7 +6,7 @@ using FlameEdge.Writing;
 
 namespace FlameEdge.Running;
 
-/// <summary>Builds a job for CSV files in the form of a job file, so that it gets the same defaults and checks.</summary>
+/// <summary>Builds a job for data files in the form of a job file, so that it gets the same defaults and checks.</summary>
 /// <param name="Paths">The full paths of the files, one for each trainer.</param>
 /// <param name="Label">The column to predict.</param>
 /// <param name="Model">The model to learn.</param>
@@ -45,6 +45,15 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>Columns that are not learned from.</summary>
     public IReadOnlyList<string> Ignore { get; init; } = [];
 
+    /// <summary>One of <see cref="SampleFormats"/>; null for tables. An empty <see cref="Label"/> is then the format's own.</summary>
+    public string? Format { get; init; }
+
+    /// <summary>True to give the model the samples of a window, and not their features.</summary>
+    public bool HasRawWindows { get; init; }
+
+    /// <summary>True for a network of many layers. Adam trains those without a tuned learning rate.</summary>
+    public bool IsDeep { get; init; }
+
     /// <summary>The number of rows in a window; null to learn from single rows.</summary>
     public int? WindowSamples { get; init; }
 
@@ -63,7 +72,10 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     public SpecMapping Tree()
     {
         var files = DeviceFiles.Of(Paths);
-        var learningRate = Model.Kind is "softmax" or "linear" ? "0.5" : "0.1";
+        var learningRate =
+            IsDeep ? "0.002"
+            : Model.Kind is "softmax" or "linear" ? "0.5"
+            : "0.1";
         return Map(
             ("job", Text(Title)),
             ("parameters", Map(("data", Verbatim(files.Folder)))),
@@ -71,7 +83,12 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("topology", Star()),
             ("datasets", List([Entry(files)])),
             ("model", ModelNode()),
-            ("training", Model.IsTrees ? null : Map(("learningRate", Text(learningRate)), ("epochs", Text("2")))),
+            (
+                "training",
+                Model.IsTrees
+                    ? null
+                    : Map(("optimizer", IsDeep ? Text("adam") : null), ("learningRate", Text(learningRate)), ("epochs", Text("2")))
+            ),
             ("rounds", RoundsNode())
         );
     }
@@ -92,12 +109,18 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("name", Text(Dataset)),
             ("devices", Devices(files)),
             ("path", Verbatim("${data}/" + SpecJson.Escaped(SourceReader.DevicePlace + files.Extension))),
+            ("format", Text(Format)),
             ("merge", IsMerged ? Text("true") : null),
-            ("label", Text(Label)),
+            ("label", Format is not null && Label.Length == 0 ? null : Text(Label)),
             ("classes", List(Classes.Select(Text))),
             ("require", RequiresLabel ? List([Text(Label)]) : null),
             ("ignore", List(Ignore.Select(Text))),
-            ("window", WindowSamples is null ? null : Map(("samples", Number(WindowSamples)))),
+            (
+                "window",
+                WindowSamples is null
+                    ? null
+                    : Map(("samples", Number(WindowSamples)), ("features", HasRawWindows ? Text(WindowSpec.Raw) : null))
+            ),
             ("standardize", Model.IsTrees ? null : Text("pooled")),
             ("holdOut", Text("20%"))
         );
@@ -119,7 +142,8 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("path", Text(Model.Path)),
             ("module", Text(Model.Module)),
             ("freeze", List(Model.Freeze.Select(Text))),
-            ("trainLast", Number(Model.TrainLast))
+            ("trainLast", Number(Model.TrainLast)),
+            ("trainingMode", Model.TrainingMode is { } isOn ? Verbatim(isOn ? "true" : "false") : null)
         );
 
     // Omits null values. List returns null for an empty list, so that is omitted too.

@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Predicting;
+using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Running;
@@ -16,6 +17,12 @@ namespace FlameEdge.Running;
 /// <param name="Notes">Reasons for missing files and warnings about the others, one line each.</param>
 internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyList<string> Notes)
 {
+    private const string NoLimit =
+        "a predictor gives errors without a limit, because no scored rows have set one; add holdOut: 20% to the dataset";
+
+    /// <summary>The limit of an autoencoder, from the scores of its last round; null for other models.</summary>
+    public static double? LimitOf(IReadOnlyList<RoundResult> rounds) => rounds is [.., { Numbers: [var score] }] ? score.Limit : null;
+
     /// <summary>Builds the files. If a model cannot be written, the result has a note and the job does not fail.</summary>
     /// <param name="job">The job. Its model file must exist at the job's path.</param>
     /// <param name="description">The description of the job's data; null if its workers agreed on none.</param>
@@ -44,7 +51,10 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
                 : new(
                     PredictorModel.Describe(forward, description, origin),
                     PredictorModel.Of(forward, description, job.Training.Loss, origin),
-                    InputPrecision.Warnings(description)
+                    [
+                        .. InputPrecision.Warnings(description),
+                        .. description.PredictsInput && origin.Limit is null ? [NoLimit] : Array.Empty<string>(),
+                    ]
                 );
         }
         catch (Exception error) when (error is ModelMismatchException or PayloadException)

@@ -103,7 +103,10 @@ internal sealed class RunResults(
                 end.Model,
                 end.Exporter,
                 end.Description,
-                end.Rounds.Count > 0 ? end.Rounds[^1].Round : 0,
+                OriginOf(end.Model, end.Rounds.Count > 0 ? end.Rounds[^1].Round : 0) with
+                {
+                    Limit = ModelFiles.LimitOf(end.Rounds),
+                },
                 $"{place}model",
                 $"{place}predictor",
                 files
@@ -131,7 +134,7 @@ internal sealed class RunResults(
             Directory.CreateDirectory(Path.Combine(folder, "personal"));
             var files = new List<string>();
             var name = $"personal/{worker}";
-            WriteModel(end.Model, end.Exporter, end.Description, end.Round, name, $"{name}.predictor", files);
+            WriteModel(end.Model, end.Exporter, end.Description, OriginOf(end.Model, end.Round), name, $"{name}.predictor", files);
             Write(
                 $"{name}.json",
                 JsonSerializer.SerializeToUtf8Bytes(new PersonalResult(end.Kind, end.Own, end.Shared), PersonalJson.Default.PersonalResult),
@@ -141,11 +144,13 @@ internal sealed class RunResults(
         }
     }
 
+    private ModelOrigin OriginOf(ParameterSet model, int round) => new(plan.Job.Name.Value, round, model.ContentHash());
+
     private void WriteModel(
         ParameterSet model,
         IModelExporter? exporter,
         DataDescription? description,
-        int round,
+        ModelOrigin origin,
         string name,
         string predictor,
         List<string> files
@@ -161,13 +166,7 @@ internal sealed class RunResults(
             network = null;
         }
 
-        var made = ModelFiles.Of(
-            plan.Job,
-            description,
-            network,
-            encoded.WrittenMemory,
-            new ModelOrigin(plan.Job.Name.Value, round, model.ContentHash())
-        );
+        var made = ModelFiles.Of(plan.Job, description, network, encoded.WrittenMemory, origin);
         WriteOrRemove($"{name}.onnx", made.Network, files);
         WriteOrRemove($"{predictor}.onnx", made.Predictor, files);
         Notes = [.. Notes, .. made.Notes.Except(Notes)];

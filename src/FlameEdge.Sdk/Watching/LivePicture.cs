@@ -88,6 +88,8 @@ internal sealed class LivePicture
     private static bool HasObeyed(LiveState? before, LiveState now) =>
         before?.Answer != now.Answer
         || (before?.Paused is null) != (now.Paused is null)
+        || before?.Incident?.Id != now.Incident?.Id
+        || (before?.Incident?.IsOpen == true && now.Incident?.IsOpen == false)
         || before?.Note != now.Note
         || before?.Acknowledged != now.Acknowledged
         || !(before?.Limits ?? []).SequenceEqual(now.Limits ?? []);

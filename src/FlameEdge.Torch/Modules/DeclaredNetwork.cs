@@ -34,6 +34,7 @@ internal static class DeclaredNetwork
             {
                 LinearLayer linear => (linear.Name, new LinearModule(linear)),
                 ConvolutionLayer convolution => (convolution.Name, new ConvolutionModule(convolution)),
+                MaxPoolLayer { Shape.Count: 2 } => (Numbered("pool"), nn.MaxPool1d(2)),
                 MaxPoolLayer => (Numbered("pool"), nn.MaxPool2d(2)),
                 FlattenLayer => (Numbered("flatten"), nn.Flatten()),
                 ActivationLayer { Function: "relu" } => (Numbered("relu"), nn.ReLU()),

@@ -19,11 +19,13 @@ internal sealed class FlatTensors : IDisposable
 
     private FlatTensors(IReadOnlyList<(string Name, Tensor Tensor, ParameterKind Kind)> tensors)
     {
-        Layout = ParameterLayout.Of(
-            tensors.Select(tensor =>
-                (tensor.Name, (IReadOnlyList<int>)[.. tensor.Tensor.shape.Select(size => checked((int)size))], tensor.Kind)
+        Layout = ParameterLayout
+            .Of(
+                tensors.Select(tensor =>
+                    (tensor.Name, (IReadOnlyList<int>)[.. tensor.Tensor.shape.Select(size => checked((int)size))], tensor.Kind)
+                )
             )
-        );
+            .WithVariances(static name => name.EndsWith("running_var", StringComparison.Ordinal));
         using var _ = no_grad();
         using var scope = NewDisposeScope();
         (_values, _gradients) = scope.Detach(zeros(Layout.Length), zeros(Layout.Length));

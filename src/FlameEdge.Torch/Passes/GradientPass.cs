@@ -16,13 +16,13 @@ internal sealed class GradientPass : IGradientPass
     private readonly Tensor?[] _gradients;
     private Tensor? _logits;
 
-    public GradientPass(Network network, StepRule rule, IReadOnlyList<nn.Module<Tensor, Tensor>> taps)
+    public GradientPass(Network network, StepRule rule, IReadOnlyList<(nn.Module<Tensor, Tensor> Module, bool IsInput)> taps)
     {
         _network = network;
         _rule = rule;
         _activations = new Tensor?[taps.Count];
         _gradients = new Tensor?[taps.Count];
-        _removals = [.. taps.Select((module, tap) => (Action)module.register_forward_hook((_, _, output) => Keep(tap, output)).remove)];
+        _removals = [.. taps.Select((point, tap) => Watch(point.Module, point.IsInput, tap))];
     }
 
     public ReadOnlySpan<float> ParameterGradients => _network.Tensors.GradientValues;
@@ -95,6 +95,12 @@ internal sealed class GradientPass : IGradientPass
         Release();
         Array.ForEach(_removals, remove => remove());
     }
+
+    // Returns the action that removes the hook.
+    private Action Watch(nn.Module<Tensor, Tensor> module, bool isInput, int tap) =>
+        isInput
+            ? module.register_forward_pre_hook((_, input) => Keep(tap, input)).remove
+            : module.register_forward_hook((_, _, output) => Keep(tap, output)).remove;
 
     // Passes on a copy, because the next layer may overwrite it in place or dispose it.
     private Tensor Keep(int tap, Tensor output)

@@ -17,12 +17,6 @@ internal sealed class AdamOptimizer(TrainingSpec training, int count) : IOptimiz
     private readonly Scalar _rest1 = 1 - training.Beta1;
     private readonly Scalar _rest2 = 1 - training.Beta2;
     private readonly Scalar _epsilon = training.Epsilon;
-    private readonly Scalar? _decay =
-        training.WeightDecay > 0
-            ? training.Optimizer == OptimizerKind.AdamW
-                ? 1 - (training.LearningRate * training.WeightDecay)
-                : training.WeightDecay
-            : null;
 
     private int _steps;
 
@@ -33,44 +27,46 @@ internal sealed class AdamOptimizer(TrainingSpec training, int count) : IOptimiz
         _steps = 0;
     }
 
-    public void Step(Tensor parameters, Tensor gradients)
+    public void Step(Tensor parameters, Tensor gradients, double rate)
     {
-        Decay(parameters, gradients);
+        Decay(parameters, gradients, rate);
         _steps++;
         _mean.mul_(_beta1).add_(gradients, _rest1);
         _square.mul_(_beta2).addcmul_(gradients, gradients, _rest2);
 
         // Corrects the bias of both means, which start at zero.
-        using Scalar rate = -training.LearningRate / (1 - Math.Pow(training.Beta1, _steps));
+        using Scalar down = -rate / (1 - Math.Pow(training.Beta1, _steps));
         using Scalar correction = 1 / Math.Sqrt(1 - Math.Pow(training.Beta2, _steps));
         _scale.copy_(_square).sqrt_().mul_(correction).add_(_epsilon);
-        parameters.addcdiv_(_mean, _scale, rate);
+        parameters.addcdiv_(_mean, _scale, down);
     }
 
     public void Dispose()
     {
         Tensor[] tensors = [_mean, _square, _scale];
-        Scalar?[] scalars = [_beta1, _beta2, _rest1, _rest2, _epsilon, _decay];
-        foreach (var owned in tensors.Concat<IDisposable?>(scalars))
+        Scalar[] scalars = [_beta1, _beta2, _rest1, _rest2, _epsilon];
+        foreach (var owned in tensors.Concat<IDisposable>(scalars))
         {
-            owned?.Dispose();
+            owned.Dispose();
         }
     }
 
-    private void Decay(Tensor parameters, Tensor gradients)
+    private void Decay(Tensor parameters, Tensor gradients, double rate)
     {
-        if (_decay is null)
+        if (training.WeightDecay == 0)
         {
             return;
         }
 
         if (training.Optimizer == OptimizerKind.AdamW)
         {
-            parameters.mul_(_decay);
+            using Scalar kept = 1 - (rate * training.WeightDecay);
+            parameters.mul_(kept);
         }
         else
         {
-            gradients.add_(parameters, _decay);
+            using Scalar decay = training.WeightDecay;
+            gradients.add_(parameters, decay);
         }
     }
 }

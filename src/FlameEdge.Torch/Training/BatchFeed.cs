@@ -61,21 +61,20 @@ internal sealed class BatchFeed : IDisposable
     private void Gather(ReadOnlySpan<int> rows)
     {
         var width = Data.FeatureCount;
-        var features = Data.Features.Span;
         var labels = Data.Labels.Span;
         var samples = MemoryMarshal.Cast<byte, float>(_full.Samples.bytes);
         var classes = Data.HasNumbers ? default : MemoryMarshal.Cast<byte, long>(_full.Labels.bytes);
         var targets = Data.HasNumbers ? MemoryMarshal.Cast<byte, float>(_full.Labels.bytes) : default;
         for (var i = 0; i < rows.Length; i++)
         {
-            features.Slice(rows[i] * width, width).CopyTo(samples[(i * width)..]);
+            Data.CopyRow(rows[i], samples[(i * width)..]);
             if (targets.IsEmpty)
             {
                 classes[i] = labels[rows[i]];
             }
             else
             {
-                Data.Targets.Span.Slice(rows[i] * Data.ClassCount, Data.ClassCount).CopyTo(targets[(i * Data.ClassCount)..]);
+                Data.CopyTargets(rows[i], targets[(i * Data.ClassCount)..]);
             }
         }
     }

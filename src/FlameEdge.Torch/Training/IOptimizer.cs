@@ -9,5 +9,5 @@ internal interface IOptimizer : IDisposable
     void Reset();
 
     /// <summary>Updates <paramref name="parameters"/> [count] in place. May overwrite <paramref name="gradients"/> [count].</summary>
-    void Step(Tensor parameters, Tensor gradients);
+    void Step(Tensor parameters, Tensor gradients, double rate);
 }

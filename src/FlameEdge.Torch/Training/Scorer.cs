@@ -9,10 +9,11 @@ namespace FlameEdge.Torch.Training;
 /// <summary>Runs a network in evaluation form and scores its logits.</summary>
 internal sealed class Scorer(Network network, TrainingSpec training) : IDisposable
 {
-    // Large enough to keep the matrix kernels busy, small enough that activations of a convolution stay within a few megabytes.
-    private const int RowsPerRun = 256;
+    private readonly Tensor _samples = zeros(
+        network.BatchShape(Scoring.RowsAtOnce((int)network.BatchShape(1).Aggregate(static (product, size) => product * size)))
+    );
 
-    private readonly Tensor _samples = zeros(network.BatchShape(RowsPerRun));
+    private int RowsPerRun => (int)_samples.size(0);
 
     public EvaluationResult Score(Dataset data, CancellationToken cancellationToken)
     {
@@ -38,8 +39,12 @@ internal sealed class Scorer(Network network, TrainingSpec training) : IDisposab
 
     private Tensor LogitsOf(Dataset data, int row, int count)
     {
-        data.Features.Span.Slice(row * data.FeatureCount, count * data.FeatureCount)
-            .CopyTo(MemoryMarshal.Cast<byte, float>(_samples.bytes));
+        var samples = MemoryMarshal.Cast<byte, float>(_samples.bytes);
+        for (var i = 0; i < count; i++)
+        {
+            data.CopyRow(row + i, samples[(i * data.FeatureCount)..]);
+        }
+
         return network.Module.call(count == RowsPerRun ? _samples : _samples.narrow(0, 0, count)).contiguous();
     }
 }

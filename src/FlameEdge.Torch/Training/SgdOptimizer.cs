@@ -13,12 +13,12 @@ internal sealed class SgdOptimizer(TrainingSpec training, int count) : IOptimize
     private readonly Tensor? _velocity = training.Momentum > 0 ? zeros(count) : null;
     private readonly Scalar? _decay = training.WeightDecay > 0 ? (Scalar)training.WeightDecay : null;
     private readonly Scalar _momentum = training.Momentum;
-    private readonly Scalar _rate = -training.LearningRate;
 
     public void Reset() => _velocity?.zero_();
 
-    public void Step(Tensor parameters, Tensor gradients)
+    public void Step(Tensor parameters, Tensor gradients, double rate)
     {
+        using Scalar down = -rate;
         if (_decay is not null)
         {
             gradients.add_(parameters, _decay);
@@ -26,12 +26,12 @@ internal sealed class SgdOptimizer(TrainingSpec training, int count) : IOptimize
 
         if (_velocity is null)
         {
-            parameters.add_(gradients, _rate);
+            parameters.add_(gradients, down);
             return;
         }
 
         _velocity.mul_(_momentum).add_(gradients);
-        parameters.add_(training.Nesterov ? gradients.add_(_velocity, _momentum) : _velocity, _rate);
+        parameters.add_(training.Nesterov ? gradients.add_(_velocity, _momentum) : _velocity, down);
     }
 
     public void Dispose()
@@ -39,6 +39,5 @@ internal sealed class SgdOptimizer(TrainingSpec training, int count) : IOptimize
         _velocity?.Dispose();
         _decay?.Dispose();
         _momentum.Dispose();
-        _rate.Dispose();
     }
 }

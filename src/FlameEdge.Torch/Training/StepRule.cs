@@ -21,10 +21,14 @@ internal sealed class StepRule : IDisposable
     {
         var count = checked((int)tensors.Parameters.numel());
         _tensors = tensors;
+        Rate = training.LearningRate;
         _clipNorm = training.ClipNorm;
         (_proximal, _anchor) = training.Proximal > 0 ? ((Scalar)training.Proximal, zeros(count)) : (null, null);
         _optimizer = training.Optimizer == OptimizerKind.Sgd ? new SgdOptimizer(training, count) : new AdamOptimizer(training, count);
     }
+
+    /// <summary>The learning rate of the next steps.</summary>
+    public double Rate { get; set; }
 
     /// <summary>Makes the current parameters the anchor of the proximal term.</summary>
     public void SetAnchor() => _anchor?.copy_(_tensors.Parameters);
@@ -61,7 +65,7 @@ internal sealed class StepRule : IDisposable
             Clip(gradients, longest);
         }
 
-        _optimizer.Step(parameters, gradients);
+        _optimizer.Step(parameters, gradients, Rate);
     }
 
     public void Dispose()

@@ -52,6 +52,8 @@ internal sealed record DeviceRow
 
     public DateTimeOffset? Acknowledged { get; init; }
 
+    public LiveIncident? Incident { get; init; }
+
     public LiveNote? Note { get; init; }
 
     public LiveAlarmEnd? Ended { get; init; }
@@ -92,6 +94,7 @@ internal sealed record DeviceRow
             Limits = device.State.Limits,
             Unchecked = device.State.Unchecked,
             Acknowledged = device.State.Acknowledged,
+            Incident = device.State.Incident,
             Note = device.State.Note,
             Ended = device.State.Ended,
             Alarm = device.Alarm,

@@ -57,6 +57,11 @@ public static class JobFingerprint
             $"{job.Model?.Kind}|{job.Model?.Activation}|{string.Join(',', job.Model?.Hidden ?? [])}|{Path.GetFileName(job.Model?.Path)}|"
                 + $"{job.Model?.Module}|{string.Join(',', job.Model?.Freeze ?? [])}|{job.Model?.TrainLast}"
         );
+        if (job.Model is { TrainingMode: true })
+        {
+            add("trainingMode");
+        }
+
         if (job.Model is { IsTrees: true } trees)
         {
             add($"trees={trees.Trees ?? TreeSettings.UsualTrees}|depth={trees.Depth ?? TreeSettings.UsualDepth}");
@@ -77,6 +82,20 @@ public static class JobFingerprint
             {
                 add($"{id}|ignore={string.Join(',', source.Ignore.Order(StringComparer.Ordinal))}|window={source.Window?.Key}");
             }
+        }
+
+        foreach (
+            var (id, dataset) in job
+                .Datasets.Where(static pair => pair.Value.Source is { Size.Count: > 0 })
+                .OrderBy(pair => pair.Key.Value, StringComparer.Ordinal)
+        )
+        {
+            add($"{id}|size={string.Join('x', dataset.Source?.Size ?? [])}");
+        }
+
+        if (job.Training.Predicts is PredictionKind.Input or PredictionKind.Classes)
+        {
+            add(job.Training.PredictKey);
         }
 
         if (job.Training.PredictsNumbers)
@@ -135,6 +154,11 @@ public static class JobFingerprint
                 $"{training.Optimizer}|{training.LearningRate}|{training.Momentum}|{training.Nesterov}|{training.WeightDecay}|"
                     + $"{training.Beta1}|{training.Beta2}|{training.Epsilon}|{training.ClipNorm}|{training.Proximal}"
             );
+            if (training.LearningRateDecay is { } decay)
+            {
+                add($"learningRateDecay={decay}");
+            }
+
             foreach (
                 var (name, value) in role
                     .Settings.Where(setting => !JobKeys.Training.Contains(setting.Key))

@@ -17,11 +17,14 @@ namespace FlameEdge.Hosting;
 /// <summary>Runs workers of a job in this process until the job is over. If one worker fails, all stop.</summary>
 public sealed class JobRunner(JobSetup setup)
 {
-    private const string Incarnations = "incarnations";
+    /// <summary>The collection that every worker writes to when it starts, except in a simulation.</summary>
+    internal const string Incarnations = "incarnations";
+
     private readonly ConcurrentDictionary<WorkerId, IReadOnlyList<IChannel>> _open = new();
-    private readonly JobData _data = new(setup);
+    private readonly JobData _data = new(setup with { Datasets = ModelSamples.Of(setup) });
     private readonly ObserverGroup _observer = new(setup.Observer, new RoundMetrics(setup.Plan.Job.Name));
     private volatile JobPlan _plan = setup.Plan;
+    private bool _hasFormerTensors;
 
     /// <inheritdoc cref="RunAsync(CancellationToken)"/>
     public Task RunAsync() => RunAsync(CancellationToken.None);
@@ -40,6 +43,7 @@ public sealed class JobRunner(JobSetup setup)
 
         await CallerThread.LeaveAsync();
         var workers = Chosen();
+        _hasFormerTensors = await ModelRules.HasFormerTensorsAsync(setup, cancellationToken);
         if (workers.Count == setup.Plan.Workers.Count)
         {
             await _data.AgreeAsync(cancellationToken);
@@ -152,7 +156,7 @@ public sealed class JobRunner(JobSetup setup)
             }
 
             var context = ContextOf(worker, channels, compute) with { Simulation = simulation };
-            if (setup.Datasets is { } datasets && !_data.IsSettled)
+            if (!_data.IsSettled && ModelSamples.Of(setup) is { } datasets)
             {
                 agreement = new DataAgreement(
                     setup.Plan,
@@ -296,6 +300,7 @@ public sealed class JobRunner(JobSetup setup)
             Logger = setup.Loggers.CreateLogger($"FlameEdge.{worker.Role}"),
             Replay = setup.Replay,
             Start = setup.Start,
+            HasFormerTensors = _hasFormerTensors,
             Lacks = setup.Lacks,
             Knows = setup.Knows,
         };
@@ -303,7 +308,8 @@ public sealed class JobRunner(JobSetup setup)
     private IEngine EngineOf(WorkerPlan worker) =>
         Chosen(worker) is { PredictsNumbers: false, Name: var name } && setup.Plan.Job.Training.PredictsNumbers
             ? throw new TopologyException(
-                $"the runtime '{name}' learns classes only, and the job has predict: number; set training.runtime to onnx"
+                $"the runtime '{name}' learns classes only, and the job has {setup.Plan.Job.Training.PredictKey}; "
+                    + "set training.runtime to onnx"
             )
             : Chosen(worker);
 

@@ -58,6 +58,9 @@ public sealed record JobSetup
     /// <summary>True if workers that start for the first time, and send no report on their data, read files by the former rules.</summary>
     internal bool HasFormerRules { get; init; }
 
+    /// <summary>Whether an ONNX file learns only the tensors of older versions, as a controller has decided; null to ask the state.</summary>
+    internal bool? HasFormerTensors { get; init; }
+
     /// <summary>True if updates are not stored, and trainers share the engine's models. Allowed only if all workers run here.</summary>
     internal bool IsSimulated { get; init; }
 

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Live;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Notifying;
 

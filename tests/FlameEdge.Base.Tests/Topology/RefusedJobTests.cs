@@ -477,7 +477,7 @@ public class RefusedJobTests
                 "\"job\":",
                 "\"model\": { \"kind\": §\"transformer\" }, \"job\":",
                 "model: unknown kind 'transformer'",
-                "use softmax, linear, mlp, lenet, onnx"
+                "use softmax, linear, mlp, lenet, cnn, onnx"
             },
             { "\"job\":", "\"model\": §{ \"kind\": \"onnx\" }, \"job\":", "model: path is missing", "name the ONNX file" },
             { "\"job\":", "\"seed\": §-1, \"job\":", "job: seed is '-1'", "a whole number of at least 0" },

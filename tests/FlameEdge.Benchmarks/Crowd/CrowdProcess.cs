@@ -20,7 +20,7 @@ internal sealed class CrowdProcess : IDisposable
             },
         };
 
-        // One agent collects its garbage every 4 MB. Hundreds in one process get 32 MB together.
+        // One agent collects its garbage every 2 MB. Hundreds in one process get 32 MB together.
         _process.StartInfo.Environment["DOTNET_GCgen0MaxBudget"] = "2000000";
         _process.OutputDataReceived += (_, line) => printed(this, line.Data ?? "");
         _process.Start();

@@ -13,6 +13,9 @@ internal static class EngineComparison
         ("mlp", 256, 1.0),
         ("lenet", 32, 1.0),
         ("lenet", 256, 0.8),
+        ("resnet-8", 32, 1.0),
+        ("mobile", 32, 1.0),
+        ("cnn-1d", 32, 1.0),
     ];
 
     /// <summary>Measures and writes a table in Markdown to <paramref name="output"/>. False where a bound is missed.</summary>

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using FlameEdge.Models;
 using FlameEdge.Onnx;
+using FlameEdge.Testing;
 using FlameEdge.Topology;
 using FlameEdge.Torch;
 using FlameEdge.Torch.Native;
@@ -21,21 +22,24 @@ internal static class EngineMeter
     /// </summary>
     public static void Run(string engine, string model, int batch, double seconds, long steps)
     {
-        var data = Noise();
-        using var trainer = Open(engine)
-            .Open(
-                new ModelSpec { Kind = model, Hidden = [128] },
-                data.SampleShape,
-                data.ClassCount,
-                new TrainingSpec
-                {
-                    BatchSize = batch,
-                    Steps = StepsPerCall,
-                    LearningRate = 0.01,
-                    Momentum = 0.9,
-                    Threads = 1,
-                }
-            );
+        var isUsual = UsualNetworks.Has(model);
+        var data = Noise(isUsual ? 32 : 28);
+        var stepsPerCall = isUsual ? StepsPerCall / 10 : StepsPerCall;
+        using var folder = new TemporaryFolder();
+        var runtime = Open(engine);
+        using var trainer = runtime.Open(
+            isUsual ? Usual(runtime, model, folder["net.onnx"]) : new ModelSpec { Kind = model, Hidden = [128] },
+            data.SampleShape,
+            data.ClassCount,
+            new TrainingSpec
+            {
+                BatchSize = batch,
+                Steps = stepsPerCall,
+                LearningRate = 0.01,
+                Momentum = 0.9,
+                Threads = 1,
+            }
+        );
         trainer.Initialize(1);
         for (var call = 0; call < Warmup; call++)
         {
@@ -49,7 +53,7 @@ internal static class EngineMeter
         while ((Environment.CpuUsage.TotalTime - cpu).TotalSeconds < seconds || done < steps)
         {
             trainer.Train(data, (ulong)done, CancellationToken.None);
-            done += StepsPerCall;
+            done += stepsPerCall;
             if (early == 0 && done * 10 >= steps)
             {
                 early = Status("VmRSS");
@@ -63,6 +67,18 @@ internal static class EngineMeter
                 new EngineFigures(done, done * batch / spent, (double)bytes / done, Status("VmHWM"), early, Status("VmRSS"))
             )
         );
+    }
+
+    private static ModelSpec Usual(IEngine engine, string name, string path)
+    {
+        if (engine is TorchEngine torch)
+        {
+            torch.AddModule(name, (_, _) => UsualNetworks.ModuleOf(name));
+            return new() { Kind = "torch", Module = name };
+        }
+
+        File.WriteAllBytes(path, UsualNetworks.FileOf(name));
+        return new() { Kind = "onnx", Path = path };
     }
 
     private static IEngine Open(string engine) =>
@@ -82,16 +98,16 @@ internal static class EngineMeter
             : throw new InvalidOperationException("this libtorch cannot compute without oneDNN");
     }
 
-    private static Dataset Noise()
+    private static Dataset Noise(int side)
     {
         var random = new PortableRandom(1);
-        var features = new float[Rows * 784];
+        var features = new float[Rows * side * side];
         foreach (ref var value in features.AsSpan())
         {
             value = (float)random.NextDouble();
         }
 
-        return new Dataset("noise", [1, 28, 28], 10, features, Enumerable.Range(0, Rows).Select(row => row % 10).ToArray());
+        return new Dataset("noise", [1, side, side], 10, features, Enumerable.Range(0, Rows).Select(row => row % 10).ToArray());
     }
 
     // Kilobytes, as Linux counts them for this process.

@@ -27,15 +27,16 @@ internal static class JournalYear
                 var device = entries.Of(name, name);
                 var alarm = LiveAlarm.Of(
                     CauseKind.Behaviour,
-                    "unusual for 30 s: oil_temp is 84.2, usually 58.1 to 66.9",
+                    name,
+                    new("unusual", TimeSpan.FromSeconds(30), ": oil_temp is 84.2, usually 58.1 to 66.9"),
                     "major",
                     time.GetUtcNow()
                 );
-                device.Alarm(null, alarm);
+                device.Add(new(AlarmStep.Began, alarm));
                 time.Advance(length * EntriesOfAlarm / count);
-                device.Acknowledge(alarm, new("I am on it", time.GetUtcNow()));
+                device.Add(new(AlarmStep.Acknowledged, alarm) { Note = new("I am on it", time.GetUtcNow()) });
                 device.Note(new("The cooler was blocked, and is clean now.", time.GetUtcNow()));
-                device.End(alarm, null);
+                device.Add(AlarmEvent.Ended(alarm, null));
             }
 
             journal.Add(entries.Take());

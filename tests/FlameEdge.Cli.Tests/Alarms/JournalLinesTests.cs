@@ -60,6 +60,29 @@ public sealed class JournalLinesTests
         Assert.Equal("""[{"agent":"b","why":"is lost"}]""", json?["missing"]?.ToJsonString());
     }
 
+    [Fact]
+    public void The_entries_of_an_incident_count_once()
+    {
+        JournalReading[] readings = [new("gw", [Of("b", "new", 3), Of("a", "closed", 2), Of("a", "taken", 1), Of("a", "new", 0)])];
+
+        var incidents = JsonNode.Parse(string.Concat(JournalLines.Json(readings)))?["incidents"]?.AsArray();
+
+        Assert.Equal(
+            ["a 3 2026-03-01T14:00:00Z", "b 1 "],
+            incidents?.Select(static one => $"{one?["device"]} {one?["entries"]} {one?["to"]}")
+        );
+        Assert.Equal("incidents: 2  open: 1", JournalLines.Table(readings).Last());
+
+        static FlameEdge.Live.Journal.JournalEntry Of(string device, string state, int hours) =>
+            new("note", "x")
+            {
+                Time = s_noon.AddHours(hours),
+                Device = device,
+                IncidentId = "i1",
+                IncidentState = state,
+            };
+    }
+
     [Theory]
     [InlineData("400d", 9600)]
     [InlineData("2026-02-28T06:00+01:00", 31)]

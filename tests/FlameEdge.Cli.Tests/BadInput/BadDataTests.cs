@@ -19,7 +19,7 @@ public class BadDataTests
             [],
             ExitCode.BadData,
             "rows.csv",
-            "check the path"
+            "this is a folder"
         ),
         new("an empty file", bench => With(bench, Csv, "rows.csv", []), [], ExitCode.BadData, "rows.csv"),
         new(

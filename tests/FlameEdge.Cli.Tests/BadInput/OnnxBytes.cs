@@ -26,12 +26,36 @@ internal static class OnnxBytes
         return [.. Number(1, 8), .. Field(7, [.. graph]), .. Field(8, Number(2, 17))];
     }
 
+    /// <summary>One layer between two shapes. It starts as a copy if they are equal, and otherwise at zero.</summary>
+    public static byte[] Linear(int[] input, int[] output, bool hasSigmoid = false)
+    {
+        var sizes = (int[])[input.Aggregate(static (a, b) => a * b), output.Aggregate(static (a, b) => a * b)];
+        var isCopy = input.SequenceEqual(output);
+        var weights = Enumerable
+            .Range(0, sizes[0] * sizes[1])
+            .SelectMany(at => BitConverter.GetBytes(isCopy && at % (sizes[0] + 1) == 0 ? 1f : 0));
+        var shape = output.Prepend(0).SelectMany(static size => BitConverter.GetBytes((long)size)).ToArray();
+        byte[] graph =
+        [
+            .. Field(1, Node("Flatten", "flatten", ["x"], "flat")),
+            .. Field(1, Node("MatMul", "product", ["flat", "w"], "h0")),
+            .. Field(1, Node("Reshape", "reshape", ["h0", "shape"], "h1")),
+            .. Field(1, Node(hasSigmoid ? "Sigmoid" : "Identity", "last", ["h1"], "y")),
+            .. Text(2, "test"),
+            .. Field(5, [.. Number(1, sizes[0]), .. Number(1, sizes[1]), .. Number(2, 1), .. Text(8, "w"), .. Field(9, [.. weights])]),
+            .. Field(5, [.. Number(1, output.Length + 1), .. Number(2, 7), .. Text(8, "shape"), .. Field(9, shape)]),
+            .. Field(11, ValueInfo("x", input)),
+            .. Field(12, ValueInfo("y", output)),
+        ];
+        return [.. Number(1, 8), .. Field(7, graph), .. Field(8, Number(2, 17))];
+    }
+
     private static byte[] Node(string type, string name, string[] inputs, string output) =>
         [.. inputs.SelectMany(input => Text(1, input)), .. Text(2, output), .. Text(3, name), .. Text(4, type)];
 
-    private static byte[] ValueInfo(string name, int width)
+    private static byte[] ValueInfo(string name, params int[] sizes)
     {
-        byte[] shape = [.. Field(1, Text(2, "N")), .. Field(1, Number(1, width))];
+        byte[] shape = [.. Field(1, Text(2, "N")), .. sizes.SelectMany(static size => Field(1, Number(1, size)))];
         return [.. Text(1, name), .. Field(2, Field(1, [.. Number(1, 1), .. Field(2, shape)]))];
     }
 

@@ -7,20 +7,6 @@ namespace FlameEdge.Cli.Tests.BadInput;
 public class WaitingTests
 {
     [Fact]
-    public async Task Workers_that_never_come_are_named()
-    {
-        using var bench = new Bench();
-
-        (await RunAsync(bench, "--worker", "aggregator_0", "--worker", "trainer_1", "--set", "rounds.patience=500ms")).IsRefusal(
-            ExitCode.TimedOut,
-            "aggregator_0 met 1 of 2 workers",
-            "missing: trainer_0",
-            "Start them, raise rounds.patience or lower rounds.quorum"
-        );
-        Outcome.HasNoResults(bench.Out);
-    }
-
-    [Fact]
     public async Task An_aggregator_that_never_comes_is_named()
     {
         using var bench = new Bench();

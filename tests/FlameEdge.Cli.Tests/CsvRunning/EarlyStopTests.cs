@@ -8,6 +8,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Cli.Tests.CsvRunning;
 
 /// <summary>Runs that end with their best model.</summary>
+[Trait("group", "all")]
 public sealed class EarlyStopTests : IDisposable
 {
     private readonly OwnFiles _files = new();

@@ -3,6 +3,7 @@ using FlameEdge.Rounds;
 namespace FlameEdge.Cli.Tests.CsvRunning;
 
 /// <summary>Files and columns that give the label away.</summary>
+[Trait("group", "all")]
 public sealed class HonestScoreTests : IDisposable
 {
     private readonly OwnFiles _files = new();

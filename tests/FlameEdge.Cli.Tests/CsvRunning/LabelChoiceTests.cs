@@ -1,6 +1,7 @@
 namespace FlameEdge.Cli.Tests.CsvRunning;
 
 /// <summary>What <c>run</c> makes of a label's values, and how it helps to name one.</summary>
+[Trait("group", "all")]
 public sealed class LabelChoiceTests : IDisposable
 {
     private readonly OwnFiles _files = new();

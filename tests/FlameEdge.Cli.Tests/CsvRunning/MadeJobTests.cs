@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace FlameEdge.Cli.Tests.CsvRunning;
 
 /// <summary>The job that <c>run --label</c> makes, saves and runs.</summary>
+[Trait("group", "all")]
 public sealed class MadeJobTests : IDisposable
 {
     private readonly OwnFiles _files = new();
@@ -10,7 +11,6 @@ public sealed class MadeJobTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Fact]
-    [Trait("group", "broker")]
     public async Task One_command_learns_trees_and_saves_a_job_that_gives_the_same_model()
     {
         var run = await _files.LearnAsync(_files.Press("b.csv"), _files.Press("A.csv"), "--label", "State", "--set", "seed=7");
@@ -48,7 +48,6 @@ public sealed class MadeJobTests : IDisposable
     [Theory]
     [InlineData("Presse Ä #1: {device}", "Zustand: ${x} # [a]", "null")]
     [InlineData("${data} 'a', b", "*état* {b} \\ 'c", "- a: ${b")]
-    [Trait("group", "broker")]
     public async Task Names_stay_text_in_the_saved_job(string name, string label, string ignored)
     {
         var header = $"heat,{ignored},{label}";
@@ -82,7 +81,6 @@ public sealed class MadeJobTests : IDisposable
     }
 
     [Fact]
-    [Trait("group", "broker")]
     public async Task Many_files_are_one_dataset_with_rows_of_each_held_out()
     {
         string[] paths = [.. Enumerable.Range(0, 300).Select(number => _files.Press($"Presse {number}.csv"))];
@@ -147,7 +145,6 @@ public sealed class MadeJobTests : IDisposable
     }
 
     [Fact]
-    [Trait("group", "broker")]
     public async Task A_broker_starts_only_if_an_option_asks_for_it()
     {
         var file = _files.Press("a.csv");

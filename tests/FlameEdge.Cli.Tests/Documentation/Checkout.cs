@@ -32,7 +32,17 @@ internal sealed partial class Checkout : IDisposable
             Copy(Path.Combine(SharedData.RepositoryRoot, name), Path.Combine(Folder, name));
         }
 
-        Offer("flame-edge", $"exec timeout {seconds} dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' \"$@\"");
+        // A reader gives a controller time to start. Here the next command follows at once, so it gets a minute for an answer.
+        Offer(
+            "flame-edge",
+            $$"""
+            case " $* " in
+              *" --timeout "* | *" --help "*) ;;
+              " job submit "* | " job plan "* | " fleet config "*) set -- "$@" --timeout 60 ;;
+            esac
+            exec timeout {{seconds}} dotnet '{{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}}' "$@"
+            """
+        );
         Offer(
             "flame-edge-agent",
             $"exec timeout {seconds} "

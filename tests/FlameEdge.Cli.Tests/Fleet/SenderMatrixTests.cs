@@ -30,7 +30,8 @@ public class SenderMatrixTests
     [Fact]
     public async Task On_mosquitto() => await RunAsync(await RuledFleet.StartAsync(await Mosquitto.StartAsync()));
 
-    [Fact]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     [Trait("group", "all")]
     public async Task On_RabbitMQ() => await RunAsync(await RuledFleet.StartAsync(await RabbitMq.StartAsync(), "rabbitmq"));
 

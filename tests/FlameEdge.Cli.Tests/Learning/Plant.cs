@@ -23,6 +23,9 @@ internal sealed class Plant : IAsyncDisposable
     /// <summary>The fault of each machine that has one, by a name such as <c>gw-1/a</c>.</summary>
     public Dictionary<string, string> Faults { get; } = [];
 
+    /// <summary>The keys of the dataset that make its rows.</summary>
+    public string Rows { get; init; } = """ "window": { "samples": 1 }, "features": ["mean"] """;
+
     public LiveFleet Fleet => _fleet;
 
     public string JobFile => Path.Combine(_fleet.PathOf("jobs"), "cnc.yaml");
@@ -53,7 +56,7 @@ internal sealed class Plant : IAsyncDisposable
             {
               "telemetry": [{
                 "name": "cnc", "filter": "plant/{{gateway}}/+", "deviceLevel": 2, "fields": ["load", "vibration", "coolant"],
-                "window": { "samples": 1 }, "features": ["mean"], "classes": ["ok"]
+                {{Rows}}, "classes": ["ok"]
               }],
               "monitors": [{ "dataset": "cnc", "model": "cnc", "alarm": { "raiseAfter": "1s" } }]
             }

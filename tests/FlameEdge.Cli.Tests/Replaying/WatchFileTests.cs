@@ -15,6 +15,7 @@ namespace FlameEdge.Cli.Tests.Replaying;
 /// <summary>
 /// <c>watch --file</c> on twelve days of a press. Its oil is hot on 11 March from 0 to 6 o'clock, and 8 March has no rows.
 /// </summary>
+[Trait("group", "all")]
 public sealed class WatchFileTests : Tool
 {
     private const string Agent = """
@@ -45,6 +46,32 @@ public sealed class WatchFileTests : Tool
             line.StartsWith("press,unusual,2026-03-11T00:00:30Z,", StringComparison.Ordinal)
         );
         Assert.Equal("PNG"u8, File.ReadAllBytes(Path.Combine(Folder, "alarms.png")).AsSpan(1, 3));
+    }
+
+    [Fact]
+    public async Task A_fault_of_eight_hours_is_one_incident_although_the_machine_idles_twelve_times()
+    {
+        var random = new PortableRandom(1);
+        var rows =
+            from minute in Enumerable.Range(0, 3 * 1440)
+            let isRunning = minute % 40 < 32
+            let vibration = (
+                !isRunning ? 0.35
+                : minute / 60 is >= 56 and < 64 ? 4
+                : 1.8
+            ) * random.Uniform(0.95f, 1.05f)
+            select FormattableString.Invariant(
+                $"{1772409600 + (60 * minute)},{vibration:0.000},{(isRunning ? 65 : 4) + random.NextDouble():0.0}"
+            );
+        var file = Write("mill.csv", string.Join('\n', rows.Prepend("time,vibration,load")));
+
+        var (_, output, _) = await WatchAsync("--file", file, "--format", "json");
+
+        var result = JsonDocument.Parse(output).RootElement;
+        var incident = Assert.Single(result.GetProperty("incidents").EnumerateArray());
+        Assert.Equal("2026-03-04T08:00:30Z", incident.GetProperty("from").GetString());
+        Assert.InRange(incident.GetProperty("to").GetDateTimeOffset().Hour, 16, 20);
+        Assert.StartsWith("vibration", incident.GetProperty("headline").GetString(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -121,7 +148,6 @@ public sealed class WatchFileTests : Tool
     }
 
     [Fact]
-    [Trait("group", "all")]
     public async Task Keep_writes_the_device_into_the_state_of_an_agent_that_does_not_run()
     {
         string[] keep = ["--file", Recording(), "--telemetry", Write("agent.json", Agent), "--state", Folder, "--keep", "press-7"];

@@ -10,6 +10,7 @@ using Parquet.Schema;
 namespace FlameEdge.Cli.Tests.TableFiles;
 
 /// <summary>Workbooks, zip archives and Parquet files give the results of the same table as CSV.</summary>
+[Trait("group", "all")]
 public sealed class TableFileTests : IDisposable
 {
     private static readonly DateTime s_start = new(2026, 3, 2);

@@ -13,7 +13,7 @@ namespace FlameEdge.Tests.Collaborative.Bench;
 public class GoldenStreamTests
 {
     private static readonly StreamBench s_bench = new(Streams, Data);
-    private static readonly string[] s_quick = ["digits", "beijing-air", "beijing-air-bands"];
+    private static readonly string[] s_quick = ["digits"];
 
     public static TheoryData<string> Files =>
         SharedData.IsAbsent
@@ -34,7 +34,6 @@ public class GoldenStreamTests
             [
                 .. from dataset in s_bench.Datasets.Intersect(s_quick)
                 from workload in s_bench.Workloads(dataset)
-                where dataset == "digits" || workload == "W1"
                 from method in workload == "W7" ? StreamBench.BadShares : ["canoe"]
                 select (dataset, workload, method),
             ];

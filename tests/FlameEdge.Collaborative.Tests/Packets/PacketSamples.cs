@@ -11,6 +11,17 @@ internal static class PacketSamples
     /// <summary>Names of the forms; each has a golden file <c>knowledge-packet-NAME.hex</c>.</summary>
     public static TheoryData<string> Forms => ["channels", "scattered", "refresh", "signed", "model"];
 
+    /// <summary>A patch of two tensors with two statistics, and one class.</summary>
+    public static KnowledgePacket Patched =>
+        Packet(3, ClassKnowledge.OfScattered(5, DenseNetwork.Drawn(1, [3, 1]))) with
+        {
+            Patch = new([new(300, [2, 299], (Half)0.5, [3, -4]), new(4, [], Half.Zero, [])], [0.25f, 70_000])
+            {
+                Divisor = 2,
+                Centres = new(3, [0, 2], (Half)0.25, [4, -8]),
+            },
+        };
+
     public static byte[] Bytes(string form) =>
         form switch
         {

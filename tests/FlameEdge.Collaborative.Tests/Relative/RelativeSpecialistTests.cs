@@ -10,6 +10,7 @@ using static FlameEdge.Tests.Collaborative.Relative.Compressor;
 namespace FlameEdge.Tests.Collaborative.Relative;
 
 /// <summary>A fault that one machine knows is named on machines with other levels.</summary>
+[Trait("group", "all")]
 public sealed class RelativeSpecialistTests
 {
     private readonly TestSite _target = TestSite.Knowing(1, leaks: 0);

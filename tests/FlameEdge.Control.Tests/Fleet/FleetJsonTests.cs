@@ -213,12 +213,13 @@ public sealed class FleetJsonTests
                     Telemetry = s_collected,
                     Devices = new Dictionary<string, int> { ["alarm"] = 2 },
                     Alarms = new Dictionary<string, int> { ["silent"] = 2 },
+                    Incidents = new Dictionary<string, int> { ["new"] = 2 },
                     Windows = new Dictionary<string, long> { ["motor"] = 7 },
                     QueueDrops = new Dictionary<string, long> { ["notices"] = 6 },
                 },
                 """{"agent":"gw1","incarnation":3,"bytesToday":4,"memoryBytes":5,"processor":0.5,"temperatureCelsius":40.5,"workers":"""
                     + """{"running":1},"telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}},"devices":"""
-                    + """{"alarm":2},"alarms":{"silent":2},"windows":{"motor":7},"queueDrops":{"notices":6}}""",
+                    + """{"alarm":2},"alarms":{"silent":2},"incidents":{"new":2},"windows":{"motor":7},"queueDrops":{"notices":6}}""",
                 """{"agent":"gw1","incarnation":3,"bytesToday":4,"workers":{}}"""
             },
             {

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Models.Declared;
 using FlameEdge.Topology;
 
@@ -52,6 +53,27 @@ public sealed class ModelMemoryTests
         Assert.Equal(0, WorkerMemory.LeastOf(own, ofUser));
         var (endless, trainer) = JobOf(new() { Kind = "mlp", Hidden = [90_000, 90_000] }, "trainer", new());
         Assert.True(WorkerMemory.LeastOf(endless, trainer) > 30_000_000_000);
+    }
+
+    [Fact]
+    public void A_site_with_an_own_network_holds_it_three_times()
+    {
+        var (file, site) = JobOf(new() { Kind = "onnx", Path = "model.onnx" }, "site", new());
+        var (declared, _) = JobOf(
+            new()
+            {
+                Kind = "cnn",
+                Input = [1, 64],
+                Classes = 3,
+            },
+            "site",
+            new()
+        );
+        var parameters = DeclaredModel.CountOf(declared.Model!, [1, 64], 3);
+
+        Assert.Equal(3_000_000, new RoleNeeds(file, site, new(IsLearnedWhole: true, Bytes: 1_000_000)).LeastMemory);
+        Assert.Equal(52 * parameters, WorkerMemory.LeastOf(declared, site));
+        Assert.Contains(PatchJobs.Support, new RoleNeeds(file, site).Supports);
     }
 
     [Fact]

@@ -40,6 +40,23 @@ public class RepeatingJobTests
     }
 
     [Fact]
+    public void The_next_run_waits_for_the_last_checkpoint_and_starts_from_it()
+    {
+        var job = new RepeatingJob();
+        job.Complete(1);
+        var life = job.Fleet.Core.Lives.Values.Single();
+        life.IsCheckpointArriving = true;
+        job.Fleet.Pass(Day);
+        Assert.Equal(1, job.Status.Run);
+
+        life.Keep(life.Record.Checkpoints[0] with { Hash = Hash(2), Round = 6 });
+        life.IsCheckpointArriving = false;
+        job.Fleet.Review().Pass(2);
+
+        Assert.Equal((2, Hash(2)), (job.Status.Run, job.Document.Start));
+    }
+
+    [Fact]
     public void After_days_without_a_controller_the_next_run_starts_at_once_and_only_once()
     {
         var job = new RepeatingJob();

@@ -10,6 +10,7 @@ namespace FlameEdge.Tests.Data;
 /// The loader's numbers lead to the published curves: a row in the wrong part, a wrong scale or deviation would bend them.
 /// </summary>
 [Trait("Category", "Golden")]
+[Trait("group", "all")]
 public class ReferenceCurveTests
 {
     [Theory]

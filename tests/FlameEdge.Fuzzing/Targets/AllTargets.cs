@@ -14,6 +14,7 @@ internal static class AllTargets
         ["notices"] = NoticeParsers.All,
         ["settings"] = SettingsParsers.All,
         ["data"] = static () => [.. FileParsers.All(), .. PayloadParsers.All()],
+        ["samples"] = SampleParsers.All,
         ["onnx"] = OnnxParsers.All,
     };
 

@@ -46,6 +46,7 @@ internal static class CanoeParsers
                 () =>
                     Unsealed([
                         .. new[] { "channels", "scattered", "refresh", "signed", "model" }.Select(PacketSamples.Bytes),
+                        PacketWriter.Write(PacketSamples.Patched),
                         .. sites.Value.Answers,
                     ]),
                 input => Restore(PacketSamples.Sealed(input)),

@@ -11,30 +11,56 @@ public sealed class FiveRulesTests
 {
     private const ulong Seeds = 25;
 
-    [Fact]
-    public Task An_all_clear_comes_only_when_the_cause_is_really_gone() =>
-        CheckAsync(
-            static (history, before) =>
-                before is null || history.State is not { Alarm: false, Ended: null }
-                    ? null
-                    : !before.Causes.SelectMany(FaultsBehind).Any(history.Received.Contains)
-        );
+    // The rules share their histories, because playing them takes most of the time. A rule returns null for a step to which it does
+    // not apply.
+    private static readonly (string Name, Func<RandomHistory, LiveAlarm?, bool?> Holds)[] s_rules =
+    [
+        ("An all-clear comes only when the cause is really gone", static (history, before) =>
+            before is null || history.State is not { Alarm: false, Ended: null }
+                ? null
+                : !before.Causes.SelectMany(FaultsBehind).Any(history.Received.Contains)
+        ),
+        ("No alarm hides another", static (history, _) =>
+            history.Calm < RandomHistory.Settled || history.Faults.Count < 2
+                ? null
+                : history.Faults.Where(fault => IsVisible(history, fault)).Select(KindOf).All(history.Agent.Kinds().Contains)
+        ),
+        ("A fault that a device reports is an alarm at once and until its next value", static (history, _) =>
+            history.State.Paused is null ? history.Received.Contains(Fault.Leak) == history.Agent.Kinds().Contains("state") : null
+        ),
+        ("Ok means that every field was checked", static (history, _) =>
+            history.State is { Alarm: false, Paused: null, Unchecked: null }
+                ? !history.Received.Contains(Fault.DeadProbe)
+                    && !(history.Faults.Contains(Fault.Silent) && history.Calm >= RandomHistory.Settled)
+                : null
+        ),
+    ];
 
     [Fact]
-    public Task No_alarm_hides_another() =>
-        CheckAsync(
-            static (history, _) =>
-                history.Calm < RandomHistory.Settled || history.Faults.Count < 2
-                    ? null
-                    : history.Faults.Where(fault => IsVisible(history, fault)).Select(KindOf).All(history.Agent.Kinds().Contains)
-        );
+    public async Task Four_rules_hold_after_each_step_of_any_history()
+    {
+        var applied = new int[s_rules.Length];
+        for (var seed = 1UL; seed <= Seeds; seed++)
+        {
+            var history = new RandomHistory(seed);
+            await history.PlayAsync(before =>
+            {
+                foreach (var (at, (name, rule)) in s_rules.Index())
+                {
+                    var holds = rule(history, before);
+                    applied[at] += holds is null ? 0 : 1;
+                    if (holds == false)
+                    {
+                        Assert.Fail(
+                            $"{name}: {history} after \"{before?.Text}\". Earlier: {string.Join("; ", history.Events.TakeLast(25))}"
+                        );
+                    }
+                }
+            });
+        }
 
-    [Fact]
-    public Task A_fault_that_a_device_reports_is_an_alarm_at_once_and_until_its_next_value() =>
-        CheckAsync(
-            static (history, _) =>
-                history.State.Paused is null ? history.Received.Contains(Fault.Leak) == history.Agent.Kinds().Contains("state") : null
-        );
+        Assert.All(applied, static count => Assert.InRange(count, 100, int.MaxValue));
+    }
 
     [Theory]
     [InlineData("30s")]
@@ -61,37 +87,6 @@ public sealed class FiveRulesTests
 
             Assert.True(inAlarm <= 0.1 * 28 * 48, $"Seed {seed}: {inAlarm / 2} hours in alarm. {string.Join('\n', agent.Raised)}");
         }
-    }
-
-    [Fact]
-    public Task Ok_means_that_every_field_was_checked() =>
-        CheckAsync(
-            static (history, _) =>
-                history.State is { Alarm: false, Paused: null, Unchecked: null }
-                    ? !history.Received.Contains(Fault.DeadProbe)
-                        && !(history.Faults.Contains(Fault.Silent) && history.Calm >= RandomHistory.Settled)
-                    : null
-        );
-
-    // A rule returns null for a step to which it does not apply.
-    private static async Task CheckAsync(Func<RandomHistory, LiveAlarm?, bool?> rule)
-    {
-        var applied = 0;
-        for (var seed = 1UL; seed <= Seeds; seed++)
-        {
-            var history = new RandomHistory(seed);
-            await history.PlayAsync(before =>
-            {
-                var holds = rule(history, before);
-                applied += holds is null ? 0 : 1;
-                if (holds == false)
-                {
-                    Assert.Fail($"{history} after \"{before?.Text}\". Earlier: {string.Join("; ", history.Events.TakeLast(25))}");
-                }
-            });
-        }
-
-        Assert.InRange(applied, 100, int.MaxValue);
     }
 
     private static Fault[] FaultsBehind(LiveAlarm cause) =>

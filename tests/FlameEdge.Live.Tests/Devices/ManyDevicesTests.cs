@@ -10,6 +10,7 @@ using FlameEdge.Tests.Telemetry.Readings;
 namespace FlameEdge.Tests.Live.Devices;
 
 /// <summary>Thousands of devices in one dataset are all watched, and a message costs no more than among few.</summary>
+[Trait("group", "all")]
 public sealed class ManyDevicesTests
 {
     private const int Devices = 2000;

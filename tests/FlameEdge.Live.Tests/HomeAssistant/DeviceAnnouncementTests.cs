@@ -39,10 +39,22 @@ public sealed class DeviceAnnouncementTests
     };
 
     [Theory]
-    [InlineData("press-1", "press-1", null, 0, "agent, alarm, answer, pause, sending, test, unusual")]
-    [InlineData("press-1-32b1", "Press 1 \"left\"", "machines.onnx", 0, "agent, alarm, answer, class, pause, sending, test, unusual")]
-    [InlineData("press-1", "press-1", "machines.onnx", 300, "agent, alarm, answer, class, pause, sending, test, unusual")]
-    [InlineData("press-1", "press-1", "machines.onnx", 3000, "agent, alarm, class, pause, sending, test, unusual")]
+    [InlineData("press-1", "press-1", null, 0, "agent, alarm, answer, incident, pause, repaired, sending, test, unusual")]
+    [InlineData(
+        "press-1-32b1",
+        "Press 1 \"left\"",
+        "machines.onnx",
+        0,
+        "agent, alarm, answer, class, incident, pause, repaired, sending, test, unusual"
+    )]
+    [InlineData(
+        "press-1",
+        "press-1",
+        "machines.onnx",
+        300,
+        "agent, alarm, answer, class, incident, pause, repaired, sending, test, unusual"
+    )]
+    [InlineData("press-1", "press-1", "machines.onnx", 3000, "agent, alarm, class, incident, pause, repaired, sending, test, unusual")]
     [InlineData("all", "all", "machines.onnx", 3, "agent, alarm, sending, test")]
     public void The_message_keeps_to_the_documented_form(string level, string name, string? model, int classes, string entities)
     {

@@ -65,16 +65,29 @@ public sealed class AlarmBookTests : IDisposable
         Assert.Equal((string.Empty, "changed class +1"), (Due(10.9), Due(11)));
     }
 
-    [Fact]
-    public void A_renewal_is_news_within_the_limit_and_another_text_is_none()
+    [Theory]
+    [InlineData("silent", "changed silent")]
+    [InlineData("unusual", "")]
+    public void A_renewal_is_news_within_the_limit_unless_it_is_a_further_check_and_another_text_is_none(string kind, string expected)
     {
-        var alarm = Alarm("unusual", 0);
+        var alarm = Alarm(kind, 0);
         Take(0, alarm);
 
         Assert.Empty(Take(5, alarm with { Renewed = At(5) }));
-        Assert.Equal("changed unusual", Due(10));
+        Assert.Equal(expected, Due(10));
         Assert.Empty(Take(40, alarm with { Renewed = At(5), Text = "cnc-1: other words", Classes = ["ok", "bearing"] }));
-        Assert.Equal("changed unusual", Take(70, alarm with { Renewed = At(70) }));
+        Assert.Equal(expected, Take(70, alarm with { Renewed = At(70) }));
+    }
+
+    [Theory]
+    [InlineData(false, "changed class")]
+    [InlineData(true, "")]
+    public void A_warning_that_becomes_major_is_news_unless_people_have_named_it(bool isNamed, string expected)
+    {
+        var alarm = Alarm("class", 0);
+        Take(0, alarm with { Severity = "warning", Text = "cnc-1: looks like it" });
+
+        Assert.Equal(expected, Take(20, alarm with { Acknowledged = isNamed ? At(19) : null }));
     }
 
     [Theory]

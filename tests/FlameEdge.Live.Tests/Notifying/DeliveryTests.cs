@@ -47,14 +47,14 @@ public sealed class DeliveryTests : IAsyncLifetime
     [Fact]
     public void A_short_second_cause_is_told_while_the_first_goes_on()
     {
-        var first = _played.Alarm("a", "limit");
+        var first = _played.Alarm("a", "state");
         _played.Set("a", first);
         _played.Set("a", first with { Others = [_played.Alarm("a", "unusual")] });
         _played.Pass(90);
         _played.Set("a", first);
         _played.Pass(600);
 
-        Assert.Equal(["a: limit", "a: a further alarm lasted 90 s and has ended. It was: unusual"], _played.Heads);
+        Assert.Equal(["a: state", "a: a further alarm lasted 90 s and has ended. It was: unusual"], _played.Heads);
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using System.Text;
-using FlameEdge.Channels;
 using FlameEdge.Live;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Notifying;
@@ -72,9 +71,9 @@ public sealed class MonitorNotifyTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData("pause 1h", "a: it is paused. It was: silent for 65 s")]
-    [InlineData("forget", "a: it is not watched any more. It was: silent for 65 s")]
-    [InlineData(null, "a: it is not watched any more. It was: silent for 65 s")]
+    [InlineData("pause 1h", "a: it is paused. It was: silent for 2 min")]
+    [InlineData("forget", "a: it is not watched any more. It was: silent")]
+    [InlineData(null, "a: it is not watched any more. It was: silent")]
     public async Task An_alarm_that_people_end_is_not_reported_as_a_recovery(string? command, string expected)
     {
         await StartAsync();
@@ -116,15 +115,15 @@ public sealed class MonitorNotifyTests : IAsyncDisposable
     {
         await StartAsync();
         var now = _agent.Time.GetUtcNow();
-        LivePost[] posts =
-        [
-            new("a", LiveKind.Question, LivePost.Of(new LiveQuestion("q1", now, "unusual", 0, [], []) { Text = "x went from 1 to 4" })),
-            new("a", LiveKind.State, LivePost.Of(new LiveState { Device = "Press A", Since = now })),
-        ];
+        var source = new AlarmSource("gw-1", "cnc", "a") { Device = "Press A" };
+        var output = new LiveOutput([], [], [])
+        {
+            Asked = [(source, new("q1", now, "unusual", 0, [], []) { Text = "x went from 1 to 4" })],
+        };
         for (var run = 0; run < 2; run++)
         {
             await _bench.StartAsync("missing", "asking");
-            _bench.Notifier.Take(posts, "gw-1", _agent.Monitor.Terms);
+            _bench.Notifier.Take(output, "gw-1");
         }
 
         Assert.Equal([0, 1], _bench.Notifier.Statuses().Select(static status => status.Waiting));

@@ -1,4 +1,6 @@
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
+using FlameEdge.Tests.Live.Journal;
 
 namespace FlameEdge.Tests.Live.Notifying;
 
@@ -48,6 +50,31 @@ public sealed class OwnAlarmsTests : IAsyncDisposable
             messages.Select(static one => $"{one.State} {one.Alarm.Kind}")
         );
         Assert.Contains("2026-01-08 12:00 UTC", messages[0].Alarm.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_lost_broker_is_in_the_journal_once_with_its_real_length_also_without_a_webhook()
+    {
+        var token = TestContext.Current.CancellationToken;
+        var journal = new AgentJournal(_bench.State, _bench.Time);
+        await _bench.StartAsync();
+        foreach (var (isConnected, seconds) in new[] { (false, 180), (false, 240), (true, 5) })
+        {
+            var stored = new OwnJournal("gw-1", journal, _bench.State, _bench.Time);
+            await stored.LoadAsync(token);
+            var own = new OwnAlarms("gw-1", _bench.Notifier, () => isConnected, static () => null, _bench.Time, stored);
+            _bench.Time.Advance(TimeSpan.FromSeconds(seconds));
+            own.Check();
+            await stored.SaveAsync(token);
+        }
+
+        Assert.Equal(
+            [
+                "alarm broker: no connection to the broker for 3 min, so nothing is watched",
+                "ended broker: back to normal. It was: no connection to the broker for 7 min, so nothing is watched",
+            ],
+            (await journal.PagesAsync()).Entries().Select(static entry => $"{entry.Event} {entry.Kind}: {entry.Text}")
+        );
     }
 
     private async Task<OwnAlarms> StartAsync()

@@ -4,6 +4,7 @@ using FlameEdge.Tests.Live.Devices;
 namespace FlameEdge.Tests.Live.Questions;
 
 /// <summary>How often people are asked, over weeks with machines that a model is never sure of.</summary>
+[Trait("group", "all")]
 public sealed class QuestionsOfWeeksTests
 {
     private static readonly string[] s_devices = ["a", "b", "c", "d"];

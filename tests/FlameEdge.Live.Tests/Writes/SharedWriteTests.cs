@@ -5,6 +5,7 @@ using FlameEdge.Tests.Live.Devices;
 namespace FlameEdge.Tests.Live.Writes;
 
 /// <summary>Sound devices share their writes, whenever their messages come.</summary>
+[Trait("group", "all")]
 public sealed class SharedWriteTests
 {
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);

@@ -9,6 +9,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Mqtt.Tests.Renewal;
 
 /// <summary>Who gets a new certificate, and who does not. The member's first one is half over.</summary>
+[Trait("group", "all")]
 public sealed class RenewalAuthorityTests : IDisposable
 {
     private const string Name = "press-1";
@@ -30,8 +31,7 @@ public sealed class RenewalAuthorityTests : IDisposable
 
     [Theory]
     [InlineData(2)]
-    [InlineData(30 * 24 * 60)]
-    [Trait("group", "all")]
+    [InlineData(30 * 24 * 60, Explicit = true, Traits = ["long", "full-forms"])]
     public void Twenty_renewals_keep_the_length_of_life_and_leave_few_files(int minutes)
     {
         var length = TimeSpan.FromMinutes(minutes);
@@ -149,7 +149,6 @@ public sealed class RenewalAuthorityTests : IDisposable
     }
 
     [Fact]
-    [Trait("group", "all")]
     public void No_changed_byte_of_a_request_gets_another_key_certified_or_throws()
     {
         var request = _member.Ask();

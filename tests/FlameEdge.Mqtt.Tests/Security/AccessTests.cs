@@ -209,6 +209,9 @@ public sealed class EmbeddedAccessTests : AccessContract
 [Trait("group", "broker")]
 public sealed class EmbeddedPasswordTests : AccessContract
 {
+    // Hashing a password is slow on purpose, so all tests begin with one file.
+    private static string? s_passwords;
+
     private EmbeddedBroker? _broker;
 
     private protected override bool HasPasswords => true;
@@ -270,11 +273,10 @@ public sealed class EmbeddedPasswordTests : AccessContract
 
     private protected override async Task<int> StartAsync()
     {
-        var book = new PasswordBook(Identities["passwords"]);
+        await File.WriteAllTextAsync(Identities["passwords"], s_passwords ??= HashPasswords());
         foreach (var user in Rules.Users)
         {
             await File.WriteAllTextAsync(Identities[user.User], $"{user.User}'s\n");
-            book.Set(user.User, $"{user.User}'s");
         }
 
         _broker = await EmbeddedBroker.StartAsync(
@@ -291,6 +293,17 @@ public sealed class EmbeddedPasswordTests : AccessContract
     }
 
     private protected override Task StopAsync() => _broker?.DisposeAsync().AsTask() ?? Task.CompletedTask;
+
+    private string HashPasswords()
+    {
+        var book = new PasswordBook(Identities["passwords"]);
+        foreach (var user in Rules.Users)
+        {
+            book.Set(user.User, $"{user.User}'s");
+        }
+
+        return File.ReadAllText(Identities["passwords"]);
+    }
 }
 
 /// <summary>The rights given to a running RabbitMQ by its management plugin, to users that show certificates.</summary>

@@ -1,7 +1,6 @@
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Optimizers;
 using FlameEdge.Onnx.Training;
-using Google.Protobuf;
 using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Tests.Golden;
@@ -23,7 +22,7 @@ internal static class GradientRun
             .Trainables.Where(name => backward.GradientOf(name) is not null)
             .ToDictionary(name => name, name => backward.Writer.Output(backward.GradientOf(name)!.Value, $"{name}.gradient"));
 
-        using var session = Sessions.Open(backward.Model.ToByteArray(), golden.Name, GraphOptimizationLevel.ORT_ENABLE_ALL);
+        using var session = Sessions.OpenBuilt(backward.Model, golden.Name);
         using var options = new RunOptions();
         var data = golden
             .Inputs.Concat(golden.Labels)

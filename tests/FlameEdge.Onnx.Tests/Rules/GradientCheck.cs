@@ -37,7 +37,7 @@ internal static class GradientCheck
         var graph = new BackwardGraph(forward, trainables, new ProjectionLoss([(output, "weight")]));
         string[] gradients = [.. trainables.Select(name => graph.Writer.Output(graph.GradientOf(name)!.Value, "gradient"))];
         var shown = graph.Writer.Output(graph.Writer.Existing(output), "shown");
-        using var session = Sessions.Open(graph.Model.ToByteArray(), "check", GraphOptimizationLevel.ORT_ENABLE_ALL);
+        using var session = Sessions.OpenBuilt(graph.Model, "check");
 
         var inputs = trainables.ToDictionary(
             name => name,

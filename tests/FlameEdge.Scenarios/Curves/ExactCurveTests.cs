@@ -33,7 +33,8 @@ public class ExactCurveTests
         ReferenceCurve.Read("digits", 360, "iid", "det_softmax_curve_lr0.5_E5_T20").AssertFollowedBy(result);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     [Trait("group", "all")]
     public async Task Thirty_phone_users_follow_the_reference()
     {
@@ -44,7 +45,8 @@ public class ExactCurveTests
         ReferenceCurve.Read("wisdm-har", 890, "fedavg_det_softmax_lr0.2_E5_T60").AssertFollowedBy(result);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     [Trait("group", "all")]
     public async Task Nine_air_stations_follow_the_reference()
     {
@@ -57,7 +59,7 @@ public class ExactCurveTests
 
     [Theory]
     [InlineData("blocks", "iid")]
-    [InlineData("modulo", "mod10")]
+    [InlineData("modulo", "mod10", Explicit = true, Traits = ["long", "full-forms"])]
     [InlineData("shards", "noniid_2shards")]
     [Trait("group", "all")]
     public async Task A_tenth_of_mnist_follows_the_reference(string partition, string name)
@@ -69,7 +71,8 @@ public class ExactCurveTests
         ReferenceCurve.Read("mnist", 2000, "small", name, "curve_round_acc_loss_l2").AssertFollowedBy(result);
     }
 
-    [Theory]
+    [Theory(Explicit = true)]
+    [Trait("long", "full-forms")]
     [InlineData("blocks", "iid")]
     [InlineData("shards", "noniid_2shards")]
     [Trait("group", "all")]

@@ -25,7 +25,8 @@ public class FleetKillTests
             await FleetKill.BrokerAsync(fleet, job, random, kills: 1);
         });
 
-    [Fact]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     public Task An_aggregator_whose_device_is_gone_for_good_runs_elsewhere_within_the_lease_and_ten_seconds() =>
         FleetKill.RunAsync(rounds: 12, async (fleet, job) =>
             Assert.InRange(

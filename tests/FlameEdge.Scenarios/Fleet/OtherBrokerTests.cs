@@ -26,7 +26,8 @@ public sealed class OtherBrokerTests : IDisposable
         await RunAsync(broker, "nats", identities, job);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     public async Task RabbitMQ_carries_a_fleet()
     {
         using var identities = await IdentitiesAsync();

@@ -31,21 +31,21 @@ public class AttackTests(ITestOutputHelper output)
     ];
 
     [Theory]
-    [InlineData("sign flip")]
-    [InlineData("nan")]
-    public async Task Three_of_ten_attackers_are_withstood_by_the_median_and_by_krum(string attack)
+    [InlineData("sign flip", "median")]
+    [InlineData("sign flip", "krum", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("nan", "median", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("nan", "krum", Explicit = true, Traits = ["long", "full-forms"])]
+    public async Task Three_of_ten_attackers_are_withstood_by_a_robust_rule(string attack, string rule)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var clean = await s_undisturbed.Value;
 
-        foreach (var rule in new[] { "median", "krum" })
-        {
-            var result = await RunAsync(s_rules.First(entry => entry.Name == rule).Rule, attack, Attackers, Trainers);
-            Assert.True(
-                Final(result) >= Final(clean) - 0.03,
-                $"{rule} under {attack}: {Final(result):0.000}, undisturbed {Final(clean):0.000}"
-            );
-        }
+        var result = await RunAsync(s_rules.First(entry => entry.Name == rule).Rule, attack, Attackers, Trainers);
+
+        Assert.True(
+            Final(result) >= Final(clean) - 0.03,
+            $"{rule} under {attack}: {Final(result):0.000}, undisturbed {Final(clean):0.000}"
+        );
     }
 
     [Fact]

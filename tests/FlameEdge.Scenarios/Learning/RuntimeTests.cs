@@ -37,7 +37,8 @@ public class RuntimeTests(ITestOutputHelper output)
         );
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     public async Task A_mixed_fleet_follows_the_published_accuracies()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -59,7 +60,8 @@ public class RuntimeTests(ITestOutputHelper output)
         output.WriteLine(string.Join(" ", result.Rounds.Select(round => $"{round.Accuracy:0.0000}")));
     }
 
-    [Theory]
+    [Theory(Explicit = true)]
+    [Trait("long", "full-forms")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Lenet_learns_digits_on_either_runtime(bool isTorch)
@@ -112,7 +114,8 @@ public class RuntimeTests(ITestOutputHelper output)
         Assert.InRange(result.Rounds[2].Accuracy!.Value, 0.84, 1);
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     public async Task A_fair_job_has_the_same_curve_on_both_runtimes()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);

@@ -12,10 +12,9 @@ public sealed class PlantTests
     private static readonly int[] s_seeds = [0, 1, 2];
     private static readonly string[] s_references = ["tutorial", "alone", "forest", "boosting"];
 
-    public static TheoryData<string> Sets => SharedData.IsAbsent ? [SharedData.Absent] : [.. PlantSet.All.Select(set => set.Name)];
-
+    /// <summary>One set with classes and windows. The long form has all sets.</summary>
     [Theory]
-    [MemberData(nameof(Sets))]
+    [InlineData("hydraulic")]
     public async Task Trees_reach_the_goal_of_a_set_without_tuning(string name)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);

@@ -29,6 +29,7 @@ public sealed class ReleasedFleetTests
             "'acknowledged':'2026-12-29T18:24:24Z'"
         );
         await fleet.HearAsync("live/gw-2/mill/mill-2/state", "North mill", "temp above 90", "Spare bearing is ordered");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "'incident':{'id':'i1798568663','since':'2026-12-29T18:24:23Z'");
         await fleet.HearAsync("live/gw-1/mill/mill-1/state", "'paused':'2026-12-30T02:24:24Z'");
         await Eventually.HoldsAsync(() => webhook.Requests.Count > 0);
         Assert.Contains("looks like bearing", webhook.Requests[0].Body, StringComparison.Ordinal);
@@ -59,6 +60,7 @@ public sealed class ReleasedFleetTests
         await fleet.HearAsync("job/mill/controller/state", "'generation':'306aab30284c'", "'isLive':true", "'workers':{'running':2}");
         await fleet.HearAsync("fleet/gw-1/birth", "'rows':{'ok':13,'bearing':18}");
         await fleet.HearAsync("live/gw-2/mill/mill-2/alarm", "'kind':'class'", "'time':'2026-12-28T01:31:00Z'", "known from gw-1");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "'incident':{'id':'i1798421460','since':'2026-12-28T01:31:00Z'");
         await fleet.HearAsync("live/gw-1/mill/mill-1/state", "'paused':'2026-12-28T09:31:01Z'");
         await Eventually.HoldsAsync(() => webhook.Requests.Count > 0);
         Assert.Contains("mill-2: looks like bearing", webhook.Requests[0].Body, StringComparison.Ordinal);
@@ -80,6 +82,7 @@ public sealed class ReleasedFleetTests
         await fleet.HearAsync("fleet/gateway-1/birth", "'healthy':40", "'worn':40", "'leak':3");
         await fleet.HearAsync("fleet/gateway-2/birth", "'healthy':40", "'worn':40", "'leak':1");
         await fleet.HearAsync("live/gateway-1/pumps-1/pump-2/alarm", "worn", "'time':'2026-12-25T18:24:49Z'");
+        await fleet.HearAsync("live/gateway-1/pumps-1/pump-2/state", "'incident':{'id':'i1798223089','since':'2026-12-25T18:24:49Z'");
         await fleet.HearAsync("live/gateway-2/pumps-2/pump-2/state", "'paused':'2026-12-26T02:26:03Z'");
         await Eventually.RepeatAsync(
             () => fleet.Client.PublishAsync("flameedge/live/gateway-1/pumps-1/pump-2/command", "history 7d a1"),

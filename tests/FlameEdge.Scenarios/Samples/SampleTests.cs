@@ -36,6 +36,7 @@ public class SampleTests
     [InlineData("federated-mnist")]
     [InlineData("hierarchical-air")]
     [InlineData("fine-tune-onnx")]
+    [InlineData("pytorch-cnn")]
     [InlineData("canoe-drift")]
     public async Task Jobs_of_standard_roles_are_valid(string sample)
     {
@@ -43,6 +44,10 @@ public class SampleTests
 
         Assert.True(code == ExitCode.Ok, error);
     }
+
+    [Fact]
+    public async Task A_network_from_PyTorch_learns_from_raw_vibration() =>
+        Assert.InRange(Last(await Command.RunAsync(Sample("pytorch-cnn"))), 0.9, 1);
 
     [Fact]
     public async Task Eight_machines_know_together_what_one_cannot_know_alone()
@@ -87,7 +92,8 @@ public class SampleTests
         Assert.True(count < 8 || Last(result) >= 0.949, $"{Last(result)} after eight rounds, 0.9493 where it was written");
     }
 
-    [Fact]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     [Trait("Category", "Golden")]
     public async Task Mnist_by_shards_is_harder()
     {

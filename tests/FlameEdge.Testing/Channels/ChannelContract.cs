@@ -315,12 +315,7 @@ public abstract class ChannelContract : IAsyncLifetime
     /// <summary>An empty world, or a skip that says why there is none.</summary>
     protected abstract ValueTask<IChannelBench> SetUpAsync();
 
-    protected static byte[] Bytes(int length, int seed)
-    {
-        var bytes = new byte[length];
-        new Random(seed).NextBytes(bytes);
-        return bytes;
-    }
+    protected static byte[] Bytes(int length, int seed) => SeededBytes.Of(length, seed);
 
     protected static Message Update(byte[] body, int round = 1) =>
         new()

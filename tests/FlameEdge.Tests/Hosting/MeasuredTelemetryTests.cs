@@ -18,7 +18,7 @@ namespace FlameEdge.Tests.Hosting;
 /// </summary>
 public sealed class MeasuredTelemetryTests
 {
-    private static readonly DatasetSpec s_dataset = new DatasetSpec { Id = new("oven") }.WithNumbers();
+    private static readonly DatasetSpec s_dataset = new DatasetSpec { Id = new("oven") }.For(PredictionKind.Number);
     private readonly TestFeed _feed = new();
     private readonly MemoryStateStore _state = new();
     private readonly FakeTimeProvider _time = new();

@@ -34,6 +34,23 @@ public class CanoeSectionTests
         Assert.Contains($": {line}", Assert.Single(found.All).ToString(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("\"value\": { \"center\": 1, \"deviation\": 2 }", "canoe: a model of kind cnn learns only classes")]
+    [InlineData("\"borrowAtRise\": 0.1", "canoe: borrowAtRise does not work with a model of kind cnn")]
+    [InlineData("\"live\": true", "a live site needs a model of kind mlp")]
+    public void What_an_own_network_cannot_do_is_refused_with_a_model_that_can(string setting, string line)
+    {
+        var text = CanoeJobs.OfCorners("corners", "memory", "\"rows-0\"", setting + ",");
+
+        var (_, found) = JobTexts.Read(
+            text.Replace("\"mlp\", \"hidden\": [24, 12]", "\"cnn\"", StringComparison.Ordinal),
+            Programs.BuiltIn
+        );
+
+        var problem = Assert.Single(found.All, problem => problem.ToString().Contains(line, StringComparison.Ordinal));
+        Assert.EndsWith("model: { kind: mlp, hidden: [64, 32] }", problem.ToString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Every_number_of_the_section_changes_what_a_site_or_a_directory_does()
     {

@@ -1,6 +1,7 @@
 using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Kernels;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Training;
 using FlameEdge.Torch.Native;
@@ -32,7 +33,8 @@ internal static class OracleRun
         var reached = trained.Where(name => backward.GradientOf(name) is not null).ToList();
         results.AddRange(reached.Select(name => backward.Writer.Output(backward.GradientOf(name)!.Value, "gradient")));
 
-        using var session = Sessions.Open(backward.Model.ToByteArray(), oracle.Name, GraphOptimizationLevel.ORT_ENABLE_ALL);
+        ReluFusion.Apply(backward.Model.Graph);
+        using var session = Sessions.OpenBuilt(backward.Model, oracle.Name);
         using var options = new RunOptions();
         var data = backward.Model.Graph.Input.ToDictionary(input => input.Name, input => DataOf(oracle, forward, outputs, input));
         using var values = session.Run(options, data, results);

@@ -8,9 +8,12 @@ namespace FlameEdge.View.Tests.Browsing;
 /// <summary>A real Chromium for all tests. Each page that it opens has cookies of its own. It can reach this machine only.</summary>
 public sealed class Chromium : IAsyncDisposable
 {
-    private const string Absent = "chromium is not installed (apt-get install -y chromium)";
+    private const string Absent = "chromium is not installed (apt-get install -y chromium-headless-shell)";
 
-    private static readonly string[] s_programs = ["/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
+    // The same engine without the browser's own windows, which take most of the time of a short test.
+    private const string Shell = "/usr/bin/chromium-headless-shell";
+
+    private static readonly string[] s_programs = [Shell, "/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome"];
     private readonly Lazy<Task<IBrowser>> _browser = new(LaunchAsync);
 
     /// <summary>Opens an address in a window of its own.</summary>
@@ -62,6 +65,8 @@ public sealed class Chromium : IAsyncDisposable
             new()
             {
                 ExecutablePath = program,
+                HeadlessMode = program == Shell ? HeadlessMode.Shell : HeadlessMode.True,
+                WaitForInitialPage = false,
                 TransportFactory = BrowserTransport.OpenAsync,
                 Args =
                 [

@@ -54,6 +54,38 @@ public sealed class RowTests(Chromium chromium)
     }
 
     [Fact]
+    public async Task A_resting_incident_is_not_ok_and_can_be_reported_as_repaired()
+    {
+        await using var fleet = await StartAsync();
+        var incident = new LiveIncident("i1", OpenPage.Noon, "oil is 84", "resting");
+        var state = s_press with { Incident = incident, Ended = new("resting", "within the limit") };
+        await PostAsync(await fleet.AddAgentAsync("line-1"), "press-1", state);
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
+
+        await tab.UntilTextAsync(".head .why", "oil is 84; now within the limit");
+
+        Assert.Equal("Resting", await tab.TextAsync(".head .state"));
+        await tab.UntilAsync($"{Commands}.includes('Repaired')");
+    }
+
+    [Fact]
+    public async Task Each_cause_shows_its_own_time_and_the_announced_answer_has_a_button()
+    {
+        const string Unusual = "unusual for 31 s: heat is 9; counts as usual after 24 h unless you answer 'unusual'";
+        await using var fleet = await StartAsync();
+        var agent = await fleet.AddAgentAsync("line-1");
+        var began = TimeProvider.System.GetUtcNow().AddHours(-3.1);
+        await PostAsync(agent, "press-1", s_press with { Alarm = true, Text = $"silent for 60 min; also {Unusual}" });
+        var alarm = new LiveAlarm("press-1: silent for 60 min", "major", began, "silent", []) { Id = "a1" };
+        await RaiseAsync(agent, "press-1", alarm with { Others = [new($"press-1: {Unusual}", "warning", began, "unusual", [])] });
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf(Opened));
+
+        await tab.UntilAsync("document.querySelector('.alarm [data-answer=unusual]') !== null");
+
+        Assert.Matches("^silent for 4 h; also unusual since [-0-9 :]+: heat is 9;", await tab.TextAsync(".head .why"));
+    }
+
+    [Fact]
     public async Task A_reason_shows_its_text_and_all_its_figures_on_a_phone()
     {
         await using var fleet = await StartAsync();

@@ -18,7 +18,8 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
 
     public void Dispose() => Array.ForEach(_folders, static folder => folder.Dispose());
 
-    [Fact]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     public async Task A_fault_that_is_named_at_one_gateway_reaches_the_webhook_of_another_once()
     {
         Assert.SkipWhen(Mosquitto.Find() is null, Mosquitto.Absent);

@@ -134,7 +134,7 @@ internal sealed class PacketPump : IAsyncDisposable
             _count(bytes.Length);
             await _port.SendAsync(packet.To, bytes, packet.IsBulk, stopping);
         }
-        catch (Exception error) when (!stopping.IsCancellationRequested)
+        catch (Exception error) when (error is not OperationCanceledException || !stopping.IsCancellationRequested)
         {
             // The protocol repeats the lost packet. Report an error only if its type changes, or a lasting error would fill the log.
             if (Interlocked.Exchange(ref _lastFailure, error.GetType()) != error.GetType())

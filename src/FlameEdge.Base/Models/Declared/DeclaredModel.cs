@@ -32,7 +32,7 @@ public sealed class DeclaredModel
         );
     }
 
-    /// <summary><c>softmax</c>, <c>mlp</c> or <c>lenet</c>.</summary>
+    /// <summary><c>softmax</c>, <c>mlp</c>, <c>lenet</c> or <c>cnn</c>.</summary>
     public string Kind { get; }
 
     /// <summary>Dimensions of one sample.</summary>
@@ -48,7 +48,7 @@ public sealed class DeclaredModel
     public ParameterLayout Layout { get; }
 
     /// <summary>True if <paramref name="spec"/> is declared by kind rather than read from a file or a program.</summary>
-    public static bool IsDeclared(ModelSpec spec) => spec.Kind is "softmax" or "mlp" or "lenet";
+    public static bool IsDeclared(ModelSpec spec) => spec.Kind is "softmax" or "mlp" or "lenet" or "cnn";
 
     /// <summary>Builds the model that <paramref name="spec"/> declares, for the given sample shape and number of classes.</summary>
     /// <exception cref="ModelMismatchException">There is no such model, or it cannot take such samples.</exception>
@@ -129,8 +129,11 @@ public sealed class DeclaredModel
             case "lenet":
                 LeNet(stack, sampleShape, classCount);
                 break;
+            case "cnn":
+                Cnn(stack, sampleShape, classCount);
+                break;
             default:
-                throw new ModelMismatchException($"there is no declared model of kind '{spec.Kind}'; write softmax, mlp or lenet");
+                throw new ModelMismatchException($"there is no declared model of kind '{spec.Kind}'; write softmax, mlp, lenet or cnn");
         }
 
         return stack.Layers;
@@ -180,13 +183,39 @@ public sealed class DeclaredModel
             .Linear("fc3", classCount);
     }
 
+    // Each block halves the sides, so the number of parameters hardly depends on the size of a sample.
+    private static void Cnn(LayerStack stack, IReadOnlyList<int> sampleShape, int classCount)
+    {
+        const int FirstChannels = 8;
+        const int MaxChannels = 32;
+        const int LastSide = 4;
+        if (sampleShape.Count is not (2 or 3) || sampleShape.Skip(1).Any(static side => side < 2))
+        {
+            throw new ModelMismatchException(
+                $"cnn needs pictures [channels, height, width] or windows [columns, samples], not [{string.Join(", ", sampleShape)}]; "
+                    + "for a signal, write window: { samples: 256, features: samples }"
+            );
+        }
+
+        var window = sampleShape.Count == 2 ? 7 : 3;
+        var side = sampleShape.Skip(1).Min();
+        var channels = FirstChannels;
+        for (var block = 1; block == 1 || side > LastSide; block++, side /= 2)
+        {
+            stack.Convolution($"conv{block}", channels, window, window / 2).Activation("relu").MaxPool();
+            channels = Math.Min(2 * channels, MaxChannels);
+        }
+
+        stack.Linear("fc1", 64).Activation("relu").Linear("fc2", classCount);
+    }
+
     private static IEnumerable<(string Name, IReadOnlyList<int> Shape, ParameterKind Kind)> TensorsOf(Layer layer) =>
         layer switch
         {
             LinearLayer linear => Pair(linear.Name, [linear.Outputs, linear.Inputs]),
             ConvolutionLayer convolution => Pair(
                 convolution.Name,
-                [convolution.Shape[0], convolution.Inputs, convolution.Window, convolution.Window]
+                [convolution.Shape[0], convolution.Inputs, .. convolution.Shape.Skip(1).Select(_ => convolution.Window)]
             ),
             _ => [],
         };

@@ -12,7 +12,7 @@ public sealed record LinearLayer(string Name, int Inputs, int Outputs) : Layer([
 
 /// <summary>
 /// A convolution over [channels, height, width] with square windows and stride 1, with <c>{Name}.weight</c> [channels, inputs, window,
-/// window] and <c>{Name}.bias</c> [channels].
+/// window] and <c>{Name}.bias</c> [channels]. Over [channels, samples], the window has one axis.
 /// </summary>
 /// <param name="Name">The prefix of the layer's tensor names.</param>
 /// <param name="Inputs">Channels in.</param>
@@ -21,7 +21,7 @@ public sealed record LinearLayer(string Name, int Inputs, int Outputs) : Layer([
 /// <param name="Shape">The output shape: [channels, height, width].</param>
 public sealed record ConvolutionLayer(string Name, int Inputs, int Window, int Padding, IReadOnlyList<int> Shape) : Layer(Shape);
 
-/// <summary>Takes the largest value of each 2 × 2 block. An odd row or column at the end is left out.</summary>
+/// <summary>Takes the largest value of each 2 × 2 block, or of each 2 samples. An odd row or column at the end is left out.</summary>
 /// <param name="Shape">The output shape: [channels, height, width].</param>
 public sealed record MaxPoolLayer(IReadOnlyList<int> Shape) : Layer(Shape);
 

@@ -14,14 +14,37 @@ internal static class WorkerMemory
     private const int TrainerCopies = 4;
     private const int AggregatorCopies = 4;
     private const int SumCopies = 2;
+
+    // A site with an own network holds it up to three times: to learn, as its twin, and for patches. A network that learns also has its
+    // gradients, its start, its momentum, and its parameters before and after a step.
+    private const int LearningCopies = 6;
     private const long Megabyte = 1_000_000;
 
     // Sizes are cached, because a job is parsed once but its size is needed for every agent, every second.
     private static readonly ConditionalWeakTable<ModelSpec, ModelSize> s_sizes = [];
 
     /// <summary>The minimum number of bytes that a role's worker needs; 0 if the job file does not determine it.</summary>
-    public static long LeastOf(JobSpec job, RoleSpec role) =>
-        job.Model is { } model ? BytesOf(s_sizes.GetValue(model, SizeOf), role, job.TrainingOf(role.Name)) : 0;
+    /// <param name="fileBytes">The size of the job's model file, if that is known.</param>
+    public static long LeastOf(JobSpec job, RoleSpec role, long fileBytes = 0)
+    {
+        if (job.Model is not { } model)
+        {
+            return 0;
+        }
+
+        var size = s_sizes.GetValue(model, SizeOf);
+        if (!job.IsPatchedIn(role))
+        {
+            return BytesOf(size, role, job.TrainingOf(role.Name));
+        }
+
+        // All tensors of a file may be frozen, so each network counts once with the file's size.
+        var hasTwin =
+            job.Canoe.Numbers.GetValueOrDefault("keepsTwin", 1) != 0 && job.Canoe.Numbers.GetValueOrDefault("collaborates", 1) != 0;
+        var learning = hasTwin ? 2 : 1;
+        return ((learning + 1) * (fileBytes + (sizeof(float) * size.Frozen)))
+            + (sizeof(float) * size.Learned * ((learning * LearningCopies) + 1));
+    }
 
     /// <summary>The larger of the estimated minimum and the memory that the role asks for.</summary>
     public static long NeedOf(JobSpec job, RoleSpec role) => Math.Max(role.Needs.MemoryBytes ?? 0, LeastOf(job, role));
@@ -78,7 +101,13 @@ internal static class WorkerMemory
         try
         {
             // Sizes that depend on the data are assumed to be as small as the model allows.
-            var input = model.Input ?? (model.Kind == "lenet" ? [1, 12, 12] : [1]);
+            var input = model.Input
+                ?? model.Kind switch
+                {
+                    "lenet" => [1, 12, 12],
+                    "cnn" => [1, 2],
+                    _ => [1],
+                };
             var classes = model.Classes ?? 1;
             if (DeclaredModel.CountOf(model, input, classes) is > DeclaredModel.MaxValues and var count)
             {

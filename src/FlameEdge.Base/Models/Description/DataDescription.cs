@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Description;
 
@@ -10,11 +11,24 @@ namespace FlameEdge.Models.Description;
 /// </remarks>
 public sealed record DataDescription
 {
-    /// <summary>The format version that this library writes.</summary>
+    /// <summary>The format version of tables, which every release reads.</summary>
     public const int CurrentVersion = 1;
+
+    /// <summary>The format version of data that releases up to 3d9c7400 would misread. They refuse it.</summary>
+    internal const int SamplesVersion = 2;
+
+    /// <summary>The name of an autoencoder's score.</summary>
+    internal static readonly NumberLabel Reconstruction = new("reconstruction", null, 0, 1);
 
     /// <summary>The format version of this description.</summary>
     public int Version { get; init; } = CurrentVersion;
+
+    /// <summary><c>npz</c>, <c>images</c> or <c>wav</c> for a model that learned from such files; otherwise null.</summary>
+    public string? Format { get; init; }
+
+    /// <summary>True for an autoencoder: the model's outputs should equal its prepared inputs.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool PredictsInput { get; init; }
 
     /// <summary>The label column; null if rows have none, as with images and telemetry.</summary>
     public string? Label { get; init; }
@@ -71,10 +85,10 @@ public sealed record DataDescription
     /// <summary>Dimensions of one row of an image; null for columns.</summary>
     public IReadOnlyList<int>? Shape { get; init; }
 
-    /// <summary>The mean of each value of <see cref="Shape"/>, if images are standardized with a common mean and deviation.</summary>
+    /// <summary>The common mean of each value of <see cref="Shape"/>, or of each channel with the format <c>images</c>.</summary>
     public IReadOnlyList<double>? Mean { get; init; }
 
-    /// <summary>Deviation of each value of <see cref="Shape"/>.</summary>
+    /// <summary>The deviation for each value of <see cref="Mean"/>.</summary>
     public IReadOnlyList<double>? Deviation { get; init; }
 
     /// <summary>How samples are cut into rows; null for files without a window, and for windows by time.</summary>
@@ -88,9 +102,9 @@ public sealed record DataDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal int Rules { get; init; }
 
-    /// <summary>The number of model outputs: one per class, or one per measured value.</summary>
+    /// <summary>The number of model outputs: one per class, one per measured value, or one per input.</summary>
     [JsonIgnore]
-    public int Count => Measured?.Count ?? Math.Max(ClassCount ?? 0, Classes.Count);
+    public int Count => PredictsInput ? Width : Measured?.Count ?? Math.Max(ClassCount ?? 0, Classes.Count);
 
     /// <summary>Merges the reports of a job's datasets into one description of their classes and features.</summary>
     /// <param name="reports">One for each dataset, at least one.</param>
@@ -100,12 +114,25 @@ public sealed record DataDescription
 
     /// <summary>Dimensions of one row, as the model takes it.</summary>
     [JsonIgnore]
-    public IReadOnlyList<int> SampleShape => Shape ?? [Width];
+    public IReadOnlyList<int> SampleShape => Axes ?? [Width];
 
     /// <summary>The number of values in one row of the model's input.</summary>
     [JsonIgnore]
     public int Width =>
-        Shape is { } shape ? shape.Aggregate(1, (product, dimension) => product * dimension) : Features.Sum(feature => feature.Width);
+        Axes is { } axes ? axes.Aggregate(1, (product, dimension) => product * dimension) : Features.Sum(feature => feature.Width);
+
+    /// <summary>The dimensions of an image, an array or a window of raw samples; null for a row of named values.</summary>
+    internal IReadOnlyList<int>? Axes => Shape ?? (Window is { IsRaw: true } window ? [Features.Count, window.Samples] : null);
+
+    /// <summary>The number of means and deviations. A channel of a picture has one, and so has a column of raw samples.</summary>
+    internal int ScaleCount =>
+        Window is { IsRaw: true } ? Features.Count
+        : Format == SampleFormats.Pictures && Shape is [var channels, ..] ? channels
+        : Width;
+
+    /// <summary>The labels of a round's <see cref="Rounds.NumberScore"/>s.</summary>
+    internal IReadOnlyList<NumberLabel> ScoredLabels =>
+        PredictsInput ? [Reconstruction] : [.. (Measured ?? []).Select(static label => label.Scaled)];
 
     /// <summary>A copy that reads files by the rules of another description. Classes, features and scale stay.</summary>
     internal DataDescription ReadLike(DataDescription other) =>

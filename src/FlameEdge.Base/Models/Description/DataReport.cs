@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Description;
 
@@ -10,6 +11,13 @@ public sealed record DataReport
 
     /// <summary>The name of the source in messages, such as <c>press-2.csv</c>.</summary>
     public required string Source { get; init; }
+
+    /// <inheritdoc cref="DataDescription.Format"/>
+    public string? Format { get; init; }
+
+    /// <inheritdoc cref="DataDescription.PredictsInput"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool PredictsInput { get; init; }
 
     /// <summary>Rows that the dataset selects.</summary>
     public long Rows { get; init; }
@@ -109,4 +117,28 @@ public sealed record DataReport
 
     /// <summary>True if <see cref="DataRules.Former"/> may give another report, or other rows.</summary>
     internal bool DependsOnRules { get; init; }
+
+    /// <summary>The report as a job gets it: without classes for an autoencoder, and with the oldest version that can hold it.</summary>
+    internal DataReport For(PredictionKind kind)
+    {
+        var isNewer =
+            kind is PredictionKind.Input or PredictionKind.Classes
+            || Format is not null
+            || Window is { IsRaw: true }
+            || Measured?.Count > LabelSpec.FewCount;
+        var report = isNewer ? this with { Version = DataDescription.SamplesVersion } : this;
+        return kind != PredictionKind.Input
+            ? report
+            : report with
+            {
+                PredictsInput = true,
+                Label = null,
+                Measured = null,
+                Ahead = null,
+                Labels = LabelKind.Numbers,
+                Classes = [],
+                NamedClasses = null,
+                ClassCount = null,
+            };
+    }
 }

@@ -18,6 +18,10 @@ public sealed record DescribedLabel
     /// <summary>The change of the value that corresponds to a change of 1 in the model's output; never 0.</summary>
     public double? Deviation { get; init; }
 
+    /// <inheritdoc cref="NumberLabel.IsClass"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsClass { get; init; }
+
     /// <summary>Count and exact sums of the values, in a report; otherwise null.</summary>
     public ExactMoments? Moments { get; init; }
 
@@ -26,7 +30,7 @@ public sealed record DescribedLabel
     [JsonIgnore]
     public NumberLabel Scaled =>
         Mean is { } mean && Deviation is { } deviation
-            ? new(Column, Unit, mean, deviation)
+            ? new(Column, Unit, mean, deviation) { IsClass = IsClass }
             : throw new DatasetException(
                 $"the gateways have no common scale for '{Column}': give 'mean' and 'deviation' of the label, "
                     + $"such as label: {{ column: {Column}, mean: 20, deviation: 5 }}"

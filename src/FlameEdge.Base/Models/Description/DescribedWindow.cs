@@ -11,8 +11,11 @@ public sealed record DescribedWindow(int Samples, double? RateHz = null)
     /// <summary>The columns of a file that are cut, in the model's order; null for telemetry.</summary>
     public IReadOnlyList<string>? Columns { get; init; }
 
-    /// <summary>The features of each of these columns, such as <c>rms</c> and <c>spectrum</c>; null for telemetry.</summary>
+    /// <summary>The features of each of these columns, such as <c>rms</c> and <c>spectrum</c>; null for features of telemetry.</summary>
     public IReadOnlyList<string>? Features { get; init; }
+
+    /// <summary>True if the model takes the samples themselves. The description's features are then the columns.</summary>
+    internal bool IsRaw => Features is [Topology.WindowSpec.Raw];
 
     /// <summary>True if the window is cut from files, not from telemetry.</summary>
     internal bool IsOfFiles => Step is not null;

@@ -12,8 +12,7 @@ internal static class DescriptionLimits
 
     // Seconds of 366 days.
     private const double LongestAhead = 366 * 86400.0;
-    private const int MaxLabels = 8,
-        MaxTimeColumns = 6;
+    private const int MaxTimeColumns = 6;
 
     private static readonly string[] s_standardizations = ["none", "local", "pooled", "given"];
 
@@ -21,7 +20,7 @@ internal static class DescriptionLimits
 
     public static void Check(DataDescription description)
     {
-        Require(description.Version == DataDescription.CurrentVersion, $"version {description.Version} is not known; update this program");
+        Form(description.Version, description.Format, description.Shape);
         Present(description.Features, "features");
         Names(description.Classes, DescriptionText.MaxItems, "class");
         Require(
@@ -40,13 +39,13 @@ internal static class DescriptionLimits
         Bands(description.Bands);
         Labels(description.Labels, description.Measured, description.Ahead, description.Time);
         Series(description.Hold, description.Series, description.Chosen);
-        Window(description.Window);
-        Figures(description.Mean, description.Deviation, description.Shape is null ? 0 : description.Width, "the image");
+        Window(description.Window, description.Features, description.Shape);
+        Figures(description.Mean, description.Deviation, description.Shape is null ? 0 : description.ScaleCount, "the image");
     }
 
     public static void Check(DataReport report)
     {
-        Require(report.Version == DataDescription.CurrentVersion, $"version {report.Version} is not known; update this program");
+        Form(report.Version, report.Format, report.Shape);
         Name(report.Source, "source");
         Present(report.Classes, "classes");
         Present(report.Columns, "columns");
@@ -67,12 +66,26 @@ internal static class DescriptionLimits
         Bands(report.Bands);
         Labels(report.Labels, report.Measured, report.Ahead, report.Time);
         Series(report.Hold, report.Series, report.Chosen);
-        Window(report.Window);
+        Window(report.Window, report.Columns, report.Shape);
         Names(report.AbsentIgnored ?? [], DescriptionText.MaxItems, "column");
-        Moments(report.Moments, report.Shape?.Aggregate(1, (product, size) => product * size) ?? 0, "the image");
+        var scaled = report.Format == SampleFormats.Pictures ? report.Shape?.Take(1) : report.Shape;
+        Moments(report.Moments, scaled?.Aggregate(1, (product, size) => product * size) ?? 0, "the image");
         Require(
             report.LeftOut!.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems,
             "it names too many columns"
+        );
+    }
+
+    private static void Form(int version, string? format, IReadOnlyList<int>? shape)
+    {
+        Require(
+            version is DataDescription.CurrentVersion or DataDescription.SamplesVersion,
+            $"version {version} is not known; update this program"
+        );
+        Require(format is null || SampleFormats.All.Contains(format), "its format is not known; update this program");
+        Require(
+            format != SampleFormats.Pictures || shape is [1 or 3, <= SampleFormats.MaxSide, <= SampleFormats.MaxSide],
+            "its pictures have no valid size"
         );
     }
 
@@ -156,7 +169,7 @@ internal static class DescriptionLimits
     {
         Require(Enum.IsDefined(kind), "its kind of labels is not known; update this program");
         Require(
-            (kind == LabelKind.Measured) == (labels is not null) && labels is null or { Count: >= 1 and <= MaxLabels },
+            (kind == LabelKind.Measured) == (labels is not null) && labels is null or { Count: >= 1 and <= LabelSpec.MaxCount },
             "its measured labels are missing, too many, or of another kind"
         );
         foreach (var label in labels ?? [])
@@ -187,7 +200,7 @@ internal static class DescriptionLimits
         }
     }
 
-    private static void Window(DescribedWindow? window)
+    private static void Window(DescribedWindow? window, IReadOnlyList<DescribedFeature> features, IReadOnlyList<int>? shape)
     {
         if (window is null or { Step: null, Columns: null, Features: null })
         {
@@ -200,7 +213,12 @@ internal static class DescriptionLimits
             Step = window.Step,
             Features = window.Features ?? [],
         };
-        Require(window is { Step: not null, Columns: not null, Features.Count: > 0 } && spec.Problem is null, "its window is not valid");
+        var isWhole = window.IsRaw
+            ? shape is null
+                && features.All(static feature => feature.Kind == "value")
+                && (long)features.Count * window.Samples <= WindowSpec.MaxRawValues
+            : window is { Step: not null, Columns: not null, Features.Count: > 0 };
+        Require(isWhole && spec.Problem is null, "its window is not valid");
         Names(window.Columns ?? [], DescriptionText.MaxItems, "column");
     }
 

@@ -10,6 +10,7 @@ internal static class DescriptionMerge
     /// <exception cref="DatasetException">All reports contradict each other, or no column can be learned from.</exception>
     public static MergedData Of(IReadOnlyList<SourceReport> reports)
     {
+        reports = PictureMerge.Alike(reports);
         var refused = Contradicting(reports);
         List<SourceReport> taken = [.. reports.Where(report => !refused.ContainsKey(report.From))];
         if (taken.Count == 0)
@@ -35,6 +36,9 @@ internal static class DescriptionMerge
         string[] series = [.. taken.SelectMany(static report => report.Report.Series ?? []).Distinct().Take(DescriptionLimits.MaxSeries)];
         var description = new DataDescription
         {
+            Version = taken.Max(static report => report.Report.Version),
+            Format = first.Format,
+            PredictsInput = first.PredictsInput,
             Label = first.Measured is null ? first.Label : null,
             Labels = classes.Kind,
             Classes = classes.Names,
@@ -88,7 +92,7 @@ internal static class DescriptionMerge
                     Window: cutsFiles ? WindowMerge.Text(report.Report) : null,
                     report.Report.Labels,
                     Measured: LabelMerge.Text(report.Report),
-                    Shape: report.Report.Shape is { } shape ? string.Join(" x ", shape) : string.Empty
+                    Shape: report.Report.Shape is null ? string.Empty : Form(report.Report)
                 )
             )
             .OrderByDescending(kind => kind.Count())
@@ -140,6 +144,7 @@ internal static class DescriptionMerge
 
     private static string Form(DataReport report) =>
         report.Shape is not { } shape ? "columns"
+        : report.Format == Topology.SampleFormats.Pictures ? $"PNG or JPEG pictures of {string.Join(" x ", shape)}"
         : shape is [var values] ? $"{values} values without names"
         : $"images of {string.Join(" x ", shape)}";
 }

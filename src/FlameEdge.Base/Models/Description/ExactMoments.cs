@@ -55,6 +55,9 @@ public sealed record ExactMoments
     /// <summary>The moments of both sets of values together.</summary>
     public ExactMoments Plus(ExactMoments other) => new(checked(Count + other.Count), Sum + other.Sum, Squares + other.Squares);
 
+    /// <summary>The moments of the values if each occurs so many times.</summary>
+    internal ExactMoments Times(long times) => new(checked(Count * times), Sum * times, Squares * times);
+
     /// <summary>The explained share of the variance, 1 − n Σe² / (n Σy² − (Σy)²), rounded once; null if all values are equal.</summary>
     /// <param name="errors">The moments of the errors, with one error per value.</param>
     internal double? ExplainedBut(ExactMoments errors)

@@ -7,8 +7,11 @@ namespace FlameEdge.Models;
 /// <param name="Deviation">The change of the value per output step of 1; above 0.</param>
 public sealed record NumberLabel(string Column, string? Unit, double Mean, double Deviation)
 {
-    /// <summary>Converts a model output to the measured value in its own unit.</summary>
-    public double Of(float output) => Mean + (output * Deviation);
+    /// <summary>True in a job with <c>predict: classes</c>. The value is then 0 or 1, and the model gives its probability.</summary>
+    public bool IsClass { get; init; }
+
+    /// <summary>Converts a model output to the measured value in its own unit, or to the probability of a class.</summary>
+    public double Of(float output) => IsClass ? 1 / (1 + Math.Exp(-output)) : Mean + (output * Deviation);
 
     /// <summary>Converts a measured value to the output that the model should give.</summary>
     public float Scaled(double value) => (float)((value - Mean) / Deviation);

@@ -28,7 +28,7 @@ internal static class PooledScale
                 ),
             ],
         };
-        return description.Shape is not null && Sum([.. reports.Select(report => report.Moments)], description.Width) is { } sums
+        return description.Shape is not null && Sum([.. reports.Select(report => report.Moments)], description.ScaleCount) is { } sums
             ? scaled with
             {
                 Mean = [.. sums.Select(sum => sum.Mean)],

@@ -24,6 +24,18 @@ internal static class WindowNames
             .Concat(bands.Zip(bands.Skip(1), static (from, to) => $"{from}-{to}{Hertz}"))
             .Select(end => $"{field} {end}");
 
+    /// <summary>The names of a field's raw samples, such as <c>a1 sample 3/256</c>.</summary>
+    public static IEnumerable<string> OfSamples(string field, int samples) =>
+        Enumerable.Range(1, samples).Select(sample => string.Create(CultureInfo.InvariantCulture, $"{field} sample {sample}/{samples}"));
+
+    /// <summary>The samples of a field if the names begin with those of <see cref="OfSamples"/>; otherwise 0.</summary>
+    public static int SamplesIn(IReadOnlyList<string> names) =>
+        names is [var first, ..]
+        && first.Split(" sample 1/") is [_, .., var count]
+        && int.TryParse(count, CultureInfo.InvariantCulture, out var samples)
+            ? samples
+            : 0;
+
     /// <summary>Splits a name into its field and its feature or band, such as <c>4-32</c>; null if no window has such a value.</summary>
     public static (string Field, string? Feature, string? Band)? Split(string name)
     {

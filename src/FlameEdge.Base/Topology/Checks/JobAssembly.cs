@@ -33,6 +33,7 @@ internal static class JobAssembly
         HybridChecks.Check(graph);
         CoordinationChecks.Check(graph);
         LiveChecks.Check(graph);
+        PatchChecks.Check(graph);
         NumberChecks.Check(graph);
         TreeChecks.Check(graph);
         Compatibility.Check(JobFeatures.Of(graph, isToRun: programs is not null), problems);
@@ -113,12 +114,15 @@ internal static class JobAssembly
     // For measured values, the job's labels give the number of model outputs, unless the data are on board of agents.
     private static ModelSpec? ModelOf(JobDraft draft) =>
         draft is { Model: { } model, Training.PredictsNumbers: true }
-        && draft.Datasets.Values.Select(static dataset => dataset.Source?.Numbers.Count ?? 0).Distinct().ToArray() is [> 0 and var labels]
+        && draft.Datasets.Values.Select(LabelsOf).Distinct().ToArray() is [> 0 and var labels]
             ? model with
             {
                 Classes = labels,
             }
             : draft.Model;
+
+    // One array of an npz file may hold many labels.
+    private static int LabelsOf(DatasetSpec dataset) => dataset.Source is { HasSamples: false } source ? source.Numbers.Count : 0;
 
     private static RoleSpec BuildRole(GraphIndex graph, RoleDraft role) =>
         new()

@@ -207,7 +207,7 @@ internal static class JobFeatures
 
         if (job.Training.PredictsNumbers)
         {
-            yield return new("predict: number", At("predict"), Traits.None, Traits.Classes);
+            yield return new(job.Training.PredictKey, At("predict"), Traits.None, Traits.Classes);
         }
 
         if (job.Model is { IsTrees: true })

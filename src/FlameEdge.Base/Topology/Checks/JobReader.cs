@@ -69,12 +69,15 @@ public static class JobReader
 
         var seed = Seed(job);
         var rounds = job.Mapping("rounds");
-        var predictsNumbers = job.OneOf("predict", ["class", "number"]) == "number";
-        var datasets = new DatasetReader(naming, folder, seed, predictsNumbers, kinds, problems).Read(job.Sequence("datasets"));
+        var predicts = Enum.Parse<PredictionKind>(
+            job.OneOf("predict", ["class", "number", "input", "classes"]) ?? "class",
+            ignoreCase: true
+        );
+        var datasets = new DatasetReader(naming, folder, seed, predicts, kinds, problems).Read(job.Sequence("datasets"));
         var aggregation = new AggregationReader(problems, kinds);
         var (optimizer, optimizerSpec) = aggregation.Optimizer(job["optimizer"]);
         var model = SettingsReader.Model(job.Mapping("model"), folder, problems);
-        var training = predictsNumbers ? TrainingReader.OfNumbers : new();
+        var training = TrainingReader.Of(predicts);
         if (model is { IsTrees: true })
         {
             training = TreeSettings.Above(training);

@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Rejects settings that do not work in a job that learns measured values.</summary>
+/// <summary>Rejects settings that do not work in a job that learns measured values, its input, or several classes.</summary>
 internal static class NumberChecks
 {
     private static readonly string[] s_byClass = ["shards", "dirichlet"];
@@ -18,7 +18,7 @@ internal static class NumberChecks
         var root = (SpecMapping)job.Root; // A job with the key 'predict' is a mapping.
         foreach (var (key, problem) in Problems(graph))
         {
-            graph.Problems.Add(root[key] ?? root["predict"] ?? root, $"predict: number: {problem}");
+            graph.Problems.Add(root[key] ?? root["predict"] ?? root, $"{job.Training.PredictKey}: {problem}");
         }
 
         // One entry may create datasets for many devices, so equal problems are reported once.
@@ -31,7 +31,7 @@ internal static class NumberChecks
             var others = group.Count() - 1;
             graph.Problems.Add(
                 root["datasets"] ?? root,
-                $"predict: number: dataset '{group.First().Id}'{(others == 0 ? "" : $" and {others} more")}: {group.Key}"
+                $"{job.Training.PredictKey}: dataset '{group.First().Id}'{(others == 0 ? "" : $" and {others} more")}: {group.Key}"
             );
         }
     }
@@ -39,19 +39,22 @@ internal static class NumberChecks
     private static IEnumerable<(string Key, string Problem)> Problems(GraphIndex graph)
     {
         var job = graph.Job;
-        if (job.Training.Loss is LossKind.CrossEntropy or LossKind.BinaryCrossEntropy)
+        if (ProblemOf(job.Training) is { } ofJob)
         {
-            yield return ("training", "the cross-entropies are losses of classes; use loss: huber or mean-squared");
+            yield return ("training", ofJob);
         }
 
-        foreach (
-            var role in graph.Roles.Where(role =>
-                role.Settings.ContainsKey("loss")
-                && TrainingReader.Above(job.Training, role.Settings).Loss is LossKind.CrossEntropy or LossKind.BinaryCrossEntropy
-            )
-        )
+        foreach (var role in graph.Roles.Where(static role => role.Settings.ContainsKey("loss")))
         {
-            yield return ("topology", $"{role}: the cross-entropies are losses of classes; use loss: huber or mean-squared");
+            if (ProblemOf(TrainingReader.Above(job.Training, role.Settings)) is { } ofRole)
+            {
+                yield return ("topology", $"{role}: {ofRole}");
+            }
+        }
+
+        if (job.Model is { IsTrees: true } && job.Training.Predicts != PredictionKind.Number)
+        {
+            yield return ("model", "trees learn one class or measured values; use a network, such as model: { kind: mlp, hidden: [32] }");
         }
 
         if (job.Model?.Classes is not null)
@@ -65,11 +68,23 @@ internal static class NumberChecks
         }
     }
 
+    private static string? ProblemOf(TrainingSpec training) =>
+        (training.Predicts, training.Loss) switch
+        {
+            (PredictionKind.Classes, LossKind.BinaryCrossEntropy) => null,
+            (PredictionKind.Classes, _) => "its loss is binary-cross-entropy; remove loss",
+            (_, LossKind.CrossEntropy or LossKind.BinaryCrossEntropy) =>
+                "the cross-entropies are losses of classes; use loss: huber or mean-squared",
+            _ => null,
+        };
+
     private static string? ProblemOf(DatasetSpec dataset, JobDraft job) =>
         dataset switch
         {
-            { Source: { Format: "idx" or "vibration" } or { Own: not null } } =>
-                $"files of format {dataset.Source.Format} have classes only; use csv",
+            {
+                PredictsNumbers: true,
+                Source: { Format: "idx" or "vibration" or SampleFormats.Pictures or SampleFormats.Sound } or { Own: not null }
+            } => $"files of format {dataset.Source.Format} have classes only; use csv",
             { Part.Kind: var kind } when s_byClass.Contains(kind) => $"partition '{kind}' cuts by classes; use blocks or iid",
             { Source: { Ahead: null } source }
                 when source.Features.FirstOrDefault(feature =>

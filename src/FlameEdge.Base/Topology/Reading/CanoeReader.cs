@@ -24,6 +24,7 @@ internal static class CanoeReader
         ("timeoutBatches", 1, 1e6, true),
         ("coldSpecialists", 0, 1e5, true),
         ("budgetBytes", 64, 1 << 20, true),
+        ("share", 0.001, 1, false),
         ("examples", 8, 1e5, true),
         ("repairEpochs", 0, 1e4, true),
         ("alignedDeltas", 0, 1e5, true),

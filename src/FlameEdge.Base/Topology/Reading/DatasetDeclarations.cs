@@ -20,5 +20,5 @@ public static class DatasetDeclarations
         string folder,
         SpecProblems problems,
         KindCatalog kinds
-    ) => new DatasetReader(new Naming(problems), folder, seed: 0, predictsNumbers: null, kinds, problems).Read(list).All;
+    ) => new DatasetReader(new Naming(problems), folder, seed: 0, predicts: null, kinds, problems).Read(list).All;
 }

@@ -5,7 +5,7 @@ internal sealed class DatasetReader(
     Naming naming,
     string folder,
     ulong seed,
-    bool? predictsNumbers,
+    PredictionKind? predicts,
     KindCatalog kinds,
     SpecProblems problems
 )
@@ -29,7 +29,7 @@ internal sealed class DatasetReader(
         foreach (var (name, fields) in entries)
         {
             var made = Make(name, fields);
-            _table.Add(name, predictsNumbers == true ? [.. made.Select(static dataset => dataset.WithNumbers())] : made);
+            _table.Add(name, predicts is { } kind and not PredictionKind.Class ? [.. made.Select(dataset => dataset.For(kind))] : made);
         }
 
         return _table;
@@ -167,7 +167,7 @@ internal sealed class DatasetReader(
 
     private SourceSpec[] Sources(SpecScalar name, Fields fields)
     {
-        var source = new SourceReader(fields, folder, predictsNumbers, kinds).Read();
+        var source = new SourceReader(fields, folder, predicts, kinds).Read();
         var devices = Devices(fields);
         if (source is null || devices.Count == 0)
         {

@@ -24,10 +24,9 @@ internal sealed record ReadLabel(
 /// <param name="predictsNumbers">
 /// True if the job learns measured values. Null for a dataset on board of an agent, for which each job decides.
 /// </param>
-internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
+/// <param name="columnsOf">Expands a range of columns, such as <c>y0..y23</c>.</param>
+internal sealed class LabelReader(Fields fields, bool? predictsNumbers, Func<SpecScalar, IEnumerable<string>> columnsOf)
 {
-    // The scores of more labels would not fit into the message of a round.
-    private const int MaxLabels = 8;
     private const int LongestUnit = 16;
     private static readonly string[] s_ofNumbers = ["ahead", "lags"];
     private static readonly TimeSpan s_longest = TimeSpan.FromDays(366);
@@ -35,7 +34,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
     public ReadLabel Read()
     {
         var bands = new List<double>();
-        LabelSpec[] labels = [.. Items().Select(item => Of(item, bands)).OfType<LabelSpec>()];
+        LabelSpec[] labels = [.. Items().SelectMany(Expanded).Select(item => Of(item, bands)).OfType<LabelSpec>()];
         var ahead = fields.Duration("ahead", s_longest);
         var lags = Lags(ahead is not null);
         foreach (var key in s_ofNumbers.Where(key => predictsNumbers == false && fields[key] is not null))
@@ -56,7 +55,10 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         else if (predictsNumbers == false && labels.Length > 1)
         {
             // The node is not null, because it holds labels.
-            Add(fields["label"]!, "several labels need measured values: add 'predict: number' to the job, or name one column");
+            Add(
+                fields["label"]!,
+                "several labels need measured values: add 'predict: number' or 'predict: classes' to the job, or name one column"
+            );
         }
 
         string[] time = [.. fields.Scalars("time").Select(static column => column.Text)];
@@ -73,6 +75,11 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             SpecSequence list => list.Items,
             var one => [one],
         };
+
+    private IEnumerable<SpecNode> Expanded(SpecNode item) =>
+        item is SpecScalar { IsNull: false } range && predictsNumbers != false
+            ? columnsOf(range).Select(column => new SpecScalar(range.Position, column))
+            : [item];
 
     private LabelSpec? Of(SpecNode item, List<double> bands)
     {
@@ -152,9 +159,9 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             ); // The condition above ensures that this node is not null.
         }
 
-        if (labels.Length > MaxLabels || labels.DistinctBy(static label => label.Column).Count() < labels.Length)
+        if (labels.Length > LabelSpec.MaxCount || labels.DistinctBy(static label => label.Column).Count() < labels.Length)
         {
-            Add(fields["label"]!, $"give at most {MaxLabels} different labels"); // The node is not null, because it holds labels.
+            Add(fields["label"]!, $"give at most {LabelSpec.MaxCount} different labels"); // The node is not null, because it holds labels.
         }
     }
 

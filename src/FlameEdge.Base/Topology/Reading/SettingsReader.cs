@@ -20,10 +20,10 @@ internal static class SettingsReader
         }
 
         var fields = new Fields(node, "model", JobKeys.Model, problems);
-        var kind = fields.OneOf("kind", ["softmax", "linear", "mlp", "lenet", "onnx", "torch", ModelSpec.TreesKind]);
+        var kind = fields.OneOf("kind", ["softmax", "linear", "mlp", "lenet", "cnn", "onnx", "torch", ModelSpec.TreesKind]);
         if (kind is null && fields["kind"] is null)
         {
-            problems.Add(node, "model: kind is missing; use softmax, linear, mlp, lenet, onnx, torch or trees");
+            problems.Add(node, "model: kind is missing; use softmax, linear, mlp, lenet, cnn, onnx, torch or trees");
         }
 
         if (kind is "onnx" != fields["path"] is not null)
@@ -47,6 +47,11 @@ internal static class SettingsReader
             problems.Add(hidden, "model: hidden belongs to kind: mlp; remove it");
         }
 
+        if (kind is not "onnx" && fields["trainingMode"] is { } mode)
+        {
+            problems.Add(mode, "model: trainingMode belongs to kind: onnx; remove it");
+        }
+
         foreach (var key in s_ofTrees.Where(key => kind is not ModelSpec.TreesKind && fields[key] is not null))
         {
             // The loop takes only keys whose node is not null.
@@ -66,6 +71,7 @@ internal static class SettingsReader
             Module = fields.Text("module"),
             Freeze = [.. fields.Scalars("freeze").Select(pattern => pattern.Text)],
             TrainLast = fields.Whole("trainLast", 1),
+            TrainingMode = fields.Value("trainingMode")?.Flag(),
             Path = fields.Text("path") is { } path ? Paths.Resolve(fields.Scalar("path")!, path, folder, problems) : null,
         };
     }

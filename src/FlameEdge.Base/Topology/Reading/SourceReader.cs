@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Reads where an entry's rows come from and what its columns mean.</summary>
-internal sealed partial class SourceReader(Fields fields, string folder, bool? predictsNumbers, KindCatalog kinds)
+internal sealed partial class SourceReader(Fields fields, string folder, PredictionKind? predicts, KindCatalog kinds)
 {
     /// <summary>The placeholder for the device's name in a path.</summary>
     public const string DevicePlace = "{device}";
@@ -19,16 +19,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
     {
         var paths = fields.Scalars("path").Concat(fields.Scalars("paths")).ToArray();
         var generator = fields.Mapping("generator");
-        var own = BuiltInKinds.OwnOf(
-            BuiltInKinds.Format,
-            fields["format"],
-            $"dataset '{fields.Text("name")}': format",
-            kinds,
-            fields.Problems
-        );
-        var format = own?.Name
-            ?? fields.OneOf("format", [.. BuiltInKinds.Of(BuiltInKinds.Format), .. kinds.Names(BuiltInKinds.Format)])
-            ?? (generator is not null ? "vibration" : "csv");
+        var (format, own) = Format(generator is not null ? "vibration" : ImpliedBy(paths));
         if (paths.Length == 0 && generator is null && fields["format"] is null)
         {
             return null;
@@ -36,12 +27,15 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
 
         Require(format is "vibration" || own is not null || paths.Length > 0, "path is missing; name the file");
         Require(format is not "idx" || fields["labelsPath"] is not null, "labelsPath is missing; name the idx file of the labels");
-        foreach (var key in (string[])["csv", "ignore", "window"])
-        {
-            Require(format is "csv" || fields[key] is null, $"{key} belongs to files of format csv; remove it");
-        }
-
-        var label = new LabelReader(fields, predictsNumbers).Read();
+        Require(format is "csv" || fields["csv"] is null, "csv belongs to files of format csv; remove it");
+        Require(format is "csv" || fields["ignore"] is null, "ignore belongs to files of format csv; remove it");
+        Require(
+            format is "csv" or SampleFormats.Sound || fields["window"] is null,
+            "window belongs to files of format csv and wav; remove it"
+        );
+        Require(format is SampleFormats.Pictures || fields["size"] is null, "size belongs to format: images; remove it");
+        bool? predictsNumbers = predicts is null ? null : predicts is PredictionKind.Number or PredictionKind.Classes;
+        var label = new LabelReader(fields, predictsNumbers, scalar => Columns(scalar, "label")).Read();
         var classes = Classes();
         FeatureSpec[] features = [.. Features()];
         return new()
@@ -53,6 +47,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
             Features = features,
             Ignore = Ignored(hasFeatures: features.Length > 0),
             Window = WindowReader.Read(fields, features),
+            Size = Size(),
             Label = label.Label,
             Bands = label.Bands,
             Labels = label.Labels,
@@ -88,6 +83,39 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
             LabelsPath = source.LabelsPath?.Replace(DevicePlace, device, StringComparison.Ordinal),
             Generator = generator,
         };
+    }
+
+    // Files of other endings are tables, as they were before these formats existed.
+    private static string ImpliedBy(SpecScalar[] paths) =>
+        paths is [var first, ..] && SampleFormats.OfFile(first.Text) is { } format ? format : "csv";
+
+    // A program's own format keeps its name, even if that name is one of SampleFormats.
+    private (string Format, OwnKind? Own) Format(string implied)
+    {
+        string[] ours = [.. SampleFormats.All.Except(kinds.Names(BuiltInKinds.Format), StringComparer.OrdinalIgnoreCase)];
+        var isOurs = fields["format"] is SpecScalar word && ours.Contains(word.Text.Trim(), StringComparer.OrdinalIgnoreCase);
+        var element = $"dataset '{fields.Text("name")}': format";
+        var own = isOurs ? null : BuiltInKinds.OwnOf(BuiltInKinds.Format, fields["format"], element, kinds, fields.Problems);
+        var format = own?.Name
+            ?? fields.OneOf("format", [.. BuiltInKinds.Of(BuiltInKinds.Format), .. ours, .. kinds.Names(BuiltInKinds.Format)]);
+        return (format ?? implied, own);
+    }
+
+    private int[] Size()
+    {
+        if (fields["size"] is not { } node)
+        {
+            return [];
+        }
+
+        var sides = fields.Numbers("size");
+        if (sides.Count is 1 or 2 && sides.All(static side => double.IsInteger(side) && side is >= 1 and <= SampleFormats.MaxSide))
+        {
+            return [(int)sides[0], (int)sides[^1]];
+        }
+
+        fields.Wrong(node, "size", $"one side such as 96, or [height, width], each from 1 to {SampleFormats.MaxSide}");
+        return [];
     }
 
     private void Require(bool holds, string message)

@@ -53,16 +53,17 @@ internal static class WindowReader
             fields.Problems.Add(none, "window: features is empty; name some, or remove the key to get all");
         }
 
+        string[] known = [.. WindowSpec.Known, WindowSpec.Raw];
         foreach (var word in fields.Scalars("features"))
         {
-            if (WindowSpec.Known.Contains(Fields.NormalizeCase(word, WindowSpec.Known).Text))
+            if (known.Contains(Fields.NormalizeCase(word, known).Text))
             {
                 yield return word.Text;
                 continue;
             }
 
-            var hint = fields.Problems.Hint(word.Text, WindowSpec.Known);
-            fields.Problems.Add(word, $"window: unknown feature '{word.Text}'; use {string.Join(", ", WindowSpec.Known)}{hint}");
+            var hint = fields.Problems.Hint(word.Text, known);
+            fields.Problems.Add(word, $"window: unknown feature '{word.Text}'; use {string.Join(", ", known)}{hint}");
         }
     }
 

@@ -7,9 +7,9 @@ import { Chart } from "../charts/chart.js";
 // An alarm is shown with at least this many columns on each side.
 const columnsAround = 60;
 const states = { unusual: "warning", silent: "silent" };
-const { result, first, step, reasons, curves } = JSON.parse(document.getElementById("replay").textContent);
+const { result, first, step, items, curves } = JSON.parse(document.getElementById("replay").textContent);
 const part = name => document.getElementById(`replay-${name}`);
-const alarms = Map.groupBy(result.alarms.map((alarm, index) => ({ ...alarm, why: reasons[index] })), alarm => alarm.device);
+const alarms = Map.groupBy(items, alarm => alarm.device);
 const alarmsOf = device => alarms.get(device.name) ?? [];
 const devices = result.devices.toSorted((one, other) => alarmsOf(other).length - alarmsOf(one).length);
 
@@ -34,10 +34,10 @@ function bandsOf(device) {
 function itemOf(alarm, chart, content) {
   const [from, to] = [alarm.from, alarm.to].map(Date.parse);
   const button = element("button", { type: "button" },
-    element("strong", {}, `${clock(alarm.from)}, ${alarm.isOpen ? "until the end" : `for ${duration(to - from)}`}`),
+    element("strong", {}, `${clock(alarm.from)}, ${alarm.lasted ? `for ${alarm.lasted}` : "until the end"}`),
     alarm.why, alarm.ended ? element("small", {}, alarm.ended) : null);
   button.addEventListener("click", () => {
-    const isReason = line => (alarm.because ?? []).some(reason => `${reason.value} `.startsWith(`${line.name} `));
+    const isReason = line => alarm.values.some(value => `${value} `.startsWith(`${line.name} `));
     part("alarms").querySelector("[aria-current]")?.removeAttribute("aria-current");
     button.setAttribute("aria-current", "true");
     chart.zoom.showAround([from - columnsAround * step, to + columnsAround * step]);
@@ -61,10 +61,10 @@ function show(device) {
 
 const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 const isCoarse = step > result.secondsBetweenRows * units.s;
-write(part("summary"), `${several(result.alarms.length, "alarm")} in ${several(result.rows, "row")}; `
+write(part("summary"), `${several(items.length, "incident")} in ${several(result.rows, "row")}; `
   + `unusual for ${digits(100 * result.shareInAlarm)} % of the time. Times are in ${zone}. `
   + (isCoarse ? `Curves show the lowest and the highest value of each ${duration(Math.max(step, units.s))}.` : ""));
 part("notes").append(...result.notes.map(note => element("li", {}, note)));
-part("device").append(...devices.map(device => element("option", {}, `${device.name}: ${several(alarmsOf(device).length, "alarm")}`)));
+part("device").append(...devices.map(device => element("option", {}, `${device.name}: ${several(alarmsOf(device).length, "incident")}`)));
 part("device").addEventListener("change", event => show(devices[event.target.selectedIndex]));
 show(devices[0]);

@@ -6,6 +6,7 @@ namespace FlameEdge.Control.Jobs.Metrics;
 /// <param name="Agents">Number of agents by condition.</param>
 /// <param name="Jobs">Number of jobs by phase.</param>
 /// <param name="Alarms">Number of alarms by kind.</param>
+/// <param name="Incidents">Number of open incidents by state.</param>
 /// <param name="Devices">Number of watched devices by condition, without those of agents in this process.</param>
 /// <param name="Rounds">The jobs with their newest round.</param>
 /// <param name="Each">The agents that have series of their own.</param>
@@ -13,6 +14,7 @@ internal sealed record FleetFigures(
     IReadOnlyDictionary<string, int> Agents,
     IReadOnlyDictionary<string, int> Jobs,
     IReadOnlyDictionary<string, int> Alarms,
+    IReadOnlyDictionary<string, int> Incidents,
     IReadOnlyDictionary<string, int> Devices,
     IReadOnlyList<JobFigures> Rounds,
     IReadOnlyList<SeenFigures> Each
@@ -20,6 +22,7 @@ internal sealed record FleetFigures(
 {
     // The allowed tag values of the series. Other values from agents are ignored.
     private static readonly string[] s_alarmKinds = ["silent", "class", "unusual", "test", "state", "limit"];
+    private static readonly string[] s_incidentStates = ["new", "taken", "resting"];
     private static readonly string[] s_deviceConditions = ["normal", "alarm", "silent", "paused"];
     private static readonly string[] s_agentConditions = ["up", "lost"];
     private static readonly JobPhase[] s_phases = Enum.GetValues<JobPhase>();
@@ -37,6 +40,7 @@ internal sealed record FleetFigures(
             Sum(s_agentConditions, [new("up", up.Count), new("lost", agents.Count - up.Count)]),
             s_phases.ToDictionary(NameOf, phase => CountOf(core, phase), StringComparer.Ordinal),
             Sum(s_alarmKinds, up.SelectMany(static agent => agent.Figures?.Last.Alarms ?? new Dictionary<string, int>())),
+            Sum(s_incidentStates, up.SelectMany(static agent => agent.Figures?.Last.Incidents ?? new Dictionary<string, int>())),
             Sum(
                 s_deviceConditions,
                 up.Where(static agent => !LiveMetrics.IsHere(agent.Name))

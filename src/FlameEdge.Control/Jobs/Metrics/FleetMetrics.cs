@@ -71,11 +71,7 @@ internal sealed class FleetMetrics(int most, Action wake)
         }
     }
 
-    private static Instrument[] Create()
-    {
-        LiveMetrics.Devices.Add(static () => Each(static fleet => fleet.Devices));
-        var meter = FlameEdgeMeter.Meter;
-        return
+    private static Instrument[] CreateCounts() =>
         [
             .. new ProcessFigures(
                 "flameedge.agents",
@@ -101,6 +97,23 @@ internal sealed class FleetMetrics(int most, Action wake)
                 "flameedge.alarm.kind",
                 static () => Each(static fleet => fleet.Alarms)
             ).Instruments,
+            .. new ProcessFigures(
+                "flameedge.incidents",
+                "flameedge.incident.count",
+                "{incident}",
+                "Open incidents of watched devices, by state.",
+                "flameedge.incident.state",
+                static () => Each(static fleet => fleet.Incidents)
+            ).Instruments,
+        ];
+
+    private static Instrument[] Create()
+    {
+        LiveMetrics.Devices.Add(static () => Each(static fleet => fleet.Devices));
+        var meter = FlameEdgeMeter.Meter;
+        return
+        [
+            .. CreateCounts(),
             meter.CreateObservableGauge(
                 "flameedge.job.round",
                 static () => OfJobs<int>(static job => job.Round),

@@ -29,10 +29,15 @@ internal sealed class Placer
 
     public JobSpec Job { get; }
 
+    /// <inheritdoc cref="JobRecord.ModelFile"/>
+    public ModelFile ModelFile { get; init; }
+
     private IEnumerable<int> All => Enumerable.Range(0, _offers.Length);
 
     public RoleNeeds NeedsOf(RoleName role) =>
-        _needs.TryGetValue(role, out var needs) ? needs : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role));
+        _needs.TryGetValue(role, out var needs)
+            ? needs
+            : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role), ModelFile);
 
     /// <summary>Updates the offer of an agent whose load has grown. The load must not fall.</summary>
     public void Load(string agent, Func<PlacementOffer, PlacementOffer> change)

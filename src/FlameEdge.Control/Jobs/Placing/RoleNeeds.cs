@@ -7,14 +7,14 @@ namespace FlameEdge.Control.Jobs.Placing;
 /// <summary>
 /// The requirements of a role's workers for an agent. Finding them reads all of the job's datasets, so it is done once for each role.
 /// </summary>
-internal sealed class RoleNeeds(JobSpec job, RoleSpec role)
+internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = default)
 {
     public RoleSpec Role { get; } = role;
 
     public TrainingSpec Training { get; } = job.TrainingOf(role.Name);
 
     /// <summary>The memory that the model takes at least, in bytes.</summary>
-    public long LeastMemory { get; } = WorkerMemory.LeastOf(job, role);
+    public long LeastMemory { get; } = WorkerMemory.LeastOf(job, role, file.Bytes);
 
     /// <summary>The custom kinds that the agent's program must provide.</summary>
     public IReadOnlyList<OwnKind> Kinds => field ??= [.. job.OwnKindsOf(Role)];
@@ -34,6 +34,21 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role)
         if (job.Graph.Roles.Any(each => job.OwnKindsOf(each).Any()))
         {
             yield return KindCatalog.Support;
+        }
+
+        if (file.IsLearnedWhole || WholeFiles.HasNewerKeys(job))
+        {
+            yield return WholeFiles.Support;
+        }
+
+        if (SampleJobs.Has(job))
+        {
+            yield return SampleJobs.Support;
+        }
+
+        if (PatchJobs.Has(job, Role))
+        {
+            yield return PatchJobs.Support;
         }
     }
 }

@@ -27,6 +27,8 @@ internal static class NextRun
             Files = former.Files,
             Submitted = now.World,
             IsByDevice = true,
+            LearnsWholeFile = former.LearnsWholeFile,
+            ModelFileBytes = former.ModelFileBytes,
             Replaced = former.Replaced,
             Models = former.Models,
             PinnedModels = former.PinnedModels,

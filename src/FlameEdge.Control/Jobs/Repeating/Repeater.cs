@@ -6,6 +6,8 @@ namespace FlameEdge.Control.Jobs.Repeating;
 /// <param name="begin">Starts a run.</param>
 internal sealed class Repeater(IReadOnlyDictionary<string, JobLife> jobs, Func<string, string> name, Action<JobRecord> begin)
 {
+    private static readonly TimeSpan s_checkInterval = TimeSpan.FromSeconds(1);
+
     /// <summary>Starts the runs that are due.</summary>
     public void Step(Moment now, Effects effects)
     {
@@ -28,8 +30,19 @@ internal sealed class Repeater(IReadOnlyDictionary<string, JobLife> jobs, Func<s
                 continue;
             }
 
+            if (AwaitsLastModel(life))
+            {
+                effects.Due(s_checkInterval);
+                continue;
+            }
+
             begin(NextRun.Of(life.Record, name(life.Record.Job), now));
             effects.HasWaste = true;
         }
     }
+
+    // An aggregator reports its end once it has sent its last checkpoint. The controller may not have stored or judged that yet.
+    private static bool AwaitsLastModel(JobLife life) =>
+        life.IsCheckpointArriving
+        || (life.Record is { Outcome: JobPhase.Completed, Checkpoints: [var newest, ..], Runs: { } runs } && runs.Last != newest.Hash);
 }

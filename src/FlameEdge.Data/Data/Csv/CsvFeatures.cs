@@ -165,12 +165,12 @@ internal sealed record CsvFeatures(
         List<string> features = [];
         string[] used =
         [
-            source.Label!,
+            .. source.Label is { } label ? [label] : Array.Empty<string>(),
             partColumn ?? string.Empty,
             .. source.Rows.Where.Keys,
             .. source.Labels.Select(static label => label.Column),
             .. source.Time,
-        ]; // Open has checked that the source has a label.
+        ];
         string[] others = [string.Empty, .. tables.SelectMany(table => used.Select(table.NameLike))];
         var names = tables.Any(table =>
             table

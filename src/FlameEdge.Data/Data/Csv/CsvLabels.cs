@@ -39,12 +39,13 @@ internal sealed class CsvLabels
         _numbers = [.. tables.Select(table => CsvFaults.RequireNumbers(table, column).Values)];
     }
 
-    private CsvLabels(IReadOnlyList<LabelSpec> numbers)
+    // Rows without a label column count as one class.
+    private CsvLabels(IReadOnlyList<LabelSpec> numbers, LabelKind kind)
     {
         _column = numbers[0].Column;
         _tables = [];
         Names = [.. numbers.Select(static label => label.Column)];
-        Kind = LabelKind.Measured;
+        Kind = kind;
     }
 
     /// <summary>The kind of the labels.</summary>
@@ -62,7 +63,11 @@ internal sealed class CsvLabels
     /// <exception cref="Diagnostics.DatasetException">The column holds no classes. The message gives the remedy.</exception>
     public static CsvLabels Of(SourceSpec source, string name, IReadOnlyList<CsvTable> tables)
     {
-        var label = source.Label!; // Open has checked that the source has a label.
+        if (source.Label is not { } label)
+        {
+            return new CsvLabels([new() { Column = "0" }], LabelKind.Numbers);
+        }
+
         foreach (var table in tables.Where(table => !table.Has(label)))
         {
             throw CsvFaults.NoColumn(table, label);
@@ -70,7 +75,7 @@ internal sealed class CsvLabels
 
         if (source.PredictsNumbers)
         {
-            return new CsvLabels(source.Numbers);
+            return new CsvLabels(source.Numbers, LabelKind.Measured);
         }
 
         if (source.Bands.Count > 0)
@@ -114,7 +119,7 @@ internal sealed class CsvLabels
     {
         var classes = new int[rows.Count];
         var measured = new double[Kind == LabelKind.Bands ? rows.Count : 0];
-        for (var i = 0; i < classes.Length; i++)
+        for (var i = 0; _tables.Count > 0 && i < classes.Length; i++)
         {
             var (table, row) = rows[i];
             if (measured.Length == 0)

@@ -73,11 +73,11 @@ internal sealed class CsvRows : RowTable
         Func<SourceSpec, CsvTable, TimedFile>? order = null
     )
     {
-        if (source.Paths.Count == 0 || source.LabelsPath is not null || source.Label is null)
+        if (source.Paths.Count == 0 || source.LabelsPath is not null || (source.Label is null && source.Predicts != PredictionKind.Input))
         {
             var needed =
                 source.Paths.Count == 0 ? "at least one file under 'paths'"
-                : source.Label is null ? "the name of its 'label' column"
+                : source.LabelsPath is null ? "the name of its 'label' column"
                 : "no 'labelsPath': its labels are a column";
             throw new DatasetException($"a csv source needs {needed}");
         }
@@ -242,7 +242,8 @@ internal sealed class CsvRows : RowTable
                                 Unit = label.Unit,
                                 Mean = label.Mean,
                                 Deviation = label.Deviation,
-                                Moments = label.Mean is null ? MomentsOf(rows, at) : null,
+                                IsClass = _source.Predicts == PredictionKind.Classes,
+                                Moments = label.Mean is null ? LabelMoments(rows, at) : null,
                             }
                     ),
                 ],
@@ -274,7 +275,7 @@ internal sealed class CsvRows : RowTable
                 .Select(column => new ChosenSeries(column, ComposedText.Of(_source.Rows.Where[column].Trim()))),
         ];
 
-    private ExactMoments MomentsOf(int[] rows, int label)
+    private ExactMoments LabelMoments(int[] rows, int label)
     {
         var values = Measured!.Values.Span; // A source with measured labels always has their values.
         var counter = new MomentsCounter();
@@ -305,6 +306,11 @@ internal sealed class CsvRows : RowTable
 
     private int[] Described(DataDescription description)
     {
+        if (description.PredictsInput)
+        {
+            return Labels;
+        }
+
         if (_numbers is not null || description.Measured is not null)
         {
             return (_numbers is null) == (description.Measured is null)
@@ -387,9 +393,9 @@ internal sealed class CsvRows : RowTable
             numbers.AddRange([.. source.Numbers.Select(static label => label.Column), .. source.Time]);
             texts.AddRange(source.Time);
         }
-        else
+        else if (source.Label is { } label)
         {
-            (source.Bands.Count > 0 ? numbers : texts).Add(source.Label!); // Open has checked that the source has a label.
+            (source.Bands.Count > 0 ? numbers : texts).Add(label);
         }
 
         foreach (var feature in source.Features)

@@ -17,7 +17,7 @@ namespace FlameEdge.Models.Loading.Csv;
 /// Immutable; safe for many readers. The file must not change while <see cref="Cells"/> are read. If the model takes windows, a file of raw
 /// samples is cut into windows. Each row is then a window, with the cells and the class of its last sample.
 /// </remarks>
-public sealed class MeasuredFile
+public sealed class MeasuredFile : IMeasuredRows
 {
     private readonly CsvTable _table;
     private readonly CsvForm _form;
@@ -185,8 +185,8 @@ public sealed class MeasuredFile
     /// <exception cref="DatasetException">The file cannot be read any more.</exception>
     public IEnumerable<IReadOnlyList<string>> Cells() => _windows?.LastCells() ?? _json?.Cells ?? ReadCells();
 
-    /// <summary>True for a row of a series that the model was not trained for.</summary>
-    internal bool IsOfOtherSeries(int row) => _others.Contains(RowOf(row));
+    /// <inheritdoc/>
+    bool IMeasuredRows.IsOfOtherSeries(int row) => _others.Contains(RowOf(row));
 
     private int RowOf(int row) => _windows?.RowOf(row) ?? row;
 
@@ -194,10 +194,11 @@ public sealed class MeasuredFile
     private static ModelWindow? WindowFor(DataDescription description, ColumnNames present)
     {
         var isRaw =
-            description.Window?.Columns?.All(present.Has) == true
+            description.Window is { IsRaw: true }
+            || description.Window?.Columns?.All(present.Has) == true
             || description.Features.Count(feature => present.Has(feature.Input)) * 2 < description.Features.Count;
         var window = isRaw ? ModelWindow.Of(description) : null;
-        return description.Window is { IsOfFiles: true } || window?.Columns.Any(present.Has) == true ? window : null;
+        return description.Window is { IsOfFiles: true } or { IsRaw: true } || window?.Columns.Any(present.Has) == true ? window : null;
     }
 
     private IEnumerable<IReadOnlyList<string>> ReadCells()
@@ -242,7 +243,7 @@ public sealed class MeasuredFile
             throw SourceFile.Fault(
                 path,
                 $"the model takes {(shape.Count == 1 ? $"{shape[0]} values without names" : $"images of {string.Join(" x ", shape)}")}, "
-                    + $"not named columns; a program can give them to it with ONNX Runtime"
+                    + $"not named columns; give it an npz file{(shape.Count == 3 ? ", pictures, or a folder of them" : ""):shown}"
             );
         }
     }

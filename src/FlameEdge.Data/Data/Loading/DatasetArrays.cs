@@ -1,5 +1,8 @@
+using System.Buffers;
 using System.Numerics.Tensors;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Loading;
@@ -7,8 +10,54 @@ namespace FlameEdge.Data.Loading;
 /// <summary>Copies the chosen rows of a table into the feature and label arrays of a dataset.</summary>
 internal static class DatasetArrays
 {
+    /// <summary>Makes the dataset of the chosen rows.</summary>
+    /// <param name="labels">The job's measured labels; null for classes.</param>
+    public static Dataset Of(
+        DatasetSpec dataset,
+        RowTable table,
+        int[] rows,
+        int classCount,
+        FeatureStatistics? statistics,
+        IReadOnlyList<DescribedLabel>? labels
+    )
+    {
+        var isOwnTarget = dataset.Predicts == PredictionKind.Input;
+        var outputs = isOwnTarget ? table.FeatureCount : classCount;
+        var classes = isOwnTarget ? new int[rows.Length] : LabelsOf(table, rows);
+        var all =
+            labels is null || table.Measured is null
+                ? table.Measured
+                : table.Measured with
+                {
+                    Labels = [.. labels.Select(static label => label.Scaled)],
+                };
+        var measured = isOwnTarget ? null : all?.Of(rows);
+        return table.IsCompact
+            ? new(dataset.Id.Value, table.SampleShape, outputs, (row, features) => Copy(table, rows[row], statistics, features), classes)
+            {
+                Measured = measured,
+                IsOwnTarget = isOwnTarget,
+            }
+            : new(dataset.Id.Value, table.SampleShape, outputs, Features(dataset, table, rows, statistics), classes)
+            {
+                Measured = measured,
+                IsOwnTarget = isOwnTarget,
+            };
+    }
+
+    // The same steps as in Features, for one row.
+    private static void Copy(RowTable table, int row, FeatureStatistics? statistics, Span<float> features)
+    {
+        var buffer = ArrayPool<double>.Shared.Rent(features.Length);
+        var values = buffer.AsSpan(0, features.Length);
+        table.Read(row, values);
+        statistics?.Standardize(values);
+        TensorPrimitives.ConvertTruncating<double, float>(values, features);
+        ArrayPool<double>.Shared.Return(buffer);
+    }
+
     // Copies the labels only for a subset of the rows. With millions of rows, a copy is a tenth of the memory.
-    public static int[] LabelsOf(RowTable table, int[] rows)
+    private static int[] LabelsOf(RowTable table, int[] rows)
     {
         var same = 0;
         while (same < rows.Length && rows[same] == same)
@@ -19,7 +68,7 @@ internal static class DatasetArrays
         return same == table.Count ? table.Labels : Array.ConvertAll(rows, row => table.Labels[row]);
     }
 
-    public static float[] Features(DatasetSpec dataset, RowTable table, int[] rows, FeatureStatistics? statistics)
+    private static float[] Features(DatasetSpec dataset, RowTable table, int[] rows, FeatureStatistics? statistics)
     {
         var count = table.FeatureCount;
         if ((long)rows.Length * count > Array.MaxLength)

@@ -99,7 +99,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     /// <exception cref="DatasetException">The source is missing, broken or not what the job learns from.</exception>
     public DescribedRows Load(DatasetSpec dataset, DataDescription description)
     {
-        var chosen = Open(dataset with { HasFormerRules = description.Rules == DataRules.Former });
+        var chosen = Open(dataset with { HasFormerRules = description.Rules == DataRules.Former }, description);
         var report = chosen.Table.Report(chosen.Rows);
         List<string> leftOut = [];
         var rows = Make(dataset, chosen, description, leftOut);
@@ -119,7 +119,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             "pooled" => DescribedFigures.Of(description) is { } sums
                 ? Agreed(dataset, description, sums)
                 : DescribedFigures.Put(description, Pooled(dataset, description)),
-            "given" => DescribedFigures.Put(description, Given(dataset, description.Width)),
+            "given" => DescribedFigures.Put(description, Given(dataset, description.ScaleCount)),
             _ => description,
         };
 
@@ -131,8 +131,8 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     /// The source is missing, broken or does not match the dataset's settings. The message names the place and the remedy.
     /// </exception>
     public Dataset LoadReleased(DatasetSpec dataset) =>
-        dataset.Source is { Window: not null } or { Ignore.Count: > 0 }
-            ? Load(dataset) // Version 6f28c15 did not know 'window' and 'ignore'.
+        dataset.Source is { Window: not null } or { Ignore.Count: > 0 } or { HasSamples: true }
+            ? Load(dataset) // Version 6f28c15 did not know 'window', 'ignore' and these formats.
             : Cut(
                 dataset,
                 _sources.OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column)
@@ -148,7 +148,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     {
         var table = HeldRows.Of(held);
         return dataset.Standardize.Kind is "pooled" or "given" && DescribedFigures.Of(description) is { } figures
-            ? Make(dataset, table, ChosenRows.Of(dataset, table).Rows, table.ClassCount, figures, description.Measured)
+            ? DatasetArrays.Of(dataset, table, ChosenRows.Of(dataset, table).Rows, table.ClassCount, figures, description.Measured)
             : Cut(dataset, table, description.Measured);
     }
 
@@ -187,18 +187,35 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         }
     }
 
-    private ChosenRows Open(DatasetSpec dataset)
+    private ChosenRows Open(DatasetSpec dataset, DataDescription? description = null)
     {
         var source = dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source");
-        return ChosenRows.Of(dataset, _sources.Open(source with { HasFormerRules = dataset.HasFormerRules }, SignalCuts.Of(dataset.Part)));
+        var sized =
+            source.Format == SampleFormats.Pictures && description is null
+                ? source with
+                {
+                    ModelSample = dataset.ModelSample?.Value,
+                }
+                : SizedBy(source, description);
+        var table = _sources.Open(sized with { HasFormerRules = dataset.HasFormerRules }, SignalCuts.Of(dataset.Part));
+        if (dataset.Predicts == PredictionKind.Classes)
+        {
+            ClassColumns.Require(table, source);
+        }
+
+        return ChosenRows.Of(dataset, table);
     }
+
+    // All gateways resize their pictures to the size that they have agreed on.
+    private static SourceSpec SizedBy(SourceSpec source, DataDescription? description) =>
+        description is { Format: SampleFormats.Pictures, Shape: { } shape } ? source with { ModelSample = shape, Size = [] } : source;
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
     {
         var table = chosen.Table.By(description);
         var rows = chosen.Rows;
         var classCount = description.Count;
-        if (Array.Exists(rows, row => (uint)table.Labels[row] >= (uint)classCount))
+        if (!description.PredictsInput && Array.Exists(rows, row => (uint)table.Labels[row] >= (uint)classCount))
         {
             rows = UnknownClasses.LeaveOut(dataset, chosen.Table, table, rows, description, leftOut);
         }
@@ -210,35 +227,14 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             "pooled" or "given" => DescribedFigures.Of(description) ?? DescribedFigures.Of(Complete(dataset, description)),
             _ => throw NoStandardization(dataset),
         };
-        return Make(dataset, table, rows, classCount, statistics, description.Measured);
+        return DatasetArrays.Of(dataset, table, rows, classCount, statistics, description.Measured);
     }
 
     private Dataset Cut(DatasetSpec dataset, RowTable table, IReadOnlyList<DescribedLabel>? labels = null)
     {
         var chosen = ChosenRows.Of(dataset, table);
-        return Make(dataset, table, chosen.Rows, table.ClassCount, StatisticsOf(dataset, table, chosen.Learned), labels);
+        return DatasetArrays.Of(dataset, table, chosen.Rows, table.ClassCount, StatisticsOf(dataset, table, chosen.Learned), labels);
     }
-
-    private static Dataset Make(
-        DatasetSpec dataset,
-        RowTable table,
-        int[] rows,
-        int classCount,
-        FeatureStatistics? statistics,
-        IReadOnlyList<DescribedLabel>? labels = null
-    ) =>
-        new(
-            dataset.Id.Value,
-            table.SampleShape,
-            classCount,
-            DatasetArrays.Features(dataset, table, rows, statistics),
-            DatasetArrays.LabelsOf(table, rows)
-        )
-        {
-            Measured = (
-                labels is null ? table.Measured : table.Measured! with { Labels = [.. labels.Select(static label => label.Scaled)] }
-            )?.Of(rows), // A table whose labels are described has their values.
-        };
 
     private FeatureStatistics? StatisticsOf(DatasetSpec dataset, RowTable table, int[] rows) =>
         dataset.Standardize.Kind switch
@@ -246,7 +242,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             "none" => null,
             "local" => FeatureStatistics.Of([(table, rows)]),
             "pooled" => Fitting(dataset, table, Pooled(dataset, description: null)),
-            "given" => Given(dataset, table.FeatureCount),
+            "given" => Given(dataset, table.ScaleCount),
             _ => throw NoStandardization(dataset),
         };
 
@@ -273,7 +269,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     }
 
     private static FeatureStatistics Fitting(DatasetSpec dataset, RowTable table, FeatureStatistics statistics) =>
-        statistics.Mean.Length == table.FeatureCount
+        statistics.Mean.Length == table.ScaleCount
             ? statistics
             : throw Fault(
                 dataset,
@@ -303,7 +299,11 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             () =>
                 description is null
                     ? Pool(pool, partColumn)
-                    : Pool([.. pool.Select(source => _sources.Open(source with { HasFormerRules = isFormer }, cuts).By(description))]),
+                    : Pool([
+                        .. pool.Select(source =>
+                            _sources.Open(SizedBy(source, description) with { HasFormerRules = isFormer }, cuts).By(description)
+                        ),
+                    ]),
             statistics => 16L * statistics.Mean.Length
         );
     }

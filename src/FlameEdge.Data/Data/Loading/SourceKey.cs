@@ -9,7 +9,8 @@ namespace FlameEdge.Data.Loading;
 internal static class SourceKey
 {
     /// <summary>The key of a source, the state of its files included.</summary>
-    public static string Of(SourceSpec source) => Of(source, path => SourceFile.Stamp(source.Folder, path));
+    public static string Of(SourceSpec source) =>
+        Of(source, path => source.HasSamples ? SampleSources.Stamp(source, path) : SourceFile.Stamp(source.Folder, path));
 
     /// <summary>The key of a source, in which <paramref name="file"/> gives the text for each path.</summary>
     public static string Of(SourceSpec source, Func<string, string> file)
@@ -39,6 +40,11 @@ internal static class SourceKey
         if (source.Ignore.Count > 0 || source.Window is not null)
         {
             Add(key, Csv.CsvColumns.Joined(source.Ignore), source.Window?.Key);
+        }
+
+        if (source.HasSamples || source.Predicts > PredictionKind.Number)
+        {
+            Add(key, source.Predicts, string.Join(' ', source.Size));
         }
 
         return key.ToString();

@@ -12,7 +12,7 @@ namespace FlameEdge.Data.Loading;
 /// <param name="fetched">Rows that were fetched before a call began. They are held here, because the cache may evict them.</param>
 internal sealed class SourceTables(SharedCache cache, (string Key, RowTable Rows)? fetched = null)
 {
-    private static readonly string[] s_formats = ["csv", "idx", "vibration"];
+    private static readonly string[] s_formats = ["csv", "idx", "vibration", .. SampleFormats.All];
 
     /// <summary>The cache of the sources. Figures that are computed from them share its memory.</summary>
     public SharedCache Cache => cache;
@@ -49,6 +49,7 @@ internal sealed class SourceTables(SharedCache cache, (string Key, RowTable Rows
             "csv" => Data.Released.CsvRows.Open(source, partColumn, (path, columns) => ReadReleasedCsv(source.Folder, path, columns)),
             "idx" => IdxRows.Open(source, path => ReadIdx(source.Folder, path)),
             "vibration" => VibrationRows.Open(source, GenerateSite),
+            _ when source.HasSamples => SampleSources.Open(source, cache),
             _ when source.Own is { } own => fetched is var (key, rows) && key == KeyOf(own, source) ? rows : ReadOwn(own, source),
             _ => throw new DatasetException(
                 $"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, s_formats)}"

@@ -118,7 +118,7 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
     public async Task<List<StoredAnswer>> SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)
     {
         var classes = answers.Select(static answer => answer.Class).Distinct().Count();
-        var most = Math.Clamp(MaxBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MaxPerClass);
+        var most = Math.Clamp(MaxBytes / Math.Max(1, classes * form.Length * sizeof(float)), 1, MaxPerClass);
         answers =
         [
             .. answers
@@ -176,7 +176,7 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
                 [
                     .. stored.Answers.Where(answer =>
                         stored.Forms.TryGetValue(answer.Form, out var known)
-                        && answer.Rows.Length == answer.Times.Length * known.Values.Length * sizeof(float)
+                        && answer.Rows.Length == answer.Times.Length * known.Length * sizeof(float)
                     ),
                 ],
             }

@@ -13,27 +13,25 @@ internal static class MeasuredTelemetry
     {
         var terms = NumberLabelRules.Of(settings)!; // The labels are measured values, so the rules are not null.
         var labels = terms.Labels;
-        return new(
-            settings.Name,
-            [LearnedColumns.Of(settings).All.Count],
-            labels.Count,
-            rows.SelectMany(static row => row.Features).ToArray(),
-            new int[rows.Count]
-        )
+        double[] values = [.. rows.SelectMany(static row => row.Values!)]; // Every row of such a dataset has values.
+        var measured = new MeasuredLabels(values, [])
         {
-            Measured = new(rows.SelectMany(static row => row.Values!).ToArray(), []) // Every row of such a dataset has values.
-            {
-                Labels =
-                [
-                    .. labels.Select(static label => new NumberLabel(label.Column, label.Unit, label.Mean ?? 0, label.Deviation ?? 1)),
-                ],
-                Last =
-                    terms.Ahead is null && terms.Lags.Count == 0
-                        ? default
-                        : rows.SelectMany(row => row.Last ?? [.. Enumerable.Repeat(double.NaN, labels.Count)]).ToArray(),
-                LabelledBefore = terms.Ahead is null ? default : LabelledBefore(rows),
-            },
+            Labels = [.. labels.Select(static label => new NumberLabel(label.Column, label.Unit, label.Mean ?? 0, label.Deviation ?? 1))],
+            Last =
+                terms.Ahead is null && terms.Lags.Count == 0
+                    ? default
+                    : rows.SelectMany(row => row.Last ?? [.. Enumerable.Repeat(double.NaN, labels.Count)]).ToArray(),
+            LabelledBefore = terms.Ahead is null ? default : LabelledBefore(rows),
         };
+        float[] features = [.. rows.SelectMany(static row => row.Features)];
+        return WindowFeatures.DatasetOf(
+            settings,
+            LearnedColumns.Of(settings).All.Count,
+            labels.Count,
+            features,
+            new int[rows.Count],
+            measured
+        );
     }
 
     /// <summary>The labels for a report. A label without a given scale includes the sums for the common scale.</summary>

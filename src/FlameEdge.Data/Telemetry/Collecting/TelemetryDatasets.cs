@@ -28,6 +28,13 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             return await files.SurveyAsync(dataset, cancellationToken);
         }
 
+        if (dataset.Predicts == PredictionKind.Classes)
+        {
+            throw new DatasetException(
+                $"telemetry '{dataset.Id}' has one class or measured values for each row; 'predict: classes' needs files"
+            );
+        }
+
         // The collector is not null, because it collects this dataset.
         var (settings, rows) = dataset.IsLive
             ? await collector!.WindowsAsync(dataset, patience, cancellationToken)
@@ -44,7 +51,9 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         }
 
         // People may have added a class after the job's classes were agreed.
-        Predicate<string>? isOfJob = description is { Classes: var agreed } ? name => IndexOf(agreed, name) >= 0 : null;
+        Predicate<string>? isOfJob = description is { Classes: var agreed, PredictsInput: false }
+            ? name => IndexOf(agreed, name) >= 0
+            : null;
         // The collector is not null, because it collects this dataset.
         var (settings, rows) = await collector!.RowsAsync(dataset, patience, isOfJob, cancellationToken);
         description ??= settings.LearnsNumbers ? TelemetryReports.DescriptionOf(dataset, settings, rows) : null;
@@ -84,25 +93,10 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
     // The rows in the common order of features and classes; a feature that is not measured here is missing.
     private static Dataset Arrange(Dataset rows, TelemetrySettings settings, DataDescription description)
     {
-        if (description.Measured is null == settings.LearnsNumbers)
-        {
-            throw new DatasetException(
-                $"telemetry '{settings.Name}' has {(settings.LearnsNumbers ? "measured values" : "classes")} as labels, "
-                    + $"and the job learns {(settings.LearnsNumbers ? "classes" : "measured values")}; "
-                    + "use the same 'classes' and 'label' in the settings of all gateways"
-            );
-        }
-
-        if (description.Window is { IsOfFiles: true } window && WindowBuffer.Described(settings)?.Samples != window.Samples)
-        {
-            throw new DatasetException(
-                $"telemetry '{settings.Name}': the job learns from windows of {window.Samples} samples; write the same 'window' here"
-            );
-        }
-
+        RequireFit(settings, description);
         string[] names = [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)];
         var columns = ColumnPlaces.Of([.. description.Features.Select(static feature => feature.Input)], names);
-        int[] classes = [.. settings.Classes.Select(name => IndexOf(description.Classes, name))];
+        int[] classes = [.. settings.Classes.Select((name, own) => description.PredictsInput ? own : IndexOf(description.Classes, name))];
         if (classes.Contains(-1))
         {
             throw new DatasetException(
@@ -111,33 +105,51 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             );
         }
 
-        if (
-            columns.Length == names.Length
-            && classes.Length == description.Count
-            && columns.Index().All(pair => pair.Item == pair.Index)
-            && classes.Index().All(pair => pair.Item == pair.Index)
-        )
+        var classCount = description.PredictsInput ? rows.ClassCount : description.Count;
+        if (columns.SequenceEqual(Enumerable.Range(0, names.Length)) && classes.SequenceEqual(Enumerable.Range(0, classCount)))
         {
             return rows;
         }
 
-        var features = new float[checked(rows.Count * columns.Length)];
-        for (var at = 0; at < features.Length; at++)
+        var width = columns.Length * rows.ValuesPerScale;
+        var features = new float[checked(rows.Count * width)];
+        for (var row = 0; row < rows.Count; row++)
         {
-            var column = columns[at % columns.Length];
-            features[at] = column < 0 ? float.NaN : rows.Features.Span[(at / columns.Length * names.Length) + column];
+            NamedValues.Pick(rows.Features.Span[(row * rows.FeatureCount)..], columns, settings.RawSamples).CopyTo(features, row * width);
         }
 
-        return new(
-            rows.Name,
-            [columns.Length],
-            description.Count,
-            features,
-            Array.ConvertAll(rows.Labels.ToArray(), label => settings.LearnsNumbers ? label : classes[label])
+        var labels = Array.ConvertAll(rows.Labels.ToArray(), label => settings.LearnsNumbers ? label : classes[label]);
+        return WindowFeatures.DatasetOf(settings, columns.Length, classCount, features, labels, rows.Measured);
+    }
+
+    private static void RequireFit(TelemetrySettings settings, DataDescription description)
+    {
+        if (!description.PredictsInput && description.Measured is null == settings.LearnsNumbers)
+        {
+            throw new DatasetException(
+                $"telemetry '{settings.Name}' has {(settings.LearnsNumbers ? "measured values" : "classes")} as labels, "
+                    + $"and the job learns {(settings.LearnsNumbers ? "classes" : "measured values")}; "
+                    + "use the same 'classes' and 'label' in the settings of all gateways"
+            );
+        }
+
+        if (settings.IsRaw != (description.Window?.IsRaw == true))
+        {
+            throw new DatasetException(
+                $"telemetry '{settings.Name}': the job learns from {(settings.IsRaw ? "features of windows" : "raw samples")}; "
+                    + "write the same 'features' here"
+            );
+        }
+
+        if (
+            description.Window is ({ IsOfFiles: true } or { IsRaw: true }) and var window
+            && WindowBuffer.Described(settings)?.Samples != window.Samples
         )
         {
-            Measured = rows.Measured,
-        };
+            throw new DatasetException(
+                $"telemetry '{settings.Name}': the job learns from windows of {window.Samples} samples; write the same 'window' here"
+            );
+        }
     }
 
     private static int IndexOf(IReadOnlyList<string> classes, string name)

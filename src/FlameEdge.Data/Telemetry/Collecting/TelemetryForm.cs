@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Topology.Reading;
 
@@ -9,6 +10,14 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="Sampling">How windows were cut and rows chosen; rows of another sampling cannot be compared.</param>
 internal sealed record TelemetryForm(string[] Features, string[] Classes, string Sampling)
 {
+    /// <inheritdoc cref="RowForm.Samples"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Samples { get; init; }
+
+    /// <inheritdoc cref="RowForm.Length"/>
+    [JsonIgnore]
+    public int Length => Features.Length * Math.Max(1, Samples);
+
     /// <summary>The form of rows that these settings make.</summary>
     public static TelemetryForm Of(TelemetrySettings settings) =>
         new(
@@ -17,15 +26,22 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
             FormattableString.Invariant(
                 $"{RowForm.Of(settings).Sampling}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}"
             )
-        );
+        )
+        {
+            Samples = settings.RawSamples,
+        };
 
     /// <summary>True if each value of a row has the same meaning in both forms.</summary>
     public bool Matches(TelemetryForm other) =>
-        Sampling == other.Sampling && Features.SequenceEqual(other.Features) && Classes.SequenceEqual(other.Classes);
+        Sampling == other.Sampling
+        && Samples == other.Samples
+        && Features.SequenceEqual(other.Features)
+        && Classes.SequenceEqual(other.Classes);
 
     /// <summary>True if rows of this form can be read as rows of the other.</summary>
     public bool CanBecome(TelemetryForm other) =>
         Sampling == other.Sampling
+        && Samples == other.Samples
         && Features.Any(name => PlaceOf(name, other.Features) >= 0)
         && Classes.Any(name => PlaceOf(name, other.Classes) >= 0);
 
@@ -39,7 +55,7 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
         int[] labels = [.. Classes.Select(name => PlaceOf(name, other.Classes))];
         return from entry in rows
             where labels[entry.Row.Label] >= 0
-            let features = Array.ConvertAll(columns, column => column < 0 ? float.NaN : entry.Row.Features[column])
+            let features = NamedValues.Pick(entry.Row.Features, columns, Samples)
             where !Array.TrueForAll(features, float.IsNaN)
             select (entry.Place, entry.Row with { Features = features, Label = labels[entry.Row.Label] });
     }

@@ -52,6 +52,7 @@ internal static class TelemetryReports
                 ),
                 Ahead = NumberLabelRules.Of(settings)?.Ahead?.TotalSeconds,
             };
+        report = report.For(dataset.Predicts);
         return dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, chosen.Table, chosen.Rows) : report;
 
         string NameOf(string column) => composes ? ComposedText.Of(column) : column;

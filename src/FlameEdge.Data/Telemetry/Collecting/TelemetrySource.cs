@@ -89,6 +89,14 @@ internal sealed class TelemetrySource : IAsyncDisposable
     /// <summary>The stored rows and the latest windows, without their classes.</summary>
     public async Task<Dataset> WindowsAsync(CancellationToken cancellationToken)
     {
+        if (_settings.IsRaw)
+        {
+            throw new DatasetException(
+                $"telemetry '{_settings.Name}' has raw samples, and a live job learns from features; "
+                    + "remove its 'features', or use a federated job"
+            );
+        }
+
         using var held = await _gate.EnterAsync(cancellationToken);
         IReadOnlyList<float[]> windows =
         [
@@ -224,7 +232,13 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
 
         float[] features = [.. rows.SelectMany(row => row.Features)];
-        return new(_settings.Name, [WindowFeatures.CountOf(_settings)], classes.Count, features, Array.ConvertAll(rows, row => row.Label));
+        return WindowFeatures.DatasetOf(
+            _settings,
+            WindowFeatures.ColumnsOf(_settings).Length,
+            classes.Count,
+            features,
+            Array.ConvertAll(rows, row => row.Label)
+        );
     }
 
     /// <summary>Returns the dataset's collection statistics.</summary>

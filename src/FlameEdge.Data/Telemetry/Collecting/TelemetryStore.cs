@@ -144,7 +144,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
             row is not null
             && row.Label >= 0
             && row.Label < stored.Classes.Length
-            && row.Features.Length == stored.Features.Length * sizeof(float)
+            && row.Features.Length == stored.Length * sizeof(float)
             && (_labels == 0 || (row.Values?.Length / sizeof(double)) is { } values && (values == _labels || values == 2 * _labels))
             ? (
                 int.Parse(document.Key.AsSpan(settings.Name.Length + 1), CultureInfo.InvariantCulture),

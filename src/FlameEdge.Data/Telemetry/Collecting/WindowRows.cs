@@ -10,6 +10,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
     private const int MaxLatest = 100;
     private readonly Queue<float[]> _latest = [];
     private readonly List<TelemetryRow> _rows = [];
+    private readonly TelemetrySettings _watched = settings.Watched();
     private bool _remembersLatest;
 
     /// <summary>The class that each device shows.</summary>
@@ -66,7 +67,11 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         var level = Learner is null ? device.Level : Observer?.LevelOf(device.Name) ?? device.Level;
 
         // A monitor evaluates the current state, so it does not receive late windows.
-        if (!window.IsLate)
+        if (!window.IsLate && settings.IsRaw)
+        {
+            Observer?.TakeRaw(device.Name, WindowFeatures.Of(_watched, window.Fields, window.Weights), measured?.Values ?? [], features);
+        }
+        else if (!window.IsLate)
         {
             Remember(features);
 

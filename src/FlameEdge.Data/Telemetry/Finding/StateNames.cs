@@ -22,6 +22,8 @@ internal static class StateNames
             + "count counter total rate threshold limit max min level volume melody duration delay sensitivity density concentration last"
     );
     private static readonly HashSet<string> s_conditions = Words.Set("state status mode");
+    private static readonly HashSet<string> s_ofMachine = Words.Set("machine operating operation work production");
+    private static readonly HashSet<string> s_work = Words.Set("run running working execution execute producing idle standby stop stopped");
     private static readonly HashSet<string> s_events = Words.Set("motion occupancy presence contact action door window");
     private static readonly HashSet<string> s_connections = Words.Set("online offline connected disconnected");
 
@@ -30,6 +32,12 @@ internal static class StateNames
 
     /// <summary>True for a name such as <c>status</c> or <c>machineState</c>.</summary>
     public static bool IsCondition(string name) => OwnWords(name) is [.., var last] && s_conditions.Contains(last);
+
+    /// <summary>True for a state that names a mode of work: <c>status</c>, <c>isRunning</c>, or any with the text <c>RUN</c>.</summary>
+    public static bool IsMode(string name, string text) =>
+        s_work.Contains(text)
+        || OwnWords(name).Exists(s_work.Contains)
+        || (IsCondition(name) && OwnWords(name)[..^1].TrueForAll(s_ofMachine.Contains));
 
     /// <summary>
     /// True if a field holds a few words, and its name suggests a state. Yes and no are decided by <see cref="FieldKinds"/>.

@@ -14,7 +14,7 @@ namespace FlameEdge.Federated.Aggregation.Corrections;
 public sealed class FedNovaClient : ClientCorrection
 {
     private readonly double _momentum;
-    private readonly double _decay;
+    private readonly double _pull;
 
     /// <param name="layout">The model's layout.</param>
     /// <param name="learningRate">Size of the local steps, above 0.</param>
@@ -38,14 +38,16 @@ public sealed class FedNovaClient : ClientCorrection
 
         Proximal = mu;
         _momentum = momentum;
-        _decay = 1 - (learningRate * mu);
+        _pull = learningRate * mu;
     }
 
     /// <inheritdoc/>
     public override double Proximal { get; }
 
     /// <summary>‖a‖₁ of that many local steps.</summary>
-    public double WorkOf(int steps)
+    public double WorkOf(int steps) => WorkOf(steps, 1 - _pull);
+
+    private double WorkOf(int steps, double decay)
     {
         // Step k multiplies the weight of earlier gradients by the decay and gives new ones 1 + ρ + … + ρ^(k−1).
         var work = 0.0;
@@ -53,7 +55,7 @@ public sealed class FedNovaClient : ClientCorrection
         for (var k = 0; k < steps; k++)
         {
             weight = (_momentum * weight) + 1;
-            work = (_decay * work) + weight;
+            work = (decay * work) + weight;
         }
 
         return work;
@@ -62,7 +64,7 @@ public sealed class FedNovaClient : ClientCorrection
     /// <inheritdoc/>
     protected override double Finish(in LocalWork work, Span<float> change, Span<float> second)
     {
-        var norm = WorkOf(work.Steps);
+        var norm = WorkOf(work.Steps, 1 - (_pull * work.RateFactor));
         foreach (var run in Runs)
         {
             if (run.Kind == ParameterKind.Trainable)

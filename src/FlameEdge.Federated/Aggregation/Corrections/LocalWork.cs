@@ -11,4 +11,11 @@ public readonly ref struct LocalWork
 
     /// <summary>The number of local steps, at least 1.</summary>
     public required int Steps { get; init; }
+
+    /// <summary>The share of the learning rate that these steps had. By default 1.</summary>
+    public double RateFactor
+    {
+        get => field > 0 ? field : 1;
+        init;
+    }
 }

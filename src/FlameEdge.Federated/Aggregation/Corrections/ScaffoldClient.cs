@@ -44,7 +44,7 @@ public sealed class ScaffoldClient : ClientCorrection
     protected override double Finish(in LocalWork work, Span<float> change, Span<float> second)
     {
         second.Clear();
-        var scale = -1 / (float)(work.Steps * _learningRate);
+        var scale = -1 / (float)(work.Steps * _learningRate * work.RateFactor);
         foreach (var run in Runs)
         {
             if (run.Kind == ParameterKind.Buffer)

@@ -56,7 +56,7 @@ internal sealed class PersonalTraining : IDisposable
         _data = data;
         _heldOut = heldOut;
         _scratch = new float[layout.Length];
-        _scores = new float[Numbers + (2 * NumberFigures * (data.Measured?.Labels.Count ?? 0))];
+        _scores = new float[Numbers + (2 * NumberFigures * data.ScoredLabels.Count)];
         switch (spec.Kind)
         {
             case PersonalSpec.FedPer:
@@ -123,6 +123,11 @@ internal sealed class PersonalTraining : IDisposable
             _ditto.Begin(received, _scratch);
             _apart!.Load(_ditto.Personal);
             ((IGradientCorrection)_apart).SetCorrection(_scratch);
+            if (_context.Training.LearningRateDecay is { } decay)
+            {
+                _apart.ScaleLearningRate(decay.ShareIn(round, _context.Job.Rounds.Count));
+            }
+
             _apart.Train(_data, Seeds.Derive(_context.Job.Seed, $"{_context.Worker.Id}#personal", round), cancellationToken);
             _apart.Save(_scratch);
             _ditto.Complete(_scratch);
@@ -149,6 +154,12 @@ internal sealed class PersonalTraining : IDisposable
         {
             _own.CopyTo(_scratch);
             last.Load(_scratch);
+            if (_context.Training.LearningRateDecay is not null)
+            {
+                // Fine-tuning has the whole rate, whichever round this process trained last.
+                last.ScaleLearningRate(1);
+            }
+
             last.Train(_data, Seeds.Derive(_context.Job.Seed, $"{_context.Worker.Id}#personal", 0), cancellationToken);
             last.Save(_own.Span);
             Score(last, _scratch, cancellationToken);
@@ -197,7 +208,7 @@ internal sealed class PersonalTraining : IDisposable
 
     private IReadOnlyList<NumberScore> NumbersAt(int at)
     {
-        return [.. _data.Measured!.Labels.Select((label, index) => Of(label, PlaceOf(at, index)))]; // Called only for measured labels.
+        return [.. _data.ScoredLabels.Select((label, index) => Of(label, PlaceOf(at, index)))];
 
         NumberScore Of(NumberLabel label, int place) =>
             new(

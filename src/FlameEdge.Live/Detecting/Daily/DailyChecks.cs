@@ -152,6 +152,13 @@ internal sealed class DailyChecks
         _weeks.Reject(_clock.TicksAt(from), _clock.TicksAt(to));
     }
 
+    /// <summary>Forgets how the last hours have differed, because the machine was repaired.</summary>
+    public void ForgetHours()
+    {
+        _relation?.ForgetMisses();
+        _weeks.Week.Interrupt();
+    }
+
     /// <summary>Takes back an acceptance by time.</summary>
     public void TakeBack() => _relation?.Tolerate(false);
 

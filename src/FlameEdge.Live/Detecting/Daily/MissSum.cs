@@ -48,6 +48,9 @@ internal struct MissSum
         _below = Math.Min(Math.Max(_below + ((-distance - Slack) * weight), 0), most);
     }
 
+    /// <summary>Sets both sums back to zero.</summary>
+    public void Clear() => (_above, _below) = (0, 0);
+
     /// <summary>Notes a miss for the end of the day.</summary>
     public void Note(double miss)
     {

@@ -122,6 +122,15 @@ internal sealed class Relation
         }
     }
 
+    /// <summary>Sets all sums back to zero, and keeps what the check has learned.</summary>
+    public void ForgetMisses()
+    {
+        for (var value = 0; value < _sums.Length; value++)
+        {
+            _sums[value].Clear();
+        }
+    }
+
     /// <summary>Discards all that the check has learned.</summary>
     [MemberNotNull(nameof(_model), nameof(_limit), nameof(_cover))]
     public void Restart()

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
 
@@ -8,7 +9,10 @@ internal sealed class AlarmSources
 {
     private readonly SilenceWatch _silence;
     private readonly ClassWatch _classes;
+    private readonly UsualWatch _usual;
     private readonly DeviceJournal _journal;
+    private readonly TimeSpan _raiseAfter;
+    private int _version;
 
     /// <param name="shown">The device's name in messages.</param>
     /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
@@ -27,26 +31,32 @@ internal sealed class AlarmSources
     {
         _silence = silence;
         _classes = classes;
+        _usual = usual;
         _journal = journal;
+        _raiseAfter = terms.RaiseAfter;
         States = new(terms, shown, memory);
         Limits = new(terms, shown, memory);
-        Acceptance = new(terms, usual, memory, ask);
+        Incident = new(terms, shown, usual, States, Limits, memory);
+        Acceptance = new(terms, usual, memory, ask, IsAcceptanceBarred);
         Test = new(shown, usual);
         Alarm = new(
             shown,
             [
-                States.Faults,
-                Limits.Faults,
-                new SilenceCause(shown, _silence),
-                new ClassCause(shown, _classes, usual),
-                new BehaviourCause(shown, usual, _classes, Acceptance),
-                Test,
+                (States.Faults, null),
+                (Limits.Faults, () => Incident.Limit.Acknowledged),
+                (new SilenceCause(shown, _silence), null),
+                (new ClassCause(shown, _classes, usual, Incident.Class, StartOfNamed), NamedAt),
+                (new BehaviourCause(shown, usual, _classes, Acceptance, Incident.Behaviour), AcknowledgementOfClass),
+                (Test, null),
             ],
-            journal
+            Incident,
+            journal.Add
         );
-        Alarm.Restore(memory);
-        Periods = new(Alarm, terms.RaiseAfter);
-        Periods.Update(memory?.AlarmClass, time.Utc, from => memory?.AlarmFrom ?? from);
+        journal.OpenIncident = () => Incident.Life.Open;
+        Alarm.Restore(memory, time.Utc);
+        Periods = new(Alarm);
+        Periods.Update(memory?.AlarmClass, memory?.AlarmTo ?? time.Utc, cause => memory?.AlarmFrom ?? cause.Time - _raiseAfter);
+        _version = Alarm.Version;
         if (memory is { Series: null } && Alarm[CauseKind.Behaviour] is { } older)
         {
             Acceptance.Begin(older, time, memory.IsJudged);
@@ -54,6 +64,8 @@ internal sealed class AlarmSources
     }
 
     public DeviceAlarm Alarm { get; }
+
+    public DeviceIncident Incident { get; }
 
     public AlarmPeriods Periods { get; }
 
@@ -65,17 +77,21 @@ internal sealed class AlarmSources
 
     public TestCause Test { get; }
 
-    private string? AlarmClass => _classes.Alarmed is [var newest, ..] ? newest : null;
+    /// <summary>True if the last window may show a resting fault that a model or people have confirmed.</summary>
+    public bool MayShowKnownFault => Incident.IsInDoubt && (Incident.Class.IsResting || Acceptance.Series is { IsFault: true });
+
+    private string? AlarmClass => _classes.OfCause is [var newest, ..] ? newest : null;
 
     /// <summary>Begins, changes and ends the causes.</summary>
     /// <param name="targets">Knows the times of the last windows.</param>
     public void Update(AlarmTime time, bool isPaused, AnswerTargets targets)
     {
-        var before = Alarm.Present;
         Limits.Tick(time.Now);
+        Incident.Tick(time.Seen, _silence.IsSilent);
+        NoteShown();
         if (isPaused)
         {
-            Alarm.Pause();
+            Alarm.Close(LiveAlarmEnd.Paused, time.Utc);
             States.Faults.Pause(_journal);
             Limits.Faults.Pause(_journal);
         }
@@ -85,14 +101,15 @@ internal sealed class AlarmSources
         }
 
         Acceptance.Tick(Alarm, time);
-        if (!ReferenceEquals(Alarm.Present, before))
+        if (_version != Alarm.Version)
         {
-            Periods.Update(AlarmClass, time.Utc, targets.WindowTimeAt);
+            _version = Alarm.Version;
+            UpdatePeriods(time.Utc, targets);
         }
     }
 
-    /// <summary>Ends the causes that a person's answer rejects. Returns true if it is about a cause that is on.</summary>
-    public bool Judge(GivenAnswer answer)
+    /// <summary>Ends the causes that an answer rejects, or names the fault. Returns true if it is about a cause that is on.</summary>
+    public bool Judge(GivenAnswer answer, DateTimeOffset utc)
     {
         var isOfClass = Alarm[CauseKind.Class]?.Time <= answer.To;
         var isPresent = isOfClass || Alarm[CauseKind.Behaviour]?.Time <= answer.To;
@@ -108,8 +125,33 @@ internal sealed class AlarmSources
             Alarm.End(CauseKind.Behaviour, end);
         }
 
+        if (answer is { IsUsual: false, Class: { } fault } && Incident.Life.Open?.Since <= answer.To)
+        {
+            Alarm.Name(fault, utc);
+        }
+
         Acceptance.Judge(answer, isPresent);
         return isPresent;
+    }
+
+    /// <summary>Takes back what an answer has done to the alarm.</summary>
+    public void Undo(GivenAnswer answer)
+    {
+        Acceptance.Undo(answer);
+        if (answer.Class is { } fault && Incident.Life.Named.Contains(fault))
+        {
+            Alarm.Unname(fault);
+        }
+    }
+
+    /// <summary>Closes the incident after a repair. A cause that is still there opens a new one.</summary>
+    public void Repair(AlarmTime time)
+    {
+        Alarm.Close(LiveAlarmEnd.Repaired, time.Utc);
+        _usual.Repair(time.Seen);
+        _classes.Drop(isPause: true);
+        _silence.ClearIfOver();
+        Limits.Tick(time.Now, isRepaired: true);
     }
 
     /// <summary>Ends the alarm for unusual behaviour as accepted, unless the history shows that a value still moves away.</summary>
@@ -126,7 +168,7 @@ internal sealed class AlarmSources
 
     /// <summary>Adds the alarm and its sources to a device's stored state.</summary>
     public DeviceMemory Save(DeviceMemory memory) =>
-        memory with
+        Incident.Save(memory) with
         {
             Alarm = Alarm.Present,
             Causes = Alarm.Present?.Others is null ? null : [.. Alarm.Causes],
@@ -138,7 +180,40 @@ internal sealed class AlarmSources
             Series = Acceptance.Series,
             Accepted = Acceptance.Last,
             AlarmFrom = Periods.Present?.From,
+            AlarmTo = Alarm.IsResting(CauseKind.Class) || Alarm.IsResting(CauseKind.Behaviour) ? Periods.Present?.To : null,
             AlarmClass = AlarmClass,
             IsJudged = Periods.Present is not null && Acceptance.Series is { IsFault: true },
         };
+
+    private void UpdatePeriods(DateTimeOffset utc, AnswerTargets targets) =>
+        Periods.Update(AlarmClass, utc, _ => targets.WindowTimeAt(utc - _raiseAfter));
+
+    private void NoteShown()
+    {
+        Incident.Limit.Tick();
+        if (Incident.Class.Mark is not null && _classes.ShowsCause == true)
+        {
+            Incident.Class.NoteShown();
+        }
+
+        if (Incident.Behaviour.Mark is not null && _usual is { IsOn: true, IsEnding: false })
+        {
+            Incident.Behaviour.NoteShown();
+        }
+    }
+
+    private bool IsAcceptanceBarred() => (Alarm[CauseKind.Class] ?? Alarm[CauseKind.State] ?? Alarm[CauseKind.Limit]) is not null;
+
+    // Unusual behaviour beside a class is the same fault.
+    private DateTimeOffset? AcknowledgementOfClass() => Alarm[CauseKind.Class]?.Acknowledged;
+
+    // A class that people have named in this incident is no news to them.
+    private DateTimeOffset? NamedAt() =>
+        Incident.Life.Memory?.NamedAt is { } time
+        && _classes.Alarmed.Intersect(Incident.Life.Named).Any()
+        && !_classes.Alarmed.Except(Incident.Life.Named).Except(_classes.Kept).Any()
+            ? time
+            : null;
+
+    private DateTimeOffset? StartOfNamed() => NamedAt() is null ? null : Alarm[CauseKind.Behaviour]?.Time;
 }

@@ -1,61 +1,115 @@
+using FlameEdge.Live.Devices.Incidents;
+
 namespace FlameEdge.Live.Devices.Alarms;
 
 /// <summary>The cause for unusual behaviour.</summary>
 /// <param name="shown">The device's name in messages.</param>
-internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWatch classes, LevelAcceptance acceptance) : ICauseSource
+/// <param name="mode">The mode in which the cause began.</param>
+internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWatch classes, LevelAcceptance acceptance, AlarmMode mode)
+    : ICauseSource
 {
     // A further check publishes the alarm again only if the last message is at least this old.
     private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);
 
     private string? _hinted;
+    private TimeSpan? _rested;
+
+    // A check that goes on in another mode has found something there.
+    private bool _hasBegunAway;
 
     /// <inheritdoc/>
     public Verdict Look(LiveAlarm? cause, AlarmTime time)
     {
-        // The checks may have learned the new level before a person acknowledged the alarm.
-        if (usual.IsOn || (cause?.Acknowledged is not null && acceptance.HasStayed(cause)))
+        _rested = null;
+        _hasBegunAway = mode.IsAway && usual.IsOn && (_hasBegunAway || usual.Begun.Bits != 0);
+        if (
+            cause is not null
+            && usual.IsOn
+            && mode is { IsAway: true, Overdue: null }
+            && (mode.IsStanding || (!_hasBegunAway && usual.IsOnlyLagging))
+        )
         {
+            mode.Rest(time.Utc);
             return Verdict.Present;
         }
 
-        return cause is null || usual.HasChecked(cause.Because is [var first, ..] ? first : null) ? Verdict.Absent : Verdict.CannotTell;
+        // The checks may have learned the new level before a person acknowledged the alarm.
+        if (usual.IsOn || (cause?.Acknowledged is not null && !mode.IsAway && acceptance.HasStayed(cause)))
+        {
+            _rested = mode.Wake(time.Utc);
+            return Verdict.Present;
+        }
+
+        if (cause is not null && !usual.HasChecked(cause.Because is [var first, ..] ? first : null))
+        {
+            return Verdict.CannotTell;
+        }
+
+        if (cause is null || mode.IsOver || IsRemoved(cause))
+        {
+            return Verdict.Absent;
+        }
+
+        mode.Rest(time.Utc);
+        return Verdict.Present;
     }
 
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
     {
-        var hint = classes.Hints.Hint;
-        var hasOtherHint = _hinted is null ? hint is not null : classes.NameOf(_hinted) != _hinted;
-        if (cause is not null && !HasNews(cause, time))
-        {
-            _hinted = hasOtherHint ? hint?.Class : _hinted;
-            var lasted = usual.Lasted(time.Seen);
-            return acceptance.WithNotice(
-                hasOtherHint ? cause with { Text = $"{shown.Text}: {AlarmWords.Unusual(lasted, cause.Because, hint).Text}" } : cause
-            );
-        }
-
-        _hinted = hint?.Class;
-        var because = usual.Reasons();
-        var (text, severity) = AlarmWords.Unusual(usual.Lasted(time.Seen), because, hint);
-        var next = LiveAlarm.Of(CauseKind.Behaviour, $"{shown.Text}: {text}", severity, cause?.Time ?? time.Utc) with
-        {
-            Because = because,
-            Renewed = cause is null ? null : time.Utc,
-        };
-        if (cause is null)
+        var next = cause is null || (!mode.IsResting && HasNews(cause, time)) ? Found(cause, time) : WithHint(cause, time);
+        if (cause is null || _rested is not null)
         {
             acceptance.Begin(next, time);
         }
 
-        return acceptance.WithNotice(next);
+        return WithNotice(next);
     }
 
     /// <inheritdoc/>
     public LiveAlarmEnd? End(LiveAlarm cause, AlarmTime time) =>
-        cause.Because is [var first, ..] && !usual.Watches(first) && !IsBack(first)
+        IsRemoved(cause)
             ? LiveAlarmEnd.Removed("its check is turned off or learns anew")
-            : acceptance.OfLearned(cause, time.Utc);
+            : mode.Overdue ?? acceptance.OfLearned(cause, time.Utc);
+
+    private LiveAlarm Found(LiveAlarm? cause, AlarmTime time)
+    {
+        var hint = classes.Hints.Hint;
+        _hinted = hint?.Class;
+        var because = usual.Reasons(isBegunFirst: _rested is null);
+        var text = AlarmWords.Unusual(cause is null ? usual.Lasted(time.Seen) : LastedOf(cause, time), because, hint);
+        return LiveAlarm.Of(CauseKind.Behaviour, shown.Text, text, AlarmWords.Warning, cause?.Time ?? time.Utc) with
+        {
+            Because = because,
+            Renewed = cause is null ? null : time.Utc,
+        };
+    }
+
+    private LiveAlarm WithHint(LiveAlarm cause, AlarmTime time)
+    {
+        var hint = classes.Hints.Hint;
+        if (_hinted is null ? hint is null : classes.NameOf(_hinted) == _hinted)
+        {
+            return cause;
+        }
+
+        _hinted = hint?.Class;
+        return cause.With(shown.Text, AlarmWords.Unusual(LastedOf(cause, time), cause.Because, hint));
+    }
+
+    // The timers of the checks start again after each rest.
+    private TimeSpan LastedOf(LiveAlarm cause, AlarmTime time) =>
+        new(Math.Max(usual.Lasted(time.Seen).Ticks, (time.Utc - cause.Time).Ticks));
+
+    private bool IsRemoved(LiveAlarm cause) => cause.Because is [var first, ..] && !usual.Watches(first) && !IsBack(first);
+
+    private LiveAlarm WithNotice(LiveAlarm cause)
+    {
+        var text = cause.TextOf(shown.Text);
+        return (text.Notice.Length > 0) == acceptance.IsPossible
+            ? cause
+            : cause.With(shown.Text, text with { Notice = acceptance.IsPossible ? acceptance.Notice : string.Empty });
+    }
 
     private bool IsBack(LiveReason reason) =>
         usual.OfLimit is not null
@@ -63,10 +117,17 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
         && reason.Is is { } then
         && 2 * Math.Abs(now - reason.Usual.Average()) < Math.Abs(now - then);
 
+    // After a short rest, only another mode or value renews the alarm.
     private bool HasNews(LiveAlarm cause, AlarmTime time) =>
         usual.Begun.Bits != 0
         && (
-            (time.Utc - (cause.Renewed ?? cause.Time)).Duration() >= s_postsApart
+            ((time.Utc - (cause.Renewed ?? cause.Time)).Duration() >= s_postsApart && !(_rested < s_postsApart && IsAsBefore(cause)))
             || (cause.Because is [var first, ..] && usual.ValueOf(first.Value) is null)
         );
+
+    private bool IsAsBefore(LiveAlarm cause) =>
+        !mode.IsAway
+        && usual.Reasons(isBegunFirst: false) is [var found, ..]
+        && cause.Because is [var first, ..]
+        && first.Value == found.Value;
 }

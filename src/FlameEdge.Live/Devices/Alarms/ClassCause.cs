@@ -1,24 +1,44 @@
+using FlameEdge.Live.Devices.Incidents;
+
 namespace FlameEdge.Live.Devices.Alarms;
 
 /// <summary>The cause for faults that a model names.</summary>
 /// <param name="shown">The device's name in messages.</param>
-internal sealed class ClassCause(ShownName shown, ClassWatch classes, UsualWatch usual) : ICauseSource
+/// <param name="mode">The mode in which the cause began.</param>
+/// <param name="startOfNamed">Gives the start of the alarm that people have named with the present class; otherwise null.</param>
+internal sealed class ClassCause(ShownName shown, ClassWatch classes, UsualWatch usual, AlarmMode mode, Func<DateTimeOffset?> startOfNamed)
+    : ICauseSource
 {
-    private IReadOnlyList<string> _named = classes.Alarmed;
+    private IReadOnlyList<string> _named = classes.OfCause;
+
+    private bool IsFollowed => _named.Count > 0 && _named.All(name => classes.NameOf(name) is { } now && classes.Follows(now));
 
     /// <inheritdoc/>
-    public Verdict Look(LiveAlarm? cause, AlarmTime time) =>
-        classes switch
+    public Verdict Look(LiveAlarm? cause, AlarmTime time)
+    {
+        if (classes.Alarmed.Count > 0 && (cause is null || !mode.IsStanding))
         {
-            { Alarmed.Count: 0 } => Verdict.Absent,
-            { CanTell: false } when cause is not null => Verdict.CannotTell,
-            _ => Verdict.Present,
-        };
+            mode.Wake(time.Utc);
+            return cause is null || classes.CanTell ? Verdict.Present : Verdict.CannotTell;
+        }
+
+        var isSound = mode.IsOver && (!mode.IsResting || classes.ShowsCause == false);
+        if (cause is null || classes.Kept.Count == 0 || isSound || mode.Overdue is not null)
+        {
+            classes.Keep([]);
+            return Verdict.Absent;
+        }
+
+        mode.Rest(time.Utc);
+        return Verdict.Present;
+    }
 
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
     {
-        var names = classes.Alarmed;
+        var names = classes.OfCause;
+        var start = cause is null ? startOfNamed() : null;
+        classes.Keep(names);
         var isConfirmed = cause?.Severity == AlarmWords.Warning && classes is { Named: not null, ShowsFault: true, Resemblance: null };
         if (cause is not null && !isConfirmed && names.SequenceEqual(_named))
         {
@@ -27,21 +47,22 @@ internal sealed class ClassCause(ShownName shown, ClassWatch classes, UsualWatch
 
         // A further class is a new alarm, because an answer to it must not label the windows of the earlier class.
         var isNew = names.Except(_named.Select(classes.NameOf)).Any();
-        var (text, severity) = AlarmWords.Class(AlarmWords.Either(names), classes.Lasted(time.Seen), classes.Resemblance);
+        var since = isNew ? start : cause?.Time ?? start;
+        var lasted = new TimeSpan(Math.Max(classes.Lasted(time.Seen).Ticks, (time.Utc - since)?.Ticks ?? 0));
+        var (text, severity) = AlarmWords.Class(AlarmWords.Either(names), lasted, classes.Resemblance);
         _named = names;
         return cause is null || isNew
-            ? LiveAlarm.Of(CauseKind.Class, $"{shown.Text}: {text}", severity, time.Utc) with
+            ? LiveAlarm.Of(CauseKind.Class, shown.Text, text, severity, start ?? time.Utc) with
             {
                 Because = usual.Reasons(),
             }
-            : cause with
+            : cause.With(shown.Text, text) with
             {
-                Text = $"{shown.Text}: {text}",
                 Severity = severity,
             };
     }
 
     /// <inheritdoc/>
     public LiveAlarmEnd? End(LiveAlarm cause, AlarmTime time) =>
-        _named.Count > 0 && _named.All(classes.Follows) ? null : LiveAlarmEnd.Removed("its class is not checked any more");
+        IsFollowed ? mode.Overdue : LiveAlarmEnd.Removed("its class is not checked any more");
 }

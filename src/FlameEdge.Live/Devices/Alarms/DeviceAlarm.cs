@@ -1,48 +1,88 @@
 using FlameEdge.Channels;
-using FlameEdge.Live.Journal;
+using FlameEdge.Live.Devices.Incidents;
 
 namespace FlameEdge.Live.Devices.Alarms;
 
-/// <summary>The causes of a device's alarm, and their life cycle. No cause replaces another, and each end has its reason.</summary>
-/// <param name="shown">The device's name in messages.</param>
-/// <param name="sources">One source for each <see cref="CauseKind"/>, in that order.</param>
-internal sealed class DeviceAlarm(ShownName shown, ICauseSource[] sources, DeviceJournal journal)
+/// <summary>Joins the causes of a device into its alarm and its incident. No cause replaces another, and each end has its reason.</summary>
+internal sealed class DeviceAlarm
 {
     // The texts of all causes must fit one retained message.
     private const int LongestOther = 200;
 
-    private readonly LiveAlarm?[] _causes = new LiveAlarm?[sources.Length];
-    private readonly Verdict[] _verdicts = new Verdict[sources.Length];
-    private EndedCause[] _ended = [];
+    private readonly ShownName _shown;
+    private readonly DeviceIncident _incident;
+    private readonly CauseLife[] _lives;
+    private readonly Action<AlarmEvent> _report;
+    private readonly List<AlarmEvent> _steps = [];
+    private AlarmEvent[] _ends = [];
+    private LiveAlarmEnd? _lastEnd;
+    private (bool Class, bool Behaviour) _resting;
     private bool _isSilenceLast;
+    private DateTimeOffset _utc;
+
+    /// <param name="shown">The device's name in messages.</param>
+    /// <param name="sources">
+    /// One source for each <see cref="CauseKind"/>, in that order. <c>Known</c> is the acknowledgement of a fault that people know.
+    /// </param>
+    /// <param name="report">Receives each step of each cause.</param>
+    public DeviceAlarm(
+        ShownName shown,
+        (ICauseSource Source, Func<DateTimeOffset?>? Known)[] sources,
+        DeviceIncident incident,
+        Action<AlarmEvent> report
+    )
+    {
+        _shown = shown;
+        _incident = incident;
+        _lives = Array.ConvertAll(sources, one => new CauseLife(shown, one.Source, _steps.Add, one.Known));
+        _report = report;
+    }
 
     /// <summary>The most important cause, with the others in it; null for none.</summary>
     public LiveAlarm? Present { get; private set; }
+
+    /// <summary>The same for the whole incident. It keeps a limit that has ended during a rest, with its first start.</summary>
+    public LiveAlarm? OfIncident { get; private set; }
+
+    /// <inheritdoc cref="Incident.Shown"/>
+    public LiveIncident? Incident => _incident.Life.Shown;
+
+    /// <summary>Grows with each change of the alarm or the incident.</summary>
+    public int Version { get; private set; }
 
     /// <summary>All causes in words, without the device's name; empty for none.</summary>
     public string Text => Present is null ? string.Empty : string.Join("; also ", Present.Causes.Select(TextOf));
 
     /// <summary>The last end of a cause of this alarm, or of the last one, that was no all-clear; otherwise null.</summary>
-    public LiveAlarmEnd? LastEnd { get; private set; }
+    public LiveAlarmEnd? LastEnd => HoldsLimit ? LiveAlarmEnd.Resting : _lastEnd;
+
+    /// <summary>True while the incident has a limit whose cause has ended.</summary>
+    public bool HoldsLimit => _incident.Limit.Memory is not null && this[CauseKind.Limit] is null;
 
     /// <summary>The causes that are on.</summary>
-    public IEnumerable<LiveAlarm> Causes => _causes.OfType<LiveAlarm>();
+    public IEnumerable<LiveAlarm> Causes => _lives.Select(static life => life.Present).OfType<LiveAlarm>();
 
     /// <summary>The cause of this kind; null if it is not on.</summary>
-    public LiveAlarm? this[CauseKind kind] => _causes[(int)kind];
+    public LiveAlarm? this[CauseKind kind] => _lives[(int)kind].Present;
+
+    private (bool, bool) Resting => (IsResting(CauseKind.Class), IsResting(CauseKind.Behaviour));
 
     /// <summary>True if a cause is on, and its source still finds it.</summary>
-    public bool IsFound(CauseKind kind) => this[kind] is not null && _verdicts[(int)kind] != Verdict.CannotTell;
+    public bool IsFound(CauseKind kind) => _lives[(int)kind] is { Present: not null, Verdict: not Verdict.CannotTell } && !IsResting(kind);
 
-    /// <summary>Restores the causes of an earlier run, apart from a test.</summary>
-    public void Restore(DeviceMemory? memory)
+    /// <inheritdoc cref="DeviceIncident.IsResting"/>
+    public bool IsResting(CauseKind kind) => _incident.IsResting(kind);
+
+    /// <summary>Restores the causes of an earlier run, apart from a test. Those of an older agent open an incident.</summary>
+    public void Restore(DeviceMemory? memory, DateTimeOffset utc)
     {
         LiveAlarm[] stored = memory?.Alarm is { } alarm ? memory.Causes ?? [alarm] : [];
         for (var kind = CauseKind.State; kind < CauseKind.Test; kind++)
         {
-            _causes[(int)kind] = Array.Find(stored, cause => cause.Is(kind));
+            _lives[(int)kind].Restore(Array.Find(stored, cause => cause.Is(kind)) is { } cause ? cause with { IncidentId = null } : null);
         }
 
+        _utc = utc;
         _isSilenceLast = memory?.Alarm?.Is(CauseKind.Silence) == false;
         Join();
     }
@@ -53,139 +93,191 @@ internal sealed class DeviceAlarm(ShownName shown, ICauseSource[] sources, Devic
     /// </param>
     public void Update(AlarmTime time, bool lacksOnlyFields)
     {
-        var isChanged = false;
-        for (var kind = 0; kind < sources.Length; kind++)
+        _utc = time.Utc;
+        Version += _incident.Life.TryExpire(_utc) ? 1 : 0;
+        var heldLimit = HoldsLimit;
+        foreach (var life in _lives)
         {
-            var before = _causes[kind];
-            _verdicts[kind] = sources[kind].Look(before, time);
-            if (_verdicts[kind] == Verdict.Present)
-            {
-                _causes[kind] = Follow(before, sources[kind].Describe(before, time));
-            }
-            else if (_verdicts[kind] == Verdict.Absent && before is not null)
-            {
-                End((CauseKind)kind, sources[kind].End(before, time));
-            }
+            life.Update(time);
+        }
 
-            isChanged |= !ReferenceEquals(before, _causes[kind]);
+        if (heldLimit && HoldsLimit && _incident.Limit.TryRelease() is { } released)
+        {
+            _steps.Add(released);
         }
 
         var isSilenceLast = lacksOnlyFields && (IsFound(CauseKind.Class) || IsFound(CauseKind.Behaviour));
-        if (isChanged || isSilenceLast != _isSilenceLast)
+        var isChanged = _steps.Count > 0 || isSilenceLast != _isSilenceLast;
+        if (isChanged || _resting != Resting)
         {
             _isSilenceLast = isSilenceLast;
-            Join();
+            Join(isChanged);
         }
     }
 
     /// <summary>Ends a cause, if it is on.</summary>
     public void End(CauseKind kind, LiveAlarmEnd? why)
     {
-        if (this[kind] is { } cause)
+        if (this[kind] is not null)
         {
-            _causes[(int)kind] = null;
-            _ended = [.. _ended.Where(other => !other.Cause.Is(kind)), new(cause, why)];
-            LastEnd = why ?? LastEnd;
-            journal.End(cause with { Text = LevelAcceptance.WithoutNotice(cause.Text) }, why);
+            _lives[(int)kind].End(why);
             Join();
         }
     }
 
-    /// <summary>Marks the causes that are on as seen by a person. Returns false if there is none.</summary>
+    /// <summary>Ends all causes, and closes the incident.</summary>
+    public void Close(LiveAlarmEnd why, DateTimeOffset utc)
+    {
+        _utc = utc;
+        if (OfIncident is null)
+        {
+            return;
+        }
+
+        if (HoldsLimit && _incident.Limit.Release(why) is { } released)
+        {
+            _steps.Add(released);
+        }
+
+        Array.ForEach(_lives, life => life.End(why));
+        Join();
+    }
+
+    /// <summary>Marks the causes as seen by a person. Returns false if there is none.</summary>
     public bool Acknowledge(LiveNote? note, DateTimeOffset utc)
     {
-        if (Present is null)
+        if (OfIncident is null)
         {
             return false;
         }
 
-        journal.Acknowledge(Present, note);
-        for (var kind = 0; kind < _causes.Length; kind++)
-        {
-            _causes[kind] = _causes[kind] is { } cause ? cause with { Acknowledged = utc } : null;
-        }
-
-        Join();
+        _steps.Add(new(AlarmStep.Acknowledged, Present ?? OfIncident) { Note = note });
+        AcknowledgeAll(utc);
         return true;
+    }
+
+    /// <summary>Gives the open incident the name of its fault. That counts as an acknowledgement.</summary>
+    public void Name(string fault, DateTimeOffset utc)
+    {
+        _incident.Life.Name(fault, utc);
+        AcknowledgeAll(utc);
+    }
+
+    /// <summary>Takes back the name, but not the acknowledgement.</summary>
+    public void Unname(string fault)
+    {
+        _incident.Life.Unname(fault);
+        Join(isChanged: false);
     }
 
     /// <summary>Changes the device's name, also in the causes that are on. Null restores its own name.</summary>
     public void Rename(string? name)
     {
-        var before = shown.Text;
-        shown.Given = name;
-        journal.Rename(shown.Text);
-        for (var kind = 0; kind < _causes.Length; kind++)
-        {
-            _causes[kind] = _causes[kind] is { } cause ? cause with { Text = $"{shown.Text}: {cause.TextWithout(before)}" } : null;
-        }
-
+        var before = _shown.Text;
+        _shown.Given = name;
+        Array.ForEach(_lives, life => life.Rename(before));
+        _incident.Limit.Change(cause => cause.With(_shown.Text, cause.TextOf(before)));
         Join();
     }
 
-    /// <summary>Ends all causes for a pause.</summary>
-    public void Pause()
+    /// <summary>Removes and returns the last end of each cause since the last call, apart from a limit that rests.</summary>
+    public IReadOnlyList<AlarmEvent> TakeEnds()
     {
-        for (var kind = CauseKind.State; kind <= CauseKind.Test; kind++)
-        {
-            End(kind, LiveAlarmEnd.Paused);
-        }
-    }
-
-    /// <summary>Removes and returns the causes that have ended since the last call.</summary>
-    public IReadOnlyList<EndedCause> TakeEnded()
-    {
-        var ended = _ended;
-        _ended = [];
-        return ended;
+        var ends = _ends;
+        _ends = [];
+        return ends;
     }
 
     private static LiveAlarm Shortened(LiveAlarm cause) =>
-        cause with
+        cause.WithPlain(RetainedForm.Cut(cause.Text, LongestOther)) with
         {
-            Text = RetainedForm.Cut(cause.Text, LongestOther) ?? string.Empty,
             Because = [],
             Id = AlarmPeriod.IdOf(cause),
         };
 
-    // A cause that grows needs a new acknowledgement. The checks of unusual behaviour come and go during one fault, also beside its class.
-    private LiveAlarm Follow(LiveAlarm? before, LiveAlarm cause)
+    private void AcknowledgeAll(DateTimeOffset utc)
     {
-        if (ReferenceEquals(before, cause))
+        Array.ForEach(_lives, life => life.Acknowledge(utc));
+        _incident.Limit.Change(cause => cause with { Acknowledged = utc });
+        Join();
+    }
+
+    // A rest alone leaves the alarm as it is, so that it is not published again.
+    private void Join(bool isChanged = true)
+    {
+        if (_steps.FindIndex(static step => step.Step == AlarmStep.Ended && step.Cause.Is(CauseKind.Limit)) is >= 0 and var at)
         {
-            return cause;
+            _steps[at] = _steps[at] with { End = _incident.Limit.End(_steps[at].End) };
         }
 
-        journal.Alarm(before, cause with { Text = LevelAcceptance.WithoutNotice(cause.Text) });
-        var same =
-            cause.Is(CauseKind.Behaviour) ? before ?? this[CauseKind.Class]
-            : before is not null && !cause.IsWorseThan(before) ? before
-            : null;
-        return cause with { Acknowledged = same?.Acknowledged };
-    }
-
-    private void Join()
-    {
-        var causes = Causes.OrderBy(cause => cause.Is(CauseKind.Test) || (_isSilenceLast && cause.Is(CauseKind.Silence))).ToList();
-        if (Present is null && causes.Count > 0)
+        _incident.Follow(this, _utc);
+        var whole = Ordered(_lives.Select((life, kind) => kind == (int)CauseKind.Limit ? _incident.Limit.Memory?.Cause : life.Present));
+        var wasOpen = _incident.Life.Open is not null;
+        FollowIncident(whole.FindAll(static cause => !cause.Is(CauseKind.Test)));
+        if (isChanged)
         {
-            LastEnd = null;
+            var isNew = whole.Count > 0 && whole.Count == _steps.Count(static step => step.Step == AlarmStep.Began);
+            _lastEnd = isNew ? null : _lastEnd;
+            Present = Joined(Ordered(Causes));
+            OfIncident = _incident.Limit.Memory is { HasRested: true } ? Joined(whole) : Present;
         }
 
-        Present =
-            causes.Count > 1
-                ? causes[0] with
-                {
-                    Others = [.. causes.Skip(1).Select(Shortened)],
-                    Acknowledged = LiveAlarm.AcknowledgementOf(causes.FindAll(static cause => !cause.Is(CauseKind.Test))),
-                }
-                : causes.FirstOrDefault();
+        _resting = Resting;
+        Version++;
+        _steps.ForEach(step => Report(step with { Incident = wasOpen ? Incident : _incident.Life.Open }));
+        _steps.Clear();
     }
 
-    private string TextOf(LiveAlarm cause)
+    private void FollowIncident(List<LiveAlarm> causes)
     {
-        var isUnchecked =
-            (cause.Is(CauseKind.Class) && !IsFound(CauseKind.Class)) || (cause.Is(CauseKind.Behaviour) && !IsFound(CauseKind.Behaviour));
-        return cause.TextWithout(shown.Text) + (isUnchecked ? " (cannot be checked at present)" : string.Empty);
+        var isResting = Enum.GetValues<CauseKind>().All(kind => kind == CauseKind.Test || this[kind] is null || IsResting(kind));
+        if (causes.Count == 0)
+        {
+            _incident.Life.Close(isNormal: _steps.TrueForAll(static step => step.End is null), _utc);
+        }
+        else if (_incident.Life.Follow(causes, isResting))
+        {
+            _steps.Add(new(AlarmStep.Rested, causes[0]));
+        }
     }
+
+    private List<LiveAlarm> Ordered(IEnumerable<LiveAlarm?> causes) =>
+        [.. causes.OfType<LiveAlarm>().OrderBy(cause => cause.Is(CauseKind.Test) || (_isSilenceLast && cause.Is(CauseKind.Silence)))];
+
+    private LiveAlarm? Joined(List<LiveAlarm> causes) =>
+        causes switch
+        {
+            [] => null,
+            [var only] => only with { IncidentId = only.Is(CauseKind.Test) ? null : Incident?.Id },
+            [var first, .. var others] => first with
+            {
+                IncidentId = Incident?.Id,
+                Others = others.ConvertAll(Shortened),
+                Acknowledged = LiveAlarm.AcknowledgementOf(causes.FindAll(static cause => !cause.Is(CauseKind.Test))),
+            },
+        };
+
+    private void Report(AlarmEvent step)
+    {
+        if (step.Step is AlarmStep.Ended or AlarmStep.Released && step.End != LiveAlarmEnd.Resting)
+        {
+            _ends = [.. _ends.Where(other => other.Cause.Kind != step.Cause.Kind), step];
+            _lastEnd = step.End ?? _lastEnd;
+        }
+
+        _report(step);
+    }
+
+    private string TextOf(LiveAlarm cause) =>
+        (
+            cause.Is(CauseKind.Class) ? CauseKind.Class
+            : cause.Is(CauseKind.Behaviour) ? CauseKind.Behaviour
+            : (CauseKind?)null
+        ) switch
+        {
+            { } kind when IsResting(kind) =>
+                $"{cause.TextOf(_shown.Text).Timeless} (rests until it is checked in the mode in which it began)",
+            { } kind when !IsFound(kind) => $"{cause.TextOf(_shown.Text)} (cannot be checked at present)",
+            _ => $"{cause.TextOf(_shown.Text)}",
+        };
 }

@@ -84,11 +84,16 @@ internal sealed class FieldFaults(CauseKind kind, ShownName shown, IReadOnlyDict
             return cause;
         }
 
-        var text = $"{shown.Text}: {AlarmWords.Some(_faults.ConvertAll(static fault => fault.Text))}";
+        var text = new CauseText(AlarmWords.Some(_faults.ConvertAll(static fault => fault.Text)));
         var renewed = _faults.Exists(static fault => fault.IsNew) ? time.Utc : cause?.Renewed;
         _faults.ForEach(static fault => fault.IsNew = false);
         IsChanged = _faults.Exists(static fault => fault.IsOver);
-        return cause is null ? LiveAlarm.Of(kind, text, AlarmWords.Major, time.Utc) : cause with { Text = text, Renewed = renewed };
+        return cause is null
+            ? LiveAlarm.Of(kind, shown.Text, text, AlarmWords.Major, time.Utc)
+            : cause.With(shown.Text, text) with
+            {
+                Renewed = renewed,
+            };
     }
 
     /// <inheritdoc/>

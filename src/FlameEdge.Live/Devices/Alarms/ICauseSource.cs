@@ -11,4 +11,7 @@ internal interface ICauseSource
 
     /// <summary>Why an absent cause ends; null if the device was checked and found normal.</summary>
     LiveAlarmEnd? End(LiveAlarm cause, AlarmTime time) => null;
+
+    /// <summary>How long a cause that ends has lasted.</summary>
+    TimeSpan Lasted(LiveAlarm cause, AlarmTime time) => time.Utc - cause.Time;
 }

@@ -8,10 +8,15 @@ namespace FlameEdge.Live.Devices.Alarms;
 /// <summary>Decides when unusual behaviour of one device becomes usual without an answer, and lets people take that back.</summary>
 /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
 /// <param name="ask">Receives the question that remains after an acceptance.</param>
-internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, DeviceMemory? memory, Action<LiveQuestion> ask)
+/// <param name="isBarred">True during a named fault, a state's fault or a broken limit.</param>
+internal sealed class LevelAcceptance(
+    MonitorRules terms,
+    UsualWatch usual,
+    DeviceMemory? memory,
+    Action<LiveQuestion> ask,
+    Func<bool> isBarred
+)
 {
-    private const string Notice = "; counts as usual after ";
-
     // A value that still moves is looked at this many times in each acceptAfter.
     private const int Looks = 12;
     private const int FewestDigits = 3;
@@ -21,7 +26,6 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
 
     private TimeSpan? _countedAt;
     private TimeSpan _lookAt;
-    private bool _isBarred;
 
     /// <summary>The present or last series of alarms; null for none.</summary>
     public UnusualSeries? Series { get; private set; } = memory?.Series;
@@ -29,11 +33,11 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
     /// <summary>The last acceptance; null if there is none, or people have answered it.</summary>
     public AcceptedLevel? Last { get; private set; } = memory?.Accepted;
 
-    private bool IsPossible => terms.AcceptAfter != TimeSpan.MaxValue && Series is { IsFault: false } && !_isBarred && !usual.IsDrifting;
+    /// <summary>True if the present series can become usual without an answer.</summary>
+    public bool IsPossible => terms.AcceptAfter != TimeSpan.MaxValue && Series is { IsFault: false } && !isBarred() && !usual.IsDrifting;
 
-    /// <summary>The text of an alarm without the words that announce its acceptance.</summary>
-    public static string WithoutNotice(string text) =>
-        text.LastIndexOf(Notice, StringComparison.Ordinal) is >= 0 and var at ? text[..at] : text;
+    /// <summary>The words that announce the acceptance.</summary>
+    public string Notice => CauseText.NoticeOf(terms.AcceptAfter);
 
     /// <summary>Begins a series with a new alarm, or continues the last one.</summary>
     public void Begin(LiveAlarm cause, AlarmTime time, bool isFault = false)
@@ -57,7 +61,6 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
     /// </summary>
     public void Tick(DeviceAlarm alarm, AlarmTime time)
     {
-        _isBarred = (alarm[CauseKind.Class] ?? alarm[CauseKind.State] ?? alarm[CauseKind.Limit]) is not null;
         if (alarm[CauseKind.Behaviour]?.Acknowledged is not null && Series is { IsFault: false } acknowledged)
         {
             Series = acknowledged with { IsFault = true };
@@ -65,7 +68,7 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
         }
 
         var isOn = alarm.IsFound(CauseKind.Behaviour);
-        if (Series is { } series && _isBarred)
+        if (Series is { } series && isBarred())
         {
             Series = series with { From = time.Utc, To = isOn ? time.Utc : series.To, Seconds = 0 };
         }
@@ -159,15 +162,6 @@ internal sealed class LevelAcceptance(MonitorRules terms, UsualWatch usual, Devi
             usual.Confirm(isFault: false);
         }
     }
-
-    /// <summary>Adds the words that announce the acceptance to an alarm, or removes them.</summary>
-    public LiveAlarm WithNotice(LiveAlarm cause) =>
-        (IsPossible, cause.Text.LastIndexOf(Notice, StringComparison.Ordinal)) switch
-        {
-            (true, < 0) => cause with { Text = $"{cause.Text}{Notice}{TimeWords.Of(terms.AcceptAfter)} unless you answer 'unusual'" },
-            (false, >= 0 and var at) => cause with { Text = cause.Text[..at] },
-            _ => cause,
-        };
 
     private static bool Overlaps(UnusualSeries series, GivenAnswer answer) => answer.From <= series.To && answer.To >= series.From;
 

@@ -32,6 +32,9 @@ internal sealed class LimitWatch
     /// <summary>The limits in words; null for none.</summary>
     public IReadOnlyList<string>? Texts { get; private set; }
 
+    /// <summary>True if the last reading of a field is beyond its limit.</summary>
+    public bool IsBroken => _withinSince.ContainsValue(null);
+
     /// <summary>The present limit of a field, which may have no side.</summary>
     public FieldLimit Of(string field) => (Commanded ?? []).Concat(_terms.Limits).FirstOrDefault(one => one.Field == field) ?? new(field);
 
@@ -68,12 +71,12 @@ internal sealed class LimitWatch
         }
     }
 
-    /// <summary>Ends the faults whose readings have been within the limit for <c>clearAfter</c>.</summary>
-    public void Tick(TimeSpan now)
+    /// <summary>Ends the faults whose readings have been within the limit for <c>clearAfter</c>, or at once after a repair.</summary>
+    public void Tick(TimeSpan now, bool isRepaired = false)
     {
         foreach (var (field, since) in _withinSince)
         {
-            if (now - since >= _terms.ClearAfter)
+            if (now - since >= (isRepaired ? TimeSpan.Zero : _terms.ClearAfter))
             {
                 _withinSince.Remove(field);
                 Faults.Clear(field);

@@ -5,6 +5,7 @@ namespace FlameEdge.Live.Devices.Alarms;
 internal sealed class SilenceCause(ShownName shown, SilenceWatch silence) : ICauseSource
 {
     private Blindness? _named = silence.Cause;
+    private TimeSpan? _lasted;
 
     /// <inheritdoc/>
     public Verdict Look(LiveAlarm? cause, AlarmTime time) =>
@@ -18,6 +19,7 @@ internal sealed class SilenceCause(ShownName shown, SilenceWatch silence) : ICau
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
     {
+        _lasted = silence.Cause is null ? _lasted : silence.Words(time.Now).Lasted;
         if (cause is not null && (silence.Cause is null || silence.Cause == _named))
         {
             return cause;
@@ -25,13 +27,12 @@ internal sealed class SilenceCause(ShownName shown, SilenceWatch silence) : ICau
 
         var isWorse =
             _named is { Kind: BlindnessKind.Fields, Fields: var before } && (silence.IsSilent || (silence.BlindFields & ~before) != 0);
-        var text = $"{shown.Text}: {silence.Words(time.Now)}";
+        var text = silence.Words(time.Now);
         _named = silence.Cause;
         return cause is null
-            ? LiveAlarm.Of(CauseKind.Silence, text, AlarmWords.Major, time.Utc)
-            : cause with
+            ? LiveAlarm.Of(CauseKind.Silence, shown.Text, text, AlarmWords.Major, time.Utc)
+            : cause.With(shown.Text, text) with
             {
-                Text = text,
                 Renewed = isWorse ? time.Utc : cause.Renewed,
             };
     }
@@ -39,4 +40,8 @@ internal sealed class SilenceCause(ShownName shown, SilenceWatch silence) : ICau
     /// <inheritdoc/>
     public LiveAlarmEnd? End(LiveAlarm cause, AlarmTime time) =>
         _named is null && silence.HasLostField ? LiveAlarmEnd.Removed("the missing field is not watched any more") : null;
+
+    /// <inheritdoc/>
+    /// <remarks>The alarm begins and ends later than the silence.</remarks>
+    public TimeSpan Lasted(LiveAlarm cause, AlarmTime time) => _lasted ?? time.Utc - cause.Time;
 }

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Settings;
+using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Live.Devices.Alarms;
@@ -6,7 +7,11 @@ namespace FlameEdge.Live.Devices.Alarms;
 /// <summary>The states of one device, and the faults that <c>alarm.when</c> finds in them.</summary>
 internal sealed class StateWatch
 {
+    // A state with more values than this is no mode.
+    private const int MaxModes = 64;
+
     private readonly MonitorRules _terms;
+    private readonly HashSet<(string Field, string Text)> _modes = [];
 
     /// <param name="shown">The device's name in messages.</param>
     /// <param name="memory">The stored state of an earlier run, whose rules may have been others; null for a new device.</param>
@@ -34,6 +39,19 @@ internal sealed class StateWatch
     /// <summary>True if the device has a state such as <c>motion</c>. It then sends when something happens, and not at a pace.</summary>
     public bool SendsEvents { get; private set; }
 
+    /// <summary>The number of modes that the states have shown since the agent's start.</summary>
+    public int ModeCount => _modes.Count;
+
+    /// <summary>The states that tell how the machine works at present, such as <c>RUN</c>; null for none.</summary>
+    public Dictionary<string, string>? Mode() =>
+        Values?.Where(state => IsMode(state.Key, state.Value)).ToDictionary(StringComparer.Ordinal) is { Count: > 0 } mode ? mode : null;
+
+    /// <summary>True unless a state differs from an earlier <see cref="Mode"/>. A state without a value does not differ.</summary>
+    public bool IsIn(Dictionary<string, string>? mode) =>
+        mode?.All(state =>
+            Values?.GetValueOrDefault(state.Key) is not { } text || StateText.IsMissing(text) || StateText.AreSame(text, state.Value)
+        ) != false;
+
     /// <summary>Takes the value of a state. Returns true if it has changed.</summary>
     public bool Take(string field, string text)
     {
@@ -44,6 +62,11 @@ internal sealed class StateWatch
 
         Values = new Dictionary<string, string>(Values?.AsEnumerable() ?? [], StringComparer.Ordinal) { [field] = text };
         SendsEvents |= StateNames.IsEvent(field);
+        if (_modes.Count < MaxModes && IsMode(field, text))
+        {
+            _modes.Add((field, text));
+        }
+
         switch (RuleOf(field)?.IsFault(text))
         {
             case true:
@@ -60,6 +83,9 @@ internal sealed class StateWatch
     /// <summary>True if the last value of a state does not show whether there is a fault.</summary>
     public bool IsUnknown(string field) =>
         Values?.GetValueOrDefault(field) is { } text && RuleOf(field) is { } rule && rule.IsFault(text) is null;
+
+    private bool IsMode(string field, string text) =>
+        !StateText.IsMissing(text) && RuleOf(field)?.IsFault(text) != true && StateNames.IsMode(field, text);
 
     private bool Keeps(string field, string? text) => text is not null && RuleOf(field) is { } rule && rule.IsFault(text) != false;
 

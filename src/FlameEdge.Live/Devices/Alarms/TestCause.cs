@@ -13,7 +13,7 @@ internal sealed class TestCause(ShownName shown, UsualWatch usual) : ICauseSourc
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time) =>
         cause
-        ?? LiveAlarm.Of(CauseKind.Test, $"{shown.Text}: test alarm", AlarmWords.Warning, time.Utc) with
+        ?? LiveAlarm.Of(CauseKind.Test, shown.Text, new("test alarm"), AlarmWords.Warning, time.Utc) with
         {
             Because = usual.Limits(),
             Checks = usual.ReadyChecks,

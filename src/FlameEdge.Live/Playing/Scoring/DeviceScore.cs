@@ -34,6 +34,12 @@ internal sealed class DeviceScore
     /// <summary>The number of alarms that were published outside the faults.</summary>
     public long FalseAlarms { get; private set; }
 
+    /// <summary>The number of incidents whose unusual behaviour began outside the faults.</summary>
+    public long FalseIncidents { get; private set; }
+
+    /// <summary>The number of windows that are outside the faults while an alarm rests.</summary>
+    public long SoundWindowsResting { get; private set; }
+
     /// <summary>The time outside the faults, gaps included.</summary>
     public TimeSpan SoundTime { get; private set; }
 
@@ -61,6 +67,8 @@ internal sealed class DeviceScore
         {
             FalseAlarms += window.Posted is null ? 0 : 1;
             SoundTime += window.Time - (_last ?? window.Time);
+            FalseIncidents += window.OpensIncident ? 1 : 0;
+            SoundWindowsResting += window.IsResting ? 1 : 0;
             SoundWindows++;
             SoundWindowsInAlarm += window.IsInAlarm ? 1 : 0;
         }

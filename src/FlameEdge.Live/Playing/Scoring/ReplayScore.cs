@@ -28,18 +28,29 @@ internal sealed class ReplayScore(IReadOnlyList<DeviceScore> devices)
     public long FalseAlarms => devices.Sum(static device => device.FalseAlarms);
 
     /// <summary>False alarms per device and week without a fault; null if there is no such time.</summary>
-    public double? FalseAlarmsPerWeek =>
-        devices.Sum(static device => device.SoundTime.TotalDays) is > 0 and var days ? FalseAlarms * DaysOfWeek / days : null;
+    public double? FalseAlarmsPerWeek => PerWeek(FalseAlarms);
+
+    /// <summary>The number of incidents whose unusual behaviour began outside the faults.</summary>
+    public long FalseIncidents => devices.Sum(static device => device.FalseIncidents);
+
+    /// <summary>Such incidents per device and week without a fault; null if there is no such time.</summary>
+    public double? FalseIncidentsPerWeek => PerWeek(FalseIncidents);
 
     /// <summary>The share of the windows outside the faults that were in an alarm; null without such windows.</summary>
-    public double? SoundInAlarm =>
-        devices.Sum(static device => device.SoundWindows) is > 0 and var windows
-            ? (double)devices.Sum(static device => device.SoundWindowsInAlarm) / windows
-            : null;
+    public double? SoundInAlarm => ShareOf(devices.Sum(static device => device.SoundWindowsInAlarm));
+
+    /// <summary>The share of these windows in which an alarm rested.</summary>
+    public double? SoundResting => ShareOf(devices.Sum(static device => device.SoundWindowsResting));
 
     /// <summary>The mean average precision of the devices with faults; null without one.</summary>
     public double? Precision => devices.Average(static device => device.Precision.Value());
 
     /// <summary>The mean average precision that random scores would reach.</summary>
     public double? PrecisionByChance => devices.Average(static device => device.Precision.ByChance);
+
+    private double? PerWeek(long count) =>
+        devices.Sum(static device => device.SoundTime.TotalDays) is > 0 and var days ? count * DaysOfWeek / days : null;
+
+    private double? ShareOf(long count) =>
+        devices.Sum(static device => device.SoundWindows) is > 0 and var windows ? (double)count / windows : null;
 }

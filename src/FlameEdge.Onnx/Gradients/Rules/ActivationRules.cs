@@ -1,4 +1,6 @@
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Kernels;
+using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace FlameEdge.Onnx.Gradients.Rules;
 
@@ -7,7 +9,7 @@ internal static class ActivationRules
 {
     public static IReadOnlyList<GradientRule> All { get; } =
     [
-        new("Relu", node => node.Give(0, node.Output().Above(0).Choose(node.Gradient))),
+        new("Relu", Relu),
         new("Tanh", node => node.Give(0, node.Gradient * (1 - (node.Output() * node.Output())))),
         new("Sigmoid", node => node.Give(0, node.Gradient * (node.Output() * (1 - node.Output())))),
         new("LeakyRelu", node =>
@@ -28,6 +30,15 @@ internal static class ActivationRules
         new("Softmax", Softmax),
         new("LogSoftmax", LogSoftmax),
     ];
+
+    // The runtime's Where is slow on large values. Rows of a matrix keep it, because the runtime merges their nodes by inferred shapes.
+    private static void Relu(NodeGradient node) =>
+        node.Give(
+            0,
+            node.TypeOf(node.Output()) is { Type: TensorElementType.Float, Dimensions.Count: > 2 }
+                ? ReluGradient.Operator.Append([node.Gradient, node.Output()])[0]
+                : node.Output().Above(0).Choose(node.Gradient)
+        );
 
     // Below zero Y = alpha (exp(x) - 1), so its slope is Y + alpha.
     private static void Elu(NodeGradient node) =>

@@ -9,7 +9,7 @@ internal static class IndexingRules
     public static IReadOnlyList<GradientRule> All { get; } =
     [
         new("Concat", Concat, [.. Enumerable.Range(0, 16)]),
-        new("Split", Split),
+        new("Split", Split) { HasSeveralOutputs = true },
         new("Gather", node => GiveScattered(node, PlacesBySameNode(node)), 0),
         new("Slice", node => GiveScattered(node, PlacesBySameNode(node))),
         new("Pad", Pad),
@@ -82,17 +82,20 @@ internal static class IndexingRules
         node.GiveReshaped(0, graph.Op("Slice", sum, graph.Integers(0), length.Reshape(1), graph.Integers(0)));
     }
 
-    // Nearest-neighbour resizing only copies values. The indices are cast, because the runtime resizes int32 but not int64.
     private static void Resize(NodeGradient node)
     {
-        if (
-            node.Node.Text("mode", "nearest") != "nearest"
-            || node.Node.Text("coordinate_transformation_mode", "half_pixel") == "tf_crop_and_resize"
-        )
+        if (node.Node.Text("coordinate_transformation_mode", "half_pixel") == "tf_crop_and_resize")
         {
-            throw node.Refusal("only nearest neighbours have a gradient");
+            throw node.Refusal("tf_crop_and_resize has no gradient");
         }
 
+        if (node.Node.Text("mode", "nearest") != "nearest")
+        {
+            Interpolation.Differentiate(node);
+            return;
+        }
+
+        // Nearest-neighbour resizing only copies values. The indices are cast, because the runtime resizes int32 but not int64.
         var places = node.Graph.Op("Cast", [Places(node)], Attributes.Of("to", (long)DataType.Int32));
         var resized = node.Graph.Op("Resize", [places, .. Others(node)], [.. node.Node.Attribute]);
         GiveScattered(node, node.Graph.Op("Cast", [resized], Attributes.Of("to", (long)DataType.Int64)));

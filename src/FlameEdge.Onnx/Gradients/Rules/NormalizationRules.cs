@@ -1,4 +1,6 @@
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Kernels;
+using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace FlameEdge.Onnx.Gradients.Rules;
 
@@ -40,13 +42,32 @@ internal static class NormalizationRules
     private static void BatchNormalization(NodeGradient node)
     {
         var rank = RankOf(node, 2);
-        if (node.Node.Int("training_mode", 0) != 0)
+        if (node.Node.Int("training_mode", 0) == 0)
         {
-            OfBatch(node, rank);
+            OfStored(node, rank);
+        }
+        else if (Enumerable.Range(0, 5).All(index => node.ElementsOf(node.Input(index)) == TensorElementType.Float))
+        {
+            ByOwnOperators(node);
         }
         else
         {
-            OfStored(node, rank);
+            OfBatch(node, rank);
+        }
+    }
+
+    private static void ByOwnOperators(NodeGradient node)
+    {
+        var settings = BatchNorm.SettingsOf(node.Node);
+        node.Node.Output.Add(node.Graph.Fresh($"{node.Node.Output[0]}.moments"));
+        BatchNorm.Forward.Replace(node.Node, settings);
+        var gradients = BatchNorm.Backward.Append(
+            [node.Gradient, node.Input(0), node.Input(1), node.Input(2), node.Output(3)],
+            settings.Clone()
+        );
+        foreach (var (input, gradient) in gradients.Index())
+        {
+            node.Give(input, gradient);
         }
     }
 

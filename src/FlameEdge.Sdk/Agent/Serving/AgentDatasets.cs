@@ -6,6 +6,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Hosting.Monitoring;
 using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Live.Classifying;
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
@@ -44,6 +45,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="sendsHistory">False if the owner's policy turns the command <c>history</c> off.</param>
     /// <param name="notifier">Reports alarms to webhooks.</param>
     /// <param name="found">Returns the last messages of a search for sensors; null without one.</param>
+    /// <param name="journal">The agent's journal; null to open one.</param>
     public AgentDatasets(
         MqttSession session,
         IStateStore state,
@@ -53,7 +55,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
         DateTimeOffset? lastActive = null,
         bool sendsHistory = true,
         Notifier? notifier = null,
-        Func<IReadOnlyList<TopicMessage>>? found = null
+        Func<IReadOnlyList<TopicMessage>>? found = null,
+        AgentJournal? journal = null
     )
     {
         _time = time;
@@ -81,6 +84,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 SendsHistory = sendsHistory,
                 IsCluster = session.Options.IsCluster,
                 Notifier = notifier,
+                Journal = journal,
                 Tell = new OnceEach(log).Report,
                 Time = time,
             }

@@ -8,6 +8,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.LiteDb;
+using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
@@ -88,7 +89,8 @@ internal sealed partial class AgentService(
             var mqtt = parts.MqttOf(present);
             mqtt.RequestFolder = Path.Combine(folder, "requests");
             mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
-            self.Start(settings.Name, mqtt, settings.Heartbeat);
+            var journal = new AgentJournal(state, time);
+            self.Start(settings.Name, mqtt, settings.Heartbeat, new(settings.Name, journal, state, time));
             await using var session = await ConnectAsync(mqtt, new AgentId(settings.Name), stoppingToken);
             await using var datasets = new AgentDatasets(
                 session,
@@ -99,7 +101,8 @@ internal sealed partial class AgentService(
                 lastActive,
                 sendsHistory: policy.History != false,
                 webhooks,
-                Found
+                Found,
+                journal
             );
             self.HasMonitors = () => config.Present.Configuration.Settings.Watched.Monitors.Count > 0;
             self.Session = session;

@@ -9,6 +9,7 @@ const longestName = 60;
 
 const choice = (label, options) => element("select", { "aria-label": label },
   ...Object.entries(options).map(([value, text]) => element("option", { value }, text)));
+const isBroken = row => Boolean(row.incident) && row.incident.state !== "closed";
 const submit = label => element("button", { type: "submit" }, label);
 
 /** What people can do with a device. The fields stay while the device changes, so that typed text is not lost. */
@@ -46,7 +47,7 @@ export class Commands {
   /** Shows the commands that fit a device's current state. */
   update(row) {
     const needsPerson = row.condition === "alarm" && !row.acknowledged;
-    const key = JSON.stringify([Boolean(row.isGroup), Boolean(row.paused), needsPerson]);
+    const key = JSON.stringify([Boolean(row.isGroup), Boolean(row.paused), needsPerson, isBroken(row)]);
     this.#row = row;
     this.#offerFields(row);
     if (key === this.#key) {
@@ -79,6 +80,7 @@ export class Commands {
     this.#buttons.replaceChildren(...[
       this.hasPage && !isGroup && chart,
       (isGroup || paused) && this.#button("Resume", "Ends a pause at once.", () => this.#send("resume")),
+      isBroken(this.#row) && this.#button("Repaired", "Closes the incident.", () => this.#send("repaired")),
       this.#button("Test alarm", "Raises an alarm for a short time.", () => this.#send("test")),
       !isGroup && this.#button("Remove…", "For a device that is gone.", () => this.#askToRemove()),
     ].filter(Boolean));

@@ -11,6 +11,7 @@ import { alarmOf, questionOf } from "./reasons.js";
 
 const movesButtons = ["question", "alarm"];
 const usual = ["usual", "This is usual", "Raises no alarm again."];
+const unusual = ["unusual", "This is unusual", "It never counts as usual by itself."];
 
 // The chart marks this many milliseconds before and after a question's window.
 const aroundQuestion = 10_000;
@@ -97,7 +98,7 @@ export class Details {
     write(this.#title, alarm ? `${nameOf(row)}: ${alarmOf(row)}` : "");
     this.#alarm.element.hidden = !canBeAnswered;
     if (canBeAnswered) {
-      this.#alarm.show(row, alarm.classes ?? [], [usual], alarm.kind === "class" ? row.class : null);
+      this.#alarm.show(row, alarm.classes ?? [], row.text.includes("answer 'unusual'") ? [usual, unusual] : [usual], alarm.kind === "class" ? row.class : null);
     }
   }
 

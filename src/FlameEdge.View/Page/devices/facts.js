@@ -38,6 +38,7 @@ export function factsOf(row) {
   return [
     ["Agent", row.agent],
     ["Dataset", row.dataset],
+    ["Incident", row.incident ? `${row.incident.headline}: ${row.incident.state}, began ${clock(row.incident.since)}` : ""],
     ["Alarm", row.alarm ? `${row.alarm.severity}, since ${clock(row.alarm.time)}` : ""],
     ["Acknowledged", clock(row.acknowledged)],
     ["Last note", row.note ? `${clock(row.note.time)}: ${row.note.text}` : ""],

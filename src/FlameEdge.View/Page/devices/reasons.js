@@ -3,22 +3,24 @@
 import { clock, duration, units } from "../base/words.js";
 
 // An alarm's text contains how long its cause had lasted when the alarm began.
-const lasted = / for (\d+) (s|min|h|days)(?=$|[:;,])/;
+const lasted = / for (\d+) (s|min|h|days)(?=$|[:;,]| \()/;
+const also = "; also ";
 
 /** An alarm's text without that time. */
 export const timeless = text => text.replace(lasted, "");
 
 /** The alarm as it is at present, without the device. */
 export function alarmOf(row) {
-  const text = row.text || row.alarm?.text || "";
-  const began = row.alarm?.time ?? row.since;
-  if (row.alarm ? row.alarm.kind === "silent" : text.startsWith("silent")) {
-    const passed = Math.max(0, Date.now() - Date.parse(began)) || 0;
-    return text.replace(lasted, (_, number, unit) => ` for ${duration(number * units[unit] + passed)}`);
-  }
+  const causes = row.alarm ? [row.alarm, ...row.alarm.others ?? []] : [];
+  const texts = (row.text || row.alarm?.text || "").split(also);
+  const isBorrowed = row.alarm?.kind === "class" && row.from && !texts[0].includes("known from");
+  const present = texts.map((text, at) => causeOf(text, causes[at] ?? { time: row.since, kind: text.startsWith("silent") ? "silent" : "" }));
+  return present.with(0, `${present[0]}${isBorrowed ? `, known from ${row.from}` : ""}`).join(also);
+}
 
-  const isBorrowed = row.alarm?.kind === "class" && row.from && !text.includes("known from");
-  return `${text.replace(lasted, () => ` since ${clock(began)}`)}${isBorrowed ? `, known from ${row.from}` : ""}`;
+function causeOf(text, { kind, time, renewed }) {
+  const passed = Math.max(0, Date.now() - Date.parse(renewed ?? time)) || 0;
+  return text.replace(lasted, (_, number, unit) => kind === "silent" ? ` for ${duration(number * units[unit] + passed)}` : ` since ${clock(time)}`);
 }
 
 /** A question as people read it. */
@@ -31,7 +33,7 @@ function learningOf(row) {
 }
 
 // An older note is about another alarm.
-const noteOf = ({ note, alarm, acknowledged, since }) => note && note.time >= (alarm?.time ?? acknowledged ?? since) ? `“${note.text}”` : "";
+const noteOf = ({ note, alarm, incident, acknowledged, since }) => note && note.time >= (alarm && incident?.since || alarm?.time || acknowledged || since) ? `“${note.text}”` : "";
 
 const uncheckedOf = row => row.unchecked?.length > 0 ? `not checked: no value of ${row.unchecked.join(", ")}` : "";
 
@@ -46,7 +48,7 @@ export function whyOf(row) {
     case "alarm": return [alarmOf(row), noteOf(row), question].filter(Boolean).join(" · ");
     case "lost": return `${row.agent} is lost`;
     case "paused": return `until ${clock(row.paused)}`;
-    case "ok": return question || row.text || (row.learningUntil ? learningOf(row) : uncheckedOf(row));
+    case "ok": return (row.incident?.state === "resting" ? `${row.incident.headline}; now ${row.ended?.text}` : "") || question || row.text || (row.learningUntil ? learningOf(row) : uncheckedOf(row));
     default: return question || row.text || "";
   }
 }

@@ -7,6 +7,7 @@ export const states = {
   alarm: "Alarm",
   warning: "Warning",
   seen: "Alarm, seen",
+  resting: "Resting",
   test: "Test alarm",
   question: "Question",
   silent: "Silent",
@@ -37,6 +38,10 @@ const names = new Intl.Collator("en", { numeric: true });
 
 /** The state that is shown: the most urgent one. */
 export function stateOf(row) {
+  if (row.incident?.state === "resting" && (row.condition === "alarm" || row.condition === "ok")) {
+    return "resting";
+  }
+
   if (row.condition === "alarm" && row.acknowledged) {
     return "seen";
   }

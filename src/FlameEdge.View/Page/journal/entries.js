@@ -7,7 +7,7 @@ const mostKept = 10_000;
 
 /** A text that changes when a device may have a new entry. */
 export const newsOf = row => JSON.stringify([
-  row.id, row.condition, row.text, row.alarm?.time, row.acknowledged, row.note, row.answer, row.limits, row.paused?.slice(0, 16),
+  row.id, row.condition, row.text, row.alarm?.time, row.incident?.state, row.acknowledged, row.note, row.answer, row.limits, row.paused?.slice(0, 16),
 ]);
 
 /** The journal of all agents or of one device. After the first request it asks only for the newest entries. */

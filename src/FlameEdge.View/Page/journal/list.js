@@ -7,6 +7,9 @@ const events = new Map(Object.entries({
   alarm: ["Alarm", "alarm"],
   changed: ["Changed", "alarm"],
   ended: ["Ended", "ok"],
+  resting: ["Resting", "resting"],
+  closed: ["Closed", "ok"],
+  repaired: ["Repaired", "note"],
   test: ["Test alarm", "test"],
   muted: ["While paused", "warning"],
   acknowledged: ["Acknowledged", "seen"],
@@ -36,7 +39,7 @@ export function stateOf({ event, reason, severity }) {
 /** The text of an entry, with its times. */
 export function textOf({ event, text, at, since, until }) {
   switch (event) {
-    case "ended": return since ? `after ${duration(Math.max(0, at - Date.parse(since)))}: ${text}` : text;
+    case "ended": case "closed": return since ? `after ${duration(Math.max(0, at - Date.parse(since)))}: ${text}` : text;
     case "paused": return `${text}, until ${clock(until)}`;
     case "answered": case "undone": return `${text}, for ${clock(since)} to ${clock(until)}`;
     default: return text;

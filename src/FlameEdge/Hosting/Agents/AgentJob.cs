@@ -269,6 +269,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
                     Desired = task.Desired,
                     Checkpoint = task.Checkpoints?.GetValueOrDefault(name),
                     HasFormerRules = !task.HasCurrentRules,
+                    HasFormerTensors = !task.LearnsWholeFile,
                 };
                 if (_workers.TryGetValue(name, out var worker))
                 {

@@ -358,6 +358,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Compute = _core.Compute,
             IncarnationFloor = (long)Attempt << 32,
             HasFormerRules = started.HasFormerRules,
+            HasFormerTensors = started.HasFormerTensors,
             Time = _core.Setup.Time,
             Loggers = log,
         };

@@ -43,7 +43,7 @@ internal sealed class DataAccess(
         {
             var id = OwnOf(dataset);
             return facts().Datasets.GetValueOrDefault(id) is { Source: not null } own
-                    ? (dataset.PredictsNumbers ? own.WithNumbers() : own) with
+                    ? own.For(dataset.Predicts) with
                     {
                         Standardize = dataset.Standardize.Kind == "none" ? own.Standardize : Pooled(dataset),
                         HoldOut = dataset.HoldOut,
@@ -51,6 +51,7 @@ internal sealed class DataAccess(
                         ReportsSums = dataset.ReportsSums,
                         HasFormerRules = dataset.HasFormerRules,
                         ModelInputs = dataset.ModelInputs,
+                        ModelSample = dataset.ModelSample,
                     }
                 : IsCollected(id, dataset) ? dataset with { Id = id, Standardize = Pooled(dataset) }
                 : throw new DatasetException(

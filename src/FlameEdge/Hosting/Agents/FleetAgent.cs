@@ -88,7 +88,17 @@ public sealed partial class FleetAgent : IDisposable
         {
             Incarnation = _core.Incarnation,
             Session = _session,
-            Supports = [DatasetNames.Support, StartModel.Support, KindCatalog.Support, DataRules.Support, .. SliceSupport],
+            Supports =
+            [
+                DatasetNames.Support,
+                StartModel.Support,
+                KindCatalog.Support,
+                DataRules.Support,
+                WholeFiles.Support,
+                SampleJobs.Support,
+                PatchJobs.Support,
+                .. SliceSupport,
+            ],
             Uses = _setup.Models?.Uses is { Count: > 0 } uses ? uses : null,
         };
 

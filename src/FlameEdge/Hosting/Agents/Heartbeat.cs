@@ -51,6 +51,7 @@ internal sealed class Heartbeat(AgentCore core, TaskReconciler tasks)
             Telemetry = core.Setup.Telemetry(),
             Devices = live?.Devices,
             Alarms = live is { Alarms.Count: > 0 } ? live.Alarms : null,
+            Incidents = live is { Incidents.Count: > 0 } ? live.Incidents : null,
             Windows = live?.Windows,
             QueueDrops = Queues.Dropped.Count > 0 ? Queues.Dropped : null,
         };

@@ -18,6 +18,9 @@ internal sealed record WorkOrder
     /// <summary>True if an agent of the job, or its controller, knows only the former rules for files.</summary>
     public bool HasFormerRules { get; init; }
 
+    /// <summary>True if the job's agents may be of a version that learns fewer tensors of an ONNX file.</summary>
+    public bool HasFormerTensors { get; init; }
+
     /// <summary>The job's plan; null until it has been fetched.</summary>
     public JobPlan? Plan { get; init; }
 

@@ -45,8 +45,9 @@ internal static class DetectorFigures
         var remarks = new List<string>();
         var own = new List<string>();
         await output.WriteLineAsync(
-            "| set | faults | found | by chance | goal | false alarms | asked for | goal | sound time in alarm "
-                + "| average precision | by chance | goal | goals |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---|"
+            "| set | faults | found | by chance | goal | false alarms | asked for | goal | false incidents | sound time in alarm | resting "
+                + "| average precision | by chance | goal | goals |\n"
+                + "|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---|"
         );
         foreach (var set in sets)
         {
@@ -117,7 +118,8 @@ internal static class DetectorFigures
             : "met";
         return Invariant($"| `{set.Name}` | {score.Faults.Count} | {score.Found} | {score.Chance:0.0} | {set.Goal?.Found} ")
             + Invariant($"| {set.Shown(score.FalseAlarmsPerWeek ?? 0):0.00} | {set.Shown(asked):0.##} | {set.Goal?.FalseAlarms} ")
-            + Invariant($"| {score.SoundInAlarm:0.0 %} | {score.Precision:0.000} | {score.PrecisionByChance:0.00} | {set.Goal?.Precision} ")
+            + Invariant($"| {set.Shown(score.FalseIncidentsPerWeek ?? 0):0.00} | {score.SoundInAlarm:0.0 %} | {score.SoundResting:0.0 %} ")
+            + Invariant($"| {score.Precision:0.000} | {score.PrecisionByChance:0.00} | {set.Goal?.Precision} ")
             + $"| {verdict} |";
     }
 

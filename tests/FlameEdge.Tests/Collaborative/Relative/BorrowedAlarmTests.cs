@@ -9,6 +9,7 @@ using static FlameEdge.Tests.Collaborative.Relative.Compressor;
 namespace FlameEdge.Tests.Collaborative.Relative;
 
 /// <summary>A monitor with default settings whose model is a live site, on machines with one mode and with two.</summary>
+[Trait("group", "all")]
 public sealed class BorrowedAlarmTests
 {
     private static readonly TimeSpan s_quick = TimeSpan.FromSeconds(2);
@@ -59,8 +60,8 @@ public sealed class BorrowedAlarmTests
         Assert.Equal(("comp: leak for 11 min", "major", warning.Id), (Alarm?.Text, Alarm?.Severity, Alarm?.Id));
     }
 
-    [Fact]
-    [Trait("group", "all")]
+    [Fact(Explicit = true)]
+    [Trait("long", "full-forms")]
     public async Task Another_mode_raises_no_alarm_in_three_weeks_and_the_fault_is_found_in_both()
     {
         _site.Borrow(TestSite.Knowing(0, 30));

@@ -5,6 +5,7 @@ using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Collaborative.Roles;
 
+[Trait("group", "all")]
 public class SiteRoleTests
 {
     [Theory]

@@ -9,6 +9,7 @@ namespace FlameEdge.Tests.Federated.Agreement;
 
 /// <summary>Workers in processes of their own, each with its own file, learn the same classes.</summary>
 [Collection(VirtualClock.Alone)]
+[Trait("group", "all")]
 public class DataAgreementTests
 {
     private static readonly RoundSpec s_rounds = new()

@@ -3,6 +3,7 @@ using FlameEdge.Testing;
 namespace FlameEdge.Tests.Federated.Numbers;
 
 /// <summary>Jobs that learn a measured value, once with everything that jobs with classes work with.</summary>
+[Trait("group", "all")]
 public sealed class NumberJobTests : IDisposable
 {
     private const string Given = """{ "column": "power", "unit": "kW", "mean": 440, "deviation": 100 }""";

@@ -79,7 +79,13 @@ public sealed class NumberRunTests : IDisposable
         var hub = new MemoryHub();
         var scales = new ConcurrentDictionary<string, NumberLabel>(StringComparer.Ordinal);
         var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var engine = new SoftmaxEngine { OnRows = (data, _) => scales[data.Name] = data.Measured!.Labels[0] };
+        var clock = new VirtualClock();
+        var engine = new SoftmaxEngine
+        {
+            // Rounds take time on the clock, so the job cannot end while the late device starts.
+            OnTrain = (_, cancellationToken) => clock.Compute(TimeSpan.FromMilliseconds(10), cancellationToken),
+            OnRows = (data, _) => scales[data.Name] = data.Measured!.Labels[0],
+        };
         InMemoryJob[] processes =
         [
             .. plan.Workers.Select(worker => new InMemoryJob(plan)
@@ -89,12 +95,13 @@ public sealed class NumberRunTests : IDisposable
                 Engine = engine,
                 Datasets = new FileDatasets(new()),
                 Observer = new() { OnRound = _ => first.TrySetResult() },
+                Time = clock,
             }),
         ];
         List<Task> runs = [.. processes.SkipLast(1).Select(process => process.RunAsync(TestContext.Current.CancellationToken))];
-        await first.Task;
+        await clock.RunAsync(first.Task);
 
-        await Task.WhenAll([.. runs, processes[^1].RunAsync(TestContext.Current.CancellationToken)]);
+        await clock.RunAsync(Task.WhenAll([.. runs, processes[^1].RunAsync(TestContext.Current.CancellationToken)]));
 
         Assert.Equal(4, scales.Count);
         Assert.InRange(Assert.Single(scales.Values.Distinct()).Mean, 300, 600);

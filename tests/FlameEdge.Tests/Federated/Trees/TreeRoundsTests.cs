@@ -7,6 +7,7 @@ namespace FlameEdge.Tests.Federated.Trees;
 
 /// <summary>Boosted trees in the rounds of a job, on each topology that they allow.</summary>
 [Collection(VirtualClock.Alone)]
+[Trait("group", "all")]
 public sealed class TreeRoundsTests
 {
     private const string Halls = """, "groupBy": { "label": "hall" }""";

@@ -15,6 +15,7 @@ namespace FlameEdge.Tests.Hosting.Agents;
 
 /// <summary>What an agent does with its task, whatever happens around it.</summary>
 [Collection(VirtualClock.Alone)]
+[Trait("group", "all")]
 public sealed class FleetAgentTests : IAsyncLifetime
 {
     private readonly AgentBench _bench = new();

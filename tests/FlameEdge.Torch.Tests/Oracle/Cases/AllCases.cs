@@ -17,6 +17,9 @@ internal static class AllCases
         .. NormalizationCases.All,
         .. ShapeCases.All,
         .. IndexingCases.All,
+        .. RecurrentCases.All,
+        .. InterpolationCases.All,
+        .. KernelCases.All,
         .. WholeNetCases.All,
     ];
 

@@ -20,6 +20,17 @@ internal sealed record ModelWindow(WindowSpec Window, IReadOnlyList<string> Colu
         }
 
         var inputs = MeasuredColumns.Of(description).Numbers;
+        if (described.IsRaw)
+        {
+            var raw = new WindowSpec
+            {
+                Samples = described.Samples,
+                Step = described.Step,
+                Features = [WindowSpec.Raw],
+            };
+            return new(raw, inputs, WindowRecipe.Of(raw), ChosenRows.All(description.Width));
+        }
+
         var window = new WindowSpec
         {
             Samples = described.Samples,

@@ -25,7 +25,7 @@ internal sealed class SourceWindows
     public SourceWindows(SourceSpec source, WindowSpec window, CsvRows rows, SignalCuts cuts)
     {
         Check(source, window, rows);
-        (_source, Window, Rows, _recipe) = (source, window, rows, new(window.UsedFeatures, []));
+        (_source, Window, Rows, _recipe) = (source, window, rows, WindowRecipe.Of(window));
         SeriesColumn = cuts.Column is { } column && rows.Tables.All(table => table.Has(column)) ? column : null;
         FileWindows[] files = [.. rows.Tables.Select((_, file) => cuts.Of(source, window, rows, file))];
         _values = Allocate(files);
@@ -98,15 +98,7 @@ internal sealed class SourceWindows
 
     private float[] Allocate(FileWindows[] files)
     {
-        if ((long)Columns.Count * _recipe.Count > DescriptionText.MaxItems)
-        {
-            throw SourceFile.Fault(
-                Rows.Name,
-                $"{Columns.Count} columns with {_recipe.Count} values each are more than {DescriptionText.MaxItems} features; "
-                    + $"name fewer columns, or fewer 'window.features'"
-            );
-        }
-
+        WindowValues.RequireFit(Rows.Name, Window, Columns.Count);
         var count = files.Sum(static file => (long)file.Count);
         if (count * Width > Array.MaxLength)
         {

@@ -8,16 +8,12 @@ namespace FlameEdge.Data.Csv.Windows;
 internal sealed class WindowTable : RowTable
 {
     private readonly SourceWindows _windows;
-    private readonly IReadOnlyList<DescribedFeature> _features;
+    private readonly WindowValues _values;
 
-    // The index of each feature among the values of a window; -1 for a feature that the files lack.
-    private readonly int[] _places;
-
-    private WindowTable(SourceWindows windows, IReadOnlyList<DescribedFeature> features, int[] places)
+    private WindowTable(SourceWindows windows, WindowValues values)
     {
         _windows = windows;
-        _features = features;
-        _places = places;
+        _values = values;
     }
 
     private CsvRows Samples => _windows.Rows;
@@ -27,24 +23,13 @@ internal sealed class WindowTable : RowTable
     /// <summary>The table with the source's own classes and features.</summary>
     /// <param name="windows">The source's windows.</param>
     /// <param name="scale">Multiplies the features and not the samples, because a predictor knows only the features.</param>
-    public static WindowTable Of(SourceWindows windows, double scale)
-    {
-        var features = OwnFeatures(windows);
-        return Make(windows, windows.Rows, features, ChosenRows.All(features.Length), scale);
-    }
+    public static WindowTable Of(SourceWindows windows, double scale) => Make(windows, windows.Rows, OwnValues(windows), scale);
 
     /// <inheritdoc/>
-    public override void Read(int row, Span<double> features)
-    {
-        var values = _windows.ValuesOf(row);
-        for (var feature = 0; feature < _places.Length; feature++)
-        {
-            features[feature] = _places[feature] < 0 ? double.NaN : values[_places[feature]] * Scale;
-        }
-    }
+    public override void Read(int row, Span<double> features) => _values.Read(_windows.ValuesOf(row), Scale, features);
 
     /// <inheritdoc/>
-    public override string FeatureName(int feature) => $"the window's '{_features[feature].Column}'";
+    public override string FeatureName(int feature) => _values.NameOf(feature);
 
     /// <inheritdoc/>
     public override string Place(int row) => Samples.Place(_windows.LastRows[row]);
@@ -67,39 +52,19 @@ internal sealed class WindowTable : RowTable
     }
 
     /// <inheritdoc/>
-    public override int[] Apart(int[] learned, Func<IEnumerable<int>> held)
-    {
-        if ((Window.Step ?? Window.Samples) == Window.Samples)
-        {
-            return learned;
-        }
-
-        int[] starts = [.. held().Select(row => _windows.Starts[row]).Order()];
-        return Array.FindAll(learned, row =>
-        {
-            var found = Array.BinarySearch(starts, _windows.Starts[row] - Window.Samples + 1);
-            var next = found >= 0 ? found : ~found;
-            return next == starts.Length || starts[next] - _windows.Starts[row] >= Window.Samples;
-        });
-    }
+    public override int[] Apart(int[] learned, Func<IEnumerable<int>> held) => _values.Apart(learned, held, row => _windows.Starts[row]);
 
     /// <inheritdoc/>
     public override DataReport Report(int[] rows)
     {
         var report = Samples.Report(Array.ConvertAll(rows, row => _windows.LastRows[row]));
-        var step = Window.Step ?? Window.Samples;
         return report with
         {
-            Columns = _features,
-            Window = new(Window.Samples)
-            {
-                Step = step,
-                Columns = _windows.Columns,
-                Features = Window.UsedFeatures,
-            },
+            Columns = _values.Features,
+            Window = _values.Described(_windows.Columns),
             Series = _windows.SeriesColumn is { } series ? [series] : null,
             Measured = report
-                .Measured?.Select((label, at) => label.Moments is null ? label : label with { Moments = MomentsOf(rows, at) })
+                .Measured?.Select((label, at) => label.Moments is null ? label : label with { Moments = LabelMoments(rows, at) })
                 .ToArray(),
             Warnings = [.. report.Warnings, .. _windows.Warnings.Select(static warning => warning.Whole)],
             WarningsForOthers = [.. report.WarningsForOthers, .. _windows.Warnings.Select(static warning => warning.ForOthers)],
@@ -109,35 +74,18 @@ internal sealed class WindowTable : RowTable
     /// <inheritdoc/>
     public override RowTable By(DataDescription description)
     {
-        if (description.Window?.Samples != Window.Samples)
-        {
-            var others = description.Window is { } window ? $"windows of {window.Samples}" : "no windows";
-            throw SourceFile.Fault(
-                Name,
-                $"it has windows of {Window.Samples} samples, the job has {others:shown}; write the same 'window' for all datasets"
-            );
-        }
-
-        var places = ColumnPlaces.Of(NamesOf(description.Features), NamesOf(OwnFeatures(_windows)));
-        return Make(_windows, Samples.By(description with { Features = [] }), description.Features, places, description.Scale);
+        var values = OwnValues(_windows).By(Name, description);
+        return Make(_windows, Samples.By(description with { Features = [] }), values, description.Scale);
     }
 
-    private static DescribedFeature[] OwnFeatures(SourceWindows windows) =>
-        WindowMerge.FeaturesOf(windows.Columns, windows.Window.UsedFeatures);
+    private static WindowValues OwnValues(SourceWindows windows) => WindowValues.Of(windows.Window, windows.Columns);
 
-    private static string[] NamesOf(IEnumerable<DescribedFeature> features) => [.. features.Select(static feature => feature.Column)];
-
-    private static WindowTable Make(
-        SourceWindows windows,
-        RowTable labelled,
-        IReadOnlyList<DescribedFeature> features,
-        int[] places,
-        double scale
-    ) =>
-        new(windows, features, places)
+    private static WindowTable Make(SourceWindows windows, RowTable labelled, WindowValues values, double scale) =>
+        new(windows, values)
         {
             Name = labelled.Name,
-            SampleShape = [features.Count],
+            SampleShape = values.Shape,
+            ValuesPerScale = values.Width,
             ClassCount = labelled.ClassCount,
             ClassNames = labelled.ClassNames,
             Labels = [.. windows.LastRows.Select(row => labelled.Labels[row])],
@@ -150,7 +98,7 @@ internal sealed class WindowTable : RowTable
             ? rows
             : throw SourceFile.Fault(Name, $"{part:shown} has no window of {Window.Samples} rows; lower 'window.samples'");
 
-    private ExactMoments MomentsOf(int[] rows, int label)
+    private ExactMoments LabelMoments(int[] rows, int label)
     {
         var counter = new MomentsCounter();
         var labels = _windows.Means.Count / Count;

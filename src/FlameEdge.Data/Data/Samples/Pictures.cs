@@ -1,0 +1,111 @@
+using System.Numerics.Tensors;
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data.Samples;
+
+/// <summary>The pictures of folders as bytes, all of one size: [channels, height, width].</summary>
+internal sealed class Pictures(List<ClassFile> files, List<byte[]> pixels) : SampleSet
+{
+    // The array's header, and the file's entry with its path.
+    private const int BytesBesidePixels = 256;
+
+    /// <inheritdoc/>
+    public override double Unit => 1.0 / byte.MaxValue;
+
+    /// <inheritdoc/>
+    public override bool IsCompact => true;
+
+    /// <inheritdoc/>
+    public override int ValuesPerScale => Shape[1] * Shape[2];
+
+    /// <inheritdoc/>
+    public override IReadOnlyList<string> CellNames => ["file"];
+
+    /// <summary>The shape of each picture whose header can be read.</summary>
+    public static IEnumerable<int[]> ShapesIn(DataFolder within, ClassFolder folder, SampleUse use)
+    {
+        // Read reports the files that are left out.
+        var left = new LeftFiles(folder.Name);
+        return folder
+            .Usable(use == SampleUse.Labelled, left)
+            .Select(file => left.Read(within, file, stream => PictureFile.ShapeOf(stream) ?? []))
+            .OfType<int[]>()
+            .Where(static shape => shape.Length > 0);
+    }
+
+    /// <summary>Decodes all pictures. A damaged one is left out with a warning.</summary>
+    /// <exception cref="DatasetException">No picture is left, one is beyond a limit, or they do not fit the memory.</exception>
+    public static Pictures Read(DataFolder within, ClassFolder folder, int[] shape, SampleUse use)
+    {
+        var left = new LeftFiles(folder.Name);
+        var usable = folder.Usable(use == SampleUse.Labelled, left);
+        var bytes = usable.Count * (((long)shape[0] * shape[1] * shape[2]) + BytesBesidePixels);
+        ReadingBudget.Current.Hold(folder.Name, "samples", bytes);
+        List<ClassFile> files = [];
+        List<byte[]> pixels = [];
+        foreach (var file in usable)
+        {
+            if (left.Read(within, file, stream => PictureFile.Read(file.Path, stream, shape)) is { } picture)
+            {
+                files.Add(file);
+                pixels.Add(picture);
+            }
+        }
+
+        return files.Count == 0
+            ? throw left.NothingLeft()
+            : new(files, pixels)
+            {
+                Shape = shape,
+                Labels = ClassFolder.LabelsOf(files, use),
+                Bytes = bytes,
+                Warnings = left.Warnings,
+            };
+    }
+
+    /// <inheritdoc/>
+    public override void Read(int sample, double scale, Span<double> values)
+    {
+        TensorPrimitives.ConvertChecked<byte, double>(pixels[sample], values);
+        TensorPrimitives.Multiply(values, scale, values);
+    }
+
+    /// <inheritdoc/>
+    public override IReadOnlyList<string> CellsOf(int sample) => [files[sample].Path];
+
+    /// <inheritdoc/>
+    public override string Place(int sample) => files[sample].Path;
+
+    /// <inheritdoc/>
+    /// <remarks>A channel has only 256 levels, so they are counted first.</remarks>
+    public override ExactMoments[] MomentsOf(IEnumerable<int> samples, double scale)
+    {
+        var counts = new long[Shape[0], byte.MaxValue + 1];
+        foreach (var sample in samples)
+        {
+            for (var channel = 0; channel < Shape[0]; channel++)
+            {
+                foreach (var level in pixels[sample].AsSpan(channel * ValuesPerScale, ValuesPerScale))
+                {
+                    counts[channel, level]++;
+                }
+            }
+        }
+
+        var moments = new ExactMoments[Shape[0]];
+        Array.Fill(moments, ExactMoments.None);
+        for (var level = 0; level <= byte.MaxValue; level++)
+        {
+            var one = new MomentsCounter();
+            one.Add(Math.Clamp(level * scale, double.MinValue, double.MaxValue));
+            for (var channel = 0; channel < moments.Length; channel++)
+            {
+                moments[channel] = moments[channel].Plus(one.ToMoments().Times(counts[channel, level]));
+            }
+        }
+
+        return moments;
+    }
+}

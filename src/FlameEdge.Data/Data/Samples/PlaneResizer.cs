@@ -1,0 +1,89 @@
+using System.Buffers;
+
+namespace FlameEdge.Data.Samples;
+
+/// <summary>
+/// Resizes one channel of a picture with a triangle filter, which is wider where the picture shrinks. That is the bilinear filter of
+/// Pillow and of torchvision, so a network from there sees the pixels that it expects.
+/// </summary>
+internal sealed class PlaneResizer(int fromHeight, int fromWidth, int height, int width)
+{
+    /// <summary>Writes the resized channel.</summary>
+    /// <param name="levels">[fromHeight, fromWidth], from 0 to 255.</param>
+    /// <param name="plane">[height, width]</param>
+    public void Write(ReadOnlySpan<float> levels, Span<byte> plane)
+    {
+        if (fromHeight == height && fromWidth == width)
+        {
+            for (var at = 0; at < plane.Length; at++)
+            {
+                plane[at] = Rounded(levels[at]);
+            }
+
+            return;
+        }
+
+        // One line of the result needs only one line of memory, whatever the sizes are.
+        var buffer = ArrayPool<float>.Shared.Rent(fromWidth);
+        var line = buffer.AsSpan(0, fromWidth);
+        for (var y = 0; y < height; y++)
+        {
+            line.Clear();
+            var down = new Reach(y, fromHeight, height);
+            var total = 0f;
+            for (var from = down.First; from < down.End; from++)
+            {
+                var weight = down.WeightOf(from);
+                total += weight;
+                for (var x = 0; x < line.Length; x++)
+                {
+                    line[x] += weight * levels[(from * fromWidth) + x];
+                }
+            }
+
+            WriteLine(line, total, plane.Slice(y * width, width));
+        }
+
+        ArrayPool<float>.Shared.Return(buffer);
+    }
+
+    private static byte Rounded(double level) => (byte)Math.Clamp(level + 0.5, 0, byte.MaxValue);
+
+    private void WriteLine(ReadOnlySpan<float> line, float weightOfLine, Span<byte> pixels)
+    {
+        for (var x = 0; x < width; x++)
+        {
+            var across = new Reach(x, fromWidth, width);
+            var sum = 0.0;
+            var total = 0.0;
+            for (var from = across.First; from < across.End; from++)
+            {
+                total += across.WeightOf(from);
+                sum += across.WeightOf(from) * line[from];
+            }
+
+            pixels[x] = Rounded(sum / total / weightOfLine);
+        }
+    }
+
+    // The source pixels of one target pixel along an axis.
+    private readonly struct Reach
+    {
+        private readonly double _centre;
+        private readonly double _radius;
+
+        public Reach(int pixel, int from, int to)
+        {
+            _centre = (pixel + 0.5) * from / to;
+            _radius = Math.Max(1, (double)from / to);
+            First = Math.Max(0, (int)(_centre - _radius + 0.5));
+            End = Math.Min(from, (int)(_centre + _radius + 0.5));
+        }
+
+        public int First { get; }
+
+        public int End { get; }
+
+        public float WeightOf(int pixel) => (float)Math.Max(0, 1 - (Math.Abs(pixel + 0.5 - _centre) / _radius));
+    }
+}

@@ -1,0 +1,14 @@
+namespace FlameEdge.Data.Samples;
+
+/// <summary>Whether samples need labels.</summary>
+internal enum SampleUse
+{
+    /// <summary>A job learns from the labels.</summary>
+    Labelled,
+
+    /// <summary>An autoencoder reads no labels.</summary>
+    Unlabelled,
+
+    /// <summary>A prediction is scored if the samples have labels.</summary>
+    Predicted,
+}

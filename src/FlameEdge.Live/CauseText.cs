@@ -1,0 +1,63 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace FlameEdge.Live;
+
+/// <summary>The parts of a cause's text, without the device's name.</summary>
+/// <param name="Head">What the cause is, such as <c>unusual</c>.</param>
+/// <param name="Lasted">How long it has lasted; null if the text has no duration.</param>
+/// <param name="Tail">What follows the duration.</param>
+internal sealed partial record CauseText(string Head, TimeSpan? Lasted = null, string Tail = "")
+{
+    private const string NoticeStart = "; counts as usual after ";
+
+    /// <summary>The words that announce an acceptance; empty for none.</summary>
+    public string Notice { get; init; } = string.Empty;
+
+    /// <summary>The text without its notice.</summary>
+    public string Words => Lasted is { } lasted ? $"{Head} for {TimeWords.Of(lasted)}{Tail}" : Head + Tail;
+
+    /// <summary>The text without its notice and its duration, which are soon out of date.</summary>
+    public string Timeless => Head + Tail;
+
+    /// <summary>The notice for this value of <c>acceptAfter</c>.</summary>
+    public static string NoticeOf(TimeSpan acceptAfter) => $"{NoticeStart}{TimeWords.Of(acceptAfter)} unless you answer 'unusual'";
+
+    /// <summary>Splits the text of an alarm that was stored, or shortened.</summary>
+    /// <param name="name">The name with which the text may begin.</param>
+    public static CauseText Split(LiveAlarm cause, string name)
+    {
+        var text = cause.Text.StartsWith($"{name}: ", StringComparison.Ordinal) ? cause.Text[(name.Length + 2)..] : cause.Text;
+        if (cause.Is(CauseKind.State) || cause.Is(CauseKind.Limit))
+        {
+            return new(text);
+        }
+
+        var end = text.LastIndexOf(NoticeStart, StringComparison.Ordinal) is >= 0 and var at ? at : text.Length;
+        var words = text[..end];
+        var found = Duration().Match(words);
+        CauseText parts = found.Success ? new(words[..found.Index], TimeOf(found), words[(found.Index + found.Length)..]) : new(words);
+        return (parts.Words == words ? parts : new(words)) with { Notice = text[end..] };
+    }
+
+    /// <summary>A copy without the notice, and with this duration if the text has one.</summary>
+    public CauseText After(TimeSpan? lasted) => new(Head, Lasted is null ? null : lasted?.Duration() ?? Lasted, Tail);
+
+    /// <summary>The whole text.</summary>
+    public override string ToString() => Words + Notice;
+
+    private static TimeSpan TimeOf(Match found)
+    {
+        var number = int.Parse(found.Groups["number"].ValueSpan, CultureInfo.InvariantCulture);
+        return found.Groups["unit"].Value switch
+        {
+            "s" => TimeSpan.FromSeconds(number),
+            "min" => TimeSpan.FromMinutes(number),
+            "h" => TimeSpan.FromHours(number),
+            _ => TimeSpan.FromDays(number),
+        };
+    }
+
+    [GeneratedRegex(" for (?<number>[0-9]{1,5}) (?<unit>s|min|h|days)(?=$|[:;,])", RegexOptions.ExplicitCapture, 1000)]
+    private static partial Regex Duration();
+}

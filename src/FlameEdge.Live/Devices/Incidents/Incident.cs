@@ -1,0 +1,91 @@
+using System.Globalization;
+using FlameEdge.Channels;
+
+namespace FlameEdge.Live.Devices.Incidents;
+
+/// <summary>Opens, continues and closes the incident of one device. Not thread-safe.</summary>
+/// <param name="shown">The device's name in messages.</param>
+/// <param name="stored">The incident of an earlier run; null for none.</param>
+internal sealed class Incident(MonitorRules terms, ShownName shown, IncidentMemory? stored)
+{
+    private const int LongestHeadline = 120;
+    private const int MaxNamed = 8;
+
+    // A cause that returns within this time after an all-clear continues its incident.
+    private static readonly TimeSpan s_continuedWithin = TimeSpan.FromHours(1);
+
+    /// <summary>The state to store; null without an incident.</summary>
+    public IncidentMemory? Memory { get; private set; } = stored;
+
+    /// <summary>The open incident, or the one that has closed within the last hour; otherwise null.</summary>
+    public LiveIncident? Shown => Memory?.Shown;
+
+    /// <summary>The open incident; null for none.</summary>
+    public LiveIncident? Open => Shown is { IsOpen: true } open ? open : null;
+
+    /// <summary>The present names of the faults that people have named in the open incident.</summary>
+    public IEnumerable<string> Named => Memory?.Named?.Select(terms.NameOf).OfType<string>() ?? [];
+
+    /// <summary>Records that a person has named the fault.</summary>
+    public void Name(string fault, DateTimeOffset utc) =>
+        Memory = Memory is null ? null : Memory with { Named = [.. Named.Prepend(fault).Distinct().Take(MaxNamed)], NamedAt = utc };
+
+    /// <summary>Takes back <see cref="Name"/>.</summary>
+    public void Unname(string fault) => Memory = Memory is null ? null : Memory with { Named = [.. Named.Where(name => name != fault)] };
+
+    /// <summary>Forgets an incident that closed an hour ago. Returns true if it did.</summary>
+    public bool TryExpire(DateTimeOffset utc)
+    {
+        var isOld = (utc - Memory?.ClosedAt)?.Duration() > s_continuedWithin;
+        Memory = isOld ? null : Memory;
+        return isOld;
+    }
+
+    /// <summary>Opens or continues an incident with these causes. Returns true if it rests for the first time.</summary>
+    /// <param name="causes">At least one cause, the most important first.</param>
+    /// <param name="isResting">True if all of them rest.</param>
+    public bool Follow(IReadOnlyList<LiveAlarm> causes, bool isResting)
+    {
+        string[] kinds = [.. causes.Select(static cause => cause.Kind)];
+        var memory = Memory is { } last && (last.Shown.IsOpen || kinds.Intersect(last.Kinds).Any()) ? last : Next(causes);
+        var state =
+            isResting ? LiveIncident.Resting
+            : LiveAlarm.AcknowledgementOf(causes) is null ? LiveIncident.New
+            : LiveIncident.Taken;
+        Memory = memory with
+        {
+            Shown = memory.Shown with { Headline = HeadlineOf(causes), State = state },
+            Kinds = [.. memory.Kinds.Union(kinds)],
+            ClosedAt = null,
+            HasRested = memory.HasRested || isResting,
+        };
+        return isResting && !memory.HasRested;
+    }
+
+    /// <summary>Closes the open incident, if there is one.</summary>
+    /// <param name="isNormal">True after an all-clear. Only such an incident can be continued.</param>
+    public void Close(bool isNormal, DateTimeOffset utc)
+    {
+        if (Memory is { Shown: { IsOpen: true } open, Kinds: var kinds })
+        {
+            Memory = new(open with { State = LiveIncident.Closed }, isNormal ? kinds : []) { ClosedAt = utc };
+        }
+    }
+
+    // An incident that follows another one within its second gets the next id.
+    private IncidentMemory Next(IReadOnlyList<LiveAlarm> causes)
+    {
+        var since = UtcSeconds.Cut(causes.Min(static cause => cause.Time));
+        var id = IdOf(since) == Shown?.Id ? IdOf(since.AddSeconds(1)) : IdOf(since);
+        return new(new(id, since, string.Empty, LiveIncident.New), []);
+
+        static string IdOf(DateTimeOffset time) => string.Create(CultureInfo.InvariantCulture, $"i{time.ToUnixTimeSeconds()}");
+    }
+
+    // A fault stays the headline while its machine is silent.
+    private string HeadlineOf(IReadOnlyList<LiveAlarm> causes)
+    {
+        var first = causes.FirstOrDefault(static cause => !cause.Is(CauseKind.Silence)) ?? causes[0];
+        return RetainedForm.Cut(Named.FirstOrDefault() ?? first.TextOf(shown.Text).Timeless, LongestHeadline) ?? string.Empty;
+    }
+}

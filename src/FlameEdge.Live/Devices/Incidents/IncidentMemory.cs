@@ -1,0 +1,19 @@
+namespace FlameEdge.Live.Devices.Incidents;
+
+/// <summary>The stored state of a device's incident.</summary>
+/// <param name="Shown">The incident as the device's state has it.</param>
+/// <param name="Kinds">The kinds of its causes so far.</param>
+internal sealed record IncidentMemory(LiveIncident Shown, string[] Kinds)
+{
+    /// <summary>When it closed; null while it is open.</summary>
+    public DateTimeOffset? ClosedAt { get; init; }
+
+    /// <summary>The faults that people have named, the last one first; null for none.</summary>
+    public string[]? Named { get; init; }
+
+    /// <summary>When people last named a fault.</summary>
+    public DateTimeOffset? NamedAt { get; init; }
+
+    /// <summary>True once it has rested.</summary>
+    public bool HasRested { get; init; }
+}

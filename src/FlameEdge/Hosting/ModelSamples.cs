@@ -1,0 +1,29 @@
+using FlameEdge.Models;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Hosting;
+
+/// <summary>Passes the size of the model's input to the datasets, so that pictures are resized to it.</summary>
+internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyList<int>?> sample) : IDescribedDatasets
+{
+    /// <summary>The sizes of one sample of a job's model, found on demand.</summary>
+    public static Lazy<IReadOnlyList<int>?> Of(JobSpec job, IEnumerable<IEngine> engines) =>
+        new(() => job.Model is { } model ? model.Input ?? engines.OfType<IModelInputs>().FirstOrDefault()?.SampleOf(model) : null);
+
+    /// <summary>The setup's datasets, for its model; null if it has none.</summary>
+    public static IDescribedDatasets? Of(JobSetup setup) =>
+        setup.Datasets is { } datasets ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines)) : null;
+
+    /// <inheritdoc/>
+    public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+        datasets.SurveyAsync(dataset with { ModelSample = sample }, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
+        datasets.LoadAsync(dataset with { ModelSample = sample }, description, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
+        datasets.CompleteAsync(dataset, description, cancellationToken);
+}
