@@ -96,9 +96,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             logger
         );
         var stateTopic = Topics.Notice(BulletinTopic.OfFleet(agent, BulletinKind.State));
-        Task PostStateAsync(CancellationToken token) =>
-            _originals.Find(stateTopic) is { } state ? _poster.PostAsync(stateTopic, state, token) : Task.CompletedTask;
-        _stateWill = options.PostsState ? new StateWill(agent, PostStateAsync, time, _tasks) : null;
+        _stateWill = options.PostsState ? new StateWill(agent, token => _poster.PostAgainAsync(stateTopic, token), time, _tasks) : null;
         Bulk = new MqttLink(
             bulkId,
             options,

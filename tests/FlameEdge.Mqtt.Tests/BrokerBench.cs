@@ -41,6 +41,8 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
 
     public async ValueTask DisposeAsync()
     {
+        // The runner shows this only for a failed test.
+        TestContext.Current.TestOutputHelper?.WriteLine(string.Join('\n', Log.Lines.TakeLast(30)));
         foreach (var agent in _replaced)
         {
             agent.Cable.Cut(staysDown: true);

@@ -33,6 +33,25 @@ internal sealed class RetainedOriginals
         }
     }
 
+    /// <summary>Publishes a topic's message again. Returns false if the broker refuses it temporarily.</summary>
+    /// <remarks>A newer value may overtake the repeat. So it repeats until the last value sent is the present one.</remarks>
+    public async Task<bool> PublishAgainAsync(
+        string topic,
+        Func<string, byte[], CancellationToken, Task<bool>> publish,
+        CancellationToken cancellationToken
+    )
+    {
+        for (byte[]? sent = null; Find(topic) is var present && present != sent; sent = present)
+        {
+            if (!await publish(topic, present ?? [], cancellationToken))
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
     /// <summary>A snapshot of all messages, for publishing them again.</summary>
     public KeyValuePair<string, byte[]>[] All()
     {

@@ -44,7 +44,7 @@ internal sealed partial class RetainedPoster
         _time = time;
         _logger = logger;
         _tasks = tasks;
-        _refused = new RetryLater(s_refusedAgain, s_refusedAtMost, PostAgainAsync, time, tasks);
+        _refused = new RetryLater(s_refusedAgain, s_refusedAtMost, TryRefusedAsync, time, tasks);
     }
 
     /// <summary>Starts the loop that repeats messages. Call it once.</summary>
@@ -55,6 +55,15 @@ internal sealed partial class RetainedPoster
     {
         _originals.Keep(topic, payload);
         if (!await _publish(topic, payload, cancellationToken))
+        {
+            PostLater(topic);
+        }
+    }
+
+    /// <summary>Posts a topic's present message again, if it has one. It never replaces the message that is kept.</summary>
+    public async Task PostAgainAsync(string topic, CancellationToken cancellationToken)
+    {
+        if (!await _originals.PublishAgainAsync(topic, _publish, cancellationToken))
         {
             PostLater(topic);
         }
@@ -108,11 +117,11 @@ internal sealed partial class RetainedPoster
         }
     }
 
-    private async Task<bool> PostAgainAsync(string topic, CancellationToken cancellationToken)
+    private async Task<bool> TryRefusedAsync(string topic, CancellationToken cancellationToken)
     {
         try
         {
-            return _originals.Find(topic) is not { } ours || await _publish(topic, ours, cancellationToken);
+            return await _originals.PublishAgainAsync(topic, _publish, cancellationToken);
         }
         catch (ChannelException exception)
         {
@@ -125,10 +134,10 @@ internal sealed partial class RetainedPoster
     {
         await foreach (var (topic, isOwn) in _repeats.Reader.ReadAllAsync(stopping))
         {
-            if (_originals.Find(topic) is { } ours)
+            if (_originals.Find(topic) is not null)
             {
                 // The group reports a failure, and the loop continues.
-                await _tasks.Start(token => RepeatAsync(topic, ours, isOwn, token));
+                await _tasks.Start(token => RepeatAsync(topic, isOwn, token));
 
                 // Two programs that correct each other must not fill the network.
                 await Task.Delay(s_repeatPause, _time, stopping);
@@ -136,7 +145,7 @@ internal sealed partial class RetainedPoster
         }
     }
 
-    private async Task RepeatAsync(string topic, byte[] ours, bool isOwn, CancellationToken stopping)
+    private async Task RepeatAsync(string topic, bool isOwn, CancellationToken stopping)
     {
         if (isOwn)
         {
@@ -149,7 +158,7 @@ internal sealed partial class RetainedPoster
 
         try
         {
-            await PostAsync(topic, ours, stopping);
+            await PostAgainAsync(topic, stopping);
         }
         catch (ChannelException exception)
         {

@@ -7,7 +7,11 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <remarks>NATS may store a message of the former connection after those of the new one, and sends it only to later subscribers.</remarks>
 /// <param name="originals">The messages that the broker should retain.</param>
 /// <param name="publish">Publishes a retained message.</param>
-internal sealed class RetainedRefresh(RetainedOriginals originals, Func<string, byte[], CancellationToken, Task> publish, TimeProvider time)
+internal sealed class RetainedRefresh(
+    RetainedOriginals originals,
+    Func<string, byte[], CancellationToken, Task<bool>> publish,
+    TimeProvider time
+)
 {
     /// <summary>The delay between a reconnect and the refresh.</summary>
     public static readonly TimeSpan After = TimeSpan.FromSeconds(10);
@@ -40,15 +44,11 @@ internal sealed class RetainedRefresh(RetainedOriginals originals, Func<string, 
         }
     }
 
-    // A newer value may overtake the refresh. Repeat until the last value sent is the present one.
     private async Task RefreshAsync(string topic, CancellationToken stopping)
     {
         try
         {
-            for (byte[]? sent = null; originals.Find(topic) is var present && present != sent; sent = present)
-            {
-                await publish(topic, present ?? [], stopping);
-            }
+            await originals.PublishAgainAsync(topic, publish, stopping);
         }
         catch (ChannelException)
         {
