@@ -44,10 +44,21 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
         return attempt.RunAsync(address => RequestOf(message, address), cancellationToken);
     }
 
+    // Without this parameter, Discord confirms a message before it has saved it.
+    private static Uri Waiting(Uri address)
+    {
+        var others = address
+            .Query.TrimStart('?')
+            .Split('&', StringSplitOptions.RemoveEmptyEntries)
+            .Where(static pair => pair.Split('=')[0] != "wait");
+        return new UriBuilder(address) { Query = string.Join('&', others.Append("wait=true")) }.Uri;
+    }
+
     private HttpRequestMessage RequestOf(Notification message, Uri address)
     {
         var format = settings.FormatAt(address);
-        var request = new HttpRequestMessage(HttpMethod.Post, address) { Content = WebhookBody.Of(format, message, time.GetUtcNow()) };
+        var target = format == WebhookBody.Discord ? Waiting(address) : address;
+        var request = new HttpRequestMessage(HttpMethod.Post, target) { Content = WebhookBody.Of(format, message, time.GetUtcNow()) };
         if (format == WebhookBody.Ntfy)
         {
             PushFormats.AddNtfyHeaders(request.Headers, message, address);

@@ -111,6 +111,13 @@ public sealed class WebhookFormatTests
     }
 
     [Theory]
+    [InlineData("discord", "", "?wait=true")]
+    [InlineData("discord", "?thread_id=7&wait=false&a=%20", "?thread_id=7&a=%20&wait=true")]
+    [InlineData("json", "?a=1", "?a=1")]
+    public async Task Only_discord_is_asked_to_save_a_message_before_it_confirms_it(string format, string query, string sent) =>
+        Assert.Equal($"/{WebhookServer.Secret}{sent}", (await SendAsync(format, Message("a"), query)).Path);
+
+    [Theory]
     [InlineData("began", "major", "4", 8)]
     [InlineData("began", "warning", "3", 5)]
     [InlineData("ended", "major", "2", 2)]
@@ -174,11 +181,11 @@ public sealed class WebhookFormatTests
         return Notification.Of(NotifyBench.Source(device), "began", alarm, _time.GetUtcNow());
     }
 
-    private async Task<WebhookRequest> SendAsync(string? format, Notification message)
+    private async Task<WebhookRequest> SendAsync(string? format, Notification message, string query = "")
     {
         using var folder = new TemporaryFolder();
         await using var server = new WebhookServer();
-        await File.WriteAllTextAsync(folder["url"], server.Url.AbsoluteUri, TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(folder["url"], server.Url.AbsoluteUri + query, TestContext.Current.CancellationToken);
 
         var outcome = await new Webhook(new(folder["url"], format), _time).SendAsync(message, TestContext.Current.CancellationToken);
 
