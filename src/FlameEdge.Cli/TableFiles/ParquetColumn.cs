@@ -1,4 +1,6 @@
+using System.Runtime.CompilerServices;
 using Parquet;
+using Parquet.Meta;
 using Parquet.Schema;
 
 namespace FlameEdge.Cli.TableFiles;
@@ -8,6 +10,12 @@ namespace FlameEdge.Cli.TableFiles;
 /// <param name="Read">Loads the column of a row group. Each call of the result returns the next cell.</param>
 internal sealed record ParquetColumn(DataField Field, Func<ParquetRowGroupReader, Func<object?>> Read)
 {
+    /// <summary>The memory of one loaded cell, without the letters of a text.</summary>
+    public int CellBytes { get; private init; }
+
+    /// <summary>True for times whose type names no zone. Spark and Hive write them in UTC, and Impala in local time.</summary>
+    public bool IsAssumedUtc => IsInt96(Field);
+
     /// <summary>Null for a list, and for a type that has no form as text. Each type is named, because native code needs that.</summary>
     public static ParquetColumn? Of(DataField field) =>
         field switch
@@ -19,16 +27,21 @@ internal sealed record ParquetColumn(DataField Field, Func<ParquetRowGroupReader
                         ? TimeSpan.FromTicks(count / TimeSpan.NanosecondsPerTick)
                         : TimeSpan.FromMicroseconds(count)
                 ),
-            { SchemaElement.LogicalType.TIMESTAMP.IsAdjustedToUTC: true } => As<DateTime>(field, static time => new DateTimeOffset(
-                time.Ticks,
-                TimeSpan.Zero
-            )),
+            _ when IsUtc(field) => As<DateTime>(field, static time => new DateTimeOffset(time.Ticks, TimeSpan.Zero)),
             _ => As<ReadOnlyMemory<char>>(field, static text => text.ToString())
                 ?? As<DateTime>(field)
                 ?? As<bool>(field)
                 ?? As<Guid>(field)
                 ?? OfNumbers(field),
         };
+
+    private static bool IsInt96(DataField field) =>
+        field.SchemaElement?.Type == Parquet.Meta.Type.INT96 && field.ClrType == typeof(DateTime);
+
+    // LogicalTypes.md of the format: the older converted types always mean UTC.
+    private static bool IsUtc(DataField field) =>
+        field.SchemaElement?.LogicalType?.TIMESTAMP?.IsAdjustedToUTC
+        ?? (field.SchemaElement?.ConvertedType is ConvertedType.TIMESTAMP_MILLIS or ConvertedType.TIMESTAMP_MICROS || IsInt96(field));
 
     private static ParquetColumn? OfNumbers(DataField field) =>
         As<double>(field)
@@ -44,7 +57,10 @@ internal sealed record ParquetColumn(DataField Field, Func<ParquetRowGroupReader
         ?? As<byte>(field);
 
     private static ParquetColumn? As<T>(DataField field, Func<T, object>? cellOf = null)
-        where T : struct => field.ClrType == typeof(T) ? new(field, group => Load(group, field, cellOf ?? (static value => value))) : null;
+        where T : struct =>
+        field.ClrType == typeof(T)
+            ? new(field, group => Load(group, field, cellOf ?? (static value => value))) { CellBytes = Unsafe.SizeOf<T>() + sizeof(int) }
+            : null;
 
     // The values have no gaps. A row has one if its level is the highest.
     private static Func<object?> Load<T>(ParquetRowGroupReader group, DataField field, Func<T, object> cellOf)

@@ -7,9 +7,6 @@ namespace FlameEdge.Cli.TableFiles;
 /// <summary>Reads a Parquet file, one row group at a time.</summary>
 internal static class ParquetTable
 {
-    // The widest value, and the number that marks it as present.
-    private const int BytesOfCell = 20;
-
     /// <summary>Writes a header and all rows.</summary>
     public static void Write(BlockingFile file, ConvertedTable table) => WriteAsync(file, table).GetAwaiter().GetResult();
 
@@ -22,25 +19,34 @@ internal static class ParquetTable
             throw SourceFile.Fault(table.Source, "no column holds single numbers, texts or times; give each value a column of its own");
         }
 
-        Check(reader, columns.Length, table.Source);
+        Check(reader, columns, table.Source);
         string[] others = [.. reader.Schema.DataFields.Where(static field => ParquetColumn.Of(field) is null).Select(NameOf)];
         if (others.Length > 0)
         {
             table.AddNote($"these columns hold no single numbers, texts or times, and are left out: {TableFormats.Listed(others)}.");
         }
 
+        if (Array.FindAll(columns, static column => column.IsAssumedUtc) is [_, ..] times)
+        {
+            var names = TableFormats.Listed([.. times.Select(static column => NameOf(column.Field))]);
+            table.AddNote(
+                $"the times in {names} have the type INT96, which names no zone. They count as UTC, as Spark and Hive write them."
+            );
+        }
+
         CellWriter.Write(RowsOf(reader, columns), table);
     }
 
-    private static void Check(ParquetReader reader, int columns, string path)
+    private static void Check(ParquetReader reader, ParquetColumn[] columns, string path)
     {
         var groups = reader.Metadata?.RowGroups ?? [];
         var rows = groups.Sum(static group => (double)group.NumRows);
-        TableLimits.RequireRows(path, rows, rows * columns);
+        TableLimits.RequireRows(path, rows, rows * columns.Length);
         TableLimits.RequireSize(path, groups.Sum(static group => (double)group.TotalByteSize));
+        var rowBytes = columns.Sum(static column => column.CellBytes);
         foreach (var group in groups)
         {
-            TableLimits.RequireMemory(path, "a row group", ((double)group.NumRows * columns * BytesOfCell) + group.TotalByteSize);
+            TableLimits.RequireMemory(path, "a row group", ((double)group.NumRows * rowBytes) + group.TotalByteSize);
         }
     }
 

@@ -142,6 +142,40 @@ public sealed class TableFileTests : IDisposable
         Assert.Equal("oil,state\n,ok\n52.1,\n3,hot\n", Converted(_files["a.parquet"]).Text);
     }
 
+    [Theory]
+    [InlineData(DateTimeFormat.DateAndTime, false)]
+    [InlineData(DateTimeFormat.Impala, true)]
+    public async Task The_older_types_of_times_in_a_parquet_file_count_as_utc(DateTimeFormat type, bool hasNote)
+    {
+        await using (var file = File.Create(_files["a.parquet"]))
+        {
+            var field = new DateTimeDataField("time", type);
+            await using var writer = await WriterAsync(file, [field]);
+            using var group = writer.CreateRowGroup();
+            await group.WriteAsync<DateTime>(
+                field,
+                new[] { s_start.AddHours(4) },
+                cancellationToken: TestContext.Current.CancellationToken
+            );
+        }
+
+        var (text, note) = Converted(_files["a.parquet"]);
+
+        Assert.Equal("time\n2026-03-02 04:00:00Z\n", text);
+        Assert.Equal(hasNote, note?.Contains("INT96", StringComparison.Ordinal) == true);
+    }
+
+    [Fact]
+    public void The_default_row_group_of_pyarrow_fits_with_fifty_columns_of_floats()
+    {
+        const int Cells = 50 << 20;
+        var column = ParquetColumn.Of(new DataField<float?>("oil"));
+
+        Assert.Null(
+            Record.Exception(() => TableLimits.RequireMemory("a", "a row group", (double)Cells * (column?.CellBytes + sizeof(float) ?? 99)))
+        );
+    }
+
     [Fact]
     public void A_workbook_in_an_archive_is_read_and_its_description_is_named()
     {
