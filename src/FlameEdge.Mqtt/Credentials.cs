@@ -71,7 +71,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         string? password = null;
         if (options.PasswordFile is { } file)
         {
-            Reading("password", file, () => password = File.ReadLines(file).FirstOrDefault() ?? string.Empty);
+            Reading("password", file, () => password = PasswordText.Read(file));
         }
 
         return password;
@@ -129,6 +129,13 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         }
 
         using var configured = FleetCertificates.TryLoad(file);
+        using var renewed = FleetCertificates.TryLoad(pair);
+        if (renewed is null)
+        {
+            // The damaged file comes first, so that its fault is reported.
+            return [(pair, pair), (file, keyFile)];
+        }
+
         return Renewed.Beginning(configured, Authorities()!) is not { } from ? [(file, keyFile)] // Renewal needs a file of authorities.
             : configured is null || CertificateLife.Of(configured).From > from ? [(file, keyFile), (pair, pair)]
             : [(pair, pair), (file, keyFile)];

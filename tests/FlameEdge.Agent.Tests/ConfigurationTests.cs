@@ -16,6 +16,17 @@ public sealed class ConfigurationTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Theory]
+    [InlineData(0x00, 0)]
+    [InlineData(0x00, 64)]
+    [InlineData(0xFF, 64)]
+    public void A_damaged_policy_is_refused(byte filling, int bytes)
+    {
+        File.WriteAllBytes(_folder["policy.json"], [.. Enumerable.Repeat(filling, bytes)]);
+
+        Assert.Throws<Diagnostics.TopologyException>(() => AgentPolicy.Read(_folder["policy.json"]));
+    }
+
     [Fact]
     public void Each_layer_stands_above_the_one_before_and_says_where_its_value_stands()
     {

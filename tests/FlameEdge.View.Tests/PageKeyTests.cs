@@ -40,6 +40,24 @@ public sealed class PageKeyTests : IDisposable
         Assert.Contains("lasts only until the next start", log.ToString(), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0x00, 32)]
+    [InlineData(0xFF, 32)]
+    [InlineData(0x00, 20)]
+    public void A_damaged_secret_is_replaced_with_a_warning(byte filling, int bytes)
+    {
+        using var log = new StringWriter();
+        var damaged = PageSecret.Keep(_folder["secret"], isNew: false, log);
+        damaged.AsSpan(0, bytes).Fill(filling);
+        File.WriteAllBytes(_folder["secret"], damaged);
+
+        var secret = PageSecret.Keep(_folder["secret"], isNew: false, log);
+
+        Assert.NotEqual(damaged, secret);
+        Assert.Equal(secret, PageSecret.Keep(_folder["secret"], isNew: false, log));
+        Assert.Contains("is damaged", Assert.Single(log.ToString().Trim().Split('\n')), StringComparison.Ordinal);
+    }
+
     private string KeyOf(bool isNew = false, string login = "people", string? password = null) =>
         new PageKey(
             PageSecret.Keep(_folder["own/secret"], isNew, TextWriter.Null),

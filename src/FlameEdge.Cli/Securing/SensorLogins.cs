@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Identity;
 
 namespace FlameEdge.Cli.Securing;
@@ -36,7 +37,7 @@ internal sealed class SensorLogins(string fleet, string hashes)
             IdentityFolder.Put(file, RandomNumberGenerator.GetHexString(PasswordLength, lowercase: true), OwnerOnly, overwrite: false);
         }
 
-        var password = File.ReadLines(file).FirstOrDefault() is { Length: > 0 } line
+        var password = Read(file) is { Length: > 0 } line
             ? line
             : throw new StateException($"{file} is empty: write the sensor's password into its first line");
         if (Has(name) && book.IsRight(name, System.Text.Encoding.UTF8.GetBytes(password)))
@@ -60,6 +61,18 @@ internal sealed class SensorLogins(string fleet, string hashes)
         foreach (var file in names.Select(FileOf).Where(File.Exists))
         {
             File.Delete(file);
+        }
+    }
+
+    private static string Read(string file)
+    {
+        try
+        {
+            return PasswordText.Read(file);
+        }
+        catch (IOException error)
+        {
+            throw new StateException($"{file} cannot be read: {error.Message}", error);
         }
     }
 

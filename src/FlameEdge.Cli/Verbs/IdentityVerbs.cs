@@ -3,6 +3,7 @@ using FlameEdge.Agent;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Output;
 using FlameEdge.Diagnostics;
+using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Identity;
 using Spectre.Console;
 
@@ -173,7 +174,7 @@ internal static class IdentityVerbs
     {
         try
         {
-            return File.ReadLines(file).FirstOrDefault() ?? string.Empty;
+            return PasswordText.Read(file);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -23,9 +23,14 @@ internal static class PageSecret
 
         try
         {
-            if (!isNew && new FileInfo(path) is { Exists: true, Length: Bytes })
+            if (!isNew && new FileInfo(path) is { Exists: true } file)
             {
-                return File.ReadAllBytes(path);
+                if (file.Length == Bytes && File.ReadAllBytes(path) is var stored && LooksRandom(stored))
+                {
+                    return stored;
+                }
+
+                log.WriteLine($"{path} is damaged, so the page has a new key. Open the new address, and check the disk.");
             }
 
             Write(new(path), secret);
@@ -42,6 +47,9 @@ internal static class PageSecret
 
         return secret;
     }
+
+    // A failing card fills a file with zeros, ones or a pattern. 32 random bytes have fewer than 16 values once in 10^13 times.
+    private static bool LooksRandom(byte[] secret) => secret.Distinct().Count() >= Bytes / 2;
 
     private static void Write(FileInfo file, byte[] secret)
     {
