@@ -46,7 +46,8 @@ internal static class ConnectFault
     }
 
     /// <summary>The error for a broker that was not reached within the start timeout.</summary>
-    public static ChannelException Unreachable(Exception cause, MqttOptions options)
+    /// <param name="isListening">True if its port is open, so that address and firewall are right.</param>
+    public static ChannelException Unreachable(Exception cause, MqttOptions options, bool isListening = false)
     {
         if (cause is CredentialsException)
         {
@@ -64,7 +65,11 @@ internal static class ConnectFault
         var addresses = string.Join(" or ", options.Brokers.Addresses.Select(BrokerAddress.NameOf));
         return new ChannelException(
             $"cannot reach the broker at {addresses} within {options.StartTimeout.TotalSeconds:0.#} s ({ReasonOf(cause)}); "
-                + "check that it runs, its address and the firewall",
+                + (
+                    isListening
+                        ? "its port is open, so check that an MQTT broker listens there, and that neither machine is overloaded"
+                        : "check that it runs, its address and the firewall"
+                ),
             cause
         )
         {
@@ -73,11 +78,12 @@ internal static class ConnectFault
     }
 
     /// <summary>Why an attempt to connect has failed, in a few words.</summary>
-    public static string ReasonOf(Exception cause) =>
+    public static string ReasonOf(Exception cause) => IsSilence(cause) ? "no answer" : Innermost(cause).Message.TrimEnd('.');
+
+    /// <summary>True if an attempt has run out of time.</summary>
+    public static bool IsSilence(Exception cause) =>
         cause is TimeoutException or TimeoutRejectedException or OperationCanceledException or MqttCommunicationTimedOutException
-        || cause.InnerException is MqttCommunicationTimedOutException
-            ? "no answer"
-            : Innermost(cause).Message.TrimEnd('.');
+        || cause.InnerException is MqttCommunicationTimedOutException;
 
     /// <summary>The error for a broker that refused the connection. Waiting does not help.</summary>
     public static ChannelException Refused(Exception cause, string clientId, MqttOptions options) =>

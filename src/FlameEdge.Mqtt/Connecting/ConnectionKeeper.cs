@@ -49,20 +49,43 @@ internal sealed partial class ConnectionKeeper(
     /// <exception cref="ChannelException">The broker cannot be reached within the start timeout, or refuses this client.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        using var deadline = new Deadline(options.StartTimeout, time, cancellationToken);
         Exception? last = null;
+        var isListening = false;
         try
         {
-            var connection = await Retries(_policy.AtStart, ConnectionTrouble.Is)
-                .ExecuteAsync(
-                    async token => await ConnectOrRefuseAsync(exception => last = MoreUsefulError(last, exception), token),
-                    deadline.Token
-                );
+            MqttConnection connection;
+            try
+            {
+                connection = await ConnectInTimeAsync(Retries(_policy.AtStart, ConnectionTrouble.Is));
+            }
+            catch (Exception exception) when (IsFailure(exception) && ConnectFault.IsSilence(last ?? exception))
+            {
+                // A busy machine may have needed the time to load its own code. A broker that listens gets one attempt without haste.
+                isListening = await ListeningPort.IsOpenAsync(options, cancellationToken);
+                if (!isListening)
+                {
+                    throw;
+                }
+
+                connection = await ConnectInTimeAsync(ResiliencePipeline.Empty);
+            }
+
             tasks.Add(stopping => RunAsync(connection, stopping));
         }
-        catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
+        catch (Exception exception) when (IsFailure(exception))
         {
-            throw ConnectFault.Unreachable(last ?? exception, options);
+            throw ConnectFault.Unreachable(last ?? exception, options, isListening);
+        }
+
+        bool IsFailure(Exception exception) => !cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception);
+
+        async Task<MqttConnection> ConnectInTimeAsync(ResiliencePipeline attempts)
+        {
+            using var deadline = new Deadline(options.StartTimeout, time, cancellationToken);
+            return await attempts.ExecuteAsync(
+                async token => await ConnectOrRefuseAsync(exception => last = MoreUsefulError(last, exception), token),
+                deadline.Token
+            );
         }
     }
 
