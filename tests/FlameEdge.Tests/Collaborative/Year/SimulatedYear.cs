@@ -26,7 +26,7 @@ internal sealed class SimulatedYear : IAsyncDisposable
     private readonly Climate _climate;
     private readonly RunningWorker _directory;
     private readonly List<Member> _members = [];
-    private readonly List<Member> _left = [];
+    private readonly List<Record> _left = [];
     private readonly List<long> _memories = [];
     private readonly long _before;
 
@@ -72,10 +72,12 @@ internal sealed class SimulatedYear : IAsyncDisposable
     public List<Peaks> Months { get; } = [];
 
     /// <summary>Bytes that a site sends a day.</summary>
-    public double SentADay => (_left.Concat(_members).Sum(static member => (double)member.Worker.Sent) + _directory.Sent) / _sites / _days;
+    public double SentADay => (Records.Sum(static site => (double)site.Sent) + _directory.Sent) / _sites / _days;
 
     /// <summary>Bytes that a site writes a day.</summary>
-    public double WrittenADay => _left.Concat(_members).Sum(static member => (double)member.Worker.Disk.Written) / _sites / _days;
+    public double WrittenADay => Records.Sum(static site => (double)site.Written) / _sites / _days;
+
+    private IEnumerable<Record> Records => _left.Concat(_members.Select(static member => member.Record));
 
     /// <summary>Lets all days pass.</summary>
     /// <param name="tell">Receives a line for each month.</param>
@@ -123,20 +125,13 @@ internal sealed class SimulatedYear : IAsyncDisposable
     /// </summary>
     public async Task<(double Alone, double Gain)[]> CompareAsync() =>
         await Task.WhenAll(
-            _left
-                .Concat(_members)
-                .Select(member =>
-                    Task.Run(async () =>
-                    {
-                        var alone = await AloneSite.RunAsync(
-                            MachineOf(member.Number, member.Since),
-                            member.Plan.Id,
-                            Plan.Job,
-                            member.Machine.Named.Of
-                        );
-                        return (alone, member.Machine.Accuracy - alone);
-                    })
-                )
+            Records.Select(site =>
+                Task.Run(async () =>
+                {
+                    var alone = await AloneSite.RunAsync(MachineOf(site.Number, site.Since), site.Id, Plan.Job, site.Windows);
+                    return (alone, site.Accuracy - alone);
+                })
+            )
         );
 
     public async ValueTask DisposeAsync()
@@ -183,7 +178,7 @@ internal sealed class SimulatedYear : IAsyncDisposable
         await member.Worker.StopAsync();
         await member.Worker.Disk.DisposeAsync(); // The agent deletes what a worker leaves behind.
         _members.Remove(member);
-        _left.Add(member);
+        _left.Add(member.Record);
     }
 
     // A day of windows.
@@ -229,5 +224,11 @@ internal sealed class SimulatedYear : IAsyncDisposable
     // Sites compute on threads of their own. A worker is done when it has set its timer and waits for news.
     private void Settle() => Clock.SettlePool(() => Clock.WaitForTimers(_members.Count + 1));
 
-    private sealed record Member(int Number, int Since, WorkerPlan Plan, WatchedMachine Machine, RunningWorker Worker);
+    private sealed record Member(int Number, int Since, WorkerPlan Plan, WatchedMachine Machine, RunningWorker Worker)
+    {
+        public Record Record => new(Number, Since, Plan.Id, Machine.Named.Of, Machine.Accuracy, Worker.Sent, Worker.Disk.Written);
+    }
+
+    // A site that has left keeps only its figures. Its machine would count as memory of the other sites.
+    private sealed record Record(int Number, int Since, WorkerId Id, int Windows, double Accuracy, long Sent, long Written);
 }
