@@ -1,7 +1,6 @@
 using FlameEdge.State;
 using LiteDB;
 using LiteDB.Engine;
-using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.LiteDb;
 
@@ -24,15 +23,18 @@ internal sealed class DatabaseFile : IDisposable
 
     /// <summary>Opens or creates a database.</summary>
     /// <param name="path">The path of the data file.</param>
-    /// <param name="flush">Waits until a file is on the disk; null for the system's call.</param>
+    /// <param name="access">Null to read and write.</param>
     /// <exception cref="IOException">The database cannot be written.</exception>
-    public DatabaseFile(string path, Action<SafeFileHandle>? flush = null)
+    public DatabaseFile(string path, DatabaseAccess? access = null)
     {
-        flush ??= DurableFile.FlushData;
-        _data = new DatabaseStream(path, _fault, flush);
+        access ??= new();
+        IsReadOnly = access.IsReadOnly;
+        _fault.IsFrozen = IsReadOnly;
+        var isNew = !File.Exists(path) || !File.Exists(LogOf(path));
+        _data = new DatabaseStream(path, _fault, access);
         try
         {
-            _log = new LogStream(LogOf(path), _fault, flush);
+            _log = new LogStream(LogOf(path), _fault, access);
         }
         catch
         {
@@ -42,22 +44,12 @@ internal sealed class DatabaseFile : IDisposable
 
         try
         {
-            if (_data.Length == 0 && _log.Length > 0)
+            if (isNew && !IsReadOnly)
             {
-                throw new InvalidDataException("it is empty, and only its log is left");
+                DurableFile.FlushFolderOf(path);
             }
 
-            // The binary collation makes keys case-sensitive. An existing file keeps the collation that it was made with.
-            Database = new LiteDatabase(
-                new LiteEngine(
-                    new EngineSettings
-                    {
-                        DataStream = _data,
-                        LogStream = _log,
-                        Collation = _data.Length == 0 ? Collation.Binary : null,
-                    }
-                )
-            );
+            Database = Open(access);
             ThrowFault();
         }
         catch
@@ -67,6 +59,12 @@ internal sealed class DatabaseFile : IDisposable
             throw;
         }
     }
+
+    /// <inheritdoc cref="DatabaseAccess.IsReadOnly"/>
+    public bool IsReadOnly { get; }
+
+    /// <inheritdoc cref="LogStream.HasLostCommit"/>
+    public bool HasLostCommit => _log.HasLostCommit;
 
     public LiteDatabase Database { get; }
 
@@ -111,6 +109,16 @@ internal sealed class DatabaseFile : IDisposable
         }
     }
 
+    /// <summary>Stores and deletes documents in one commit.</summary>
+    /// <exception cref="IOException">The disk is full or fails; nothing was changed.</exception>
+    public void Apply(IReadOnlyList<StateChange> changes)
+    {
+        if (changes.Count > 0)
+        {
+            Commit(database => changes.Aggregate(false, (hasChanged, change) => DocumentRow.Apply(database, change) || hasChanged));
+        }
+    }
+
     /// <summary>Moves the log into the data file. If that fails, the log stays and <see cref="IsBroken"/> becomes true.</summary>
     public void Fold()
     {
@@ -123,6 +131,16 @@ internal sealed class DatabaseFile : IDisposable
             _fault.First ??= (_data, error);
         }
     }
+
+    /// <summary>Closes a database that has turned out damaged. Unlike <see cref="Dispose"/>, it leaves the files as they are.</summary>
+    public void Abandon()
+    {
+        _fault.IsFrozen = true;
+        Dispose();
+    }
+
+    /// <summary>Removes the remains of a lost commit from the log, so that the next start does not find them again.</summary>
+    public void RemoveRemains() => _log.RemoveRemains();
 
     /// <inheritdoc/>
     public void Dispose()
@@ -137,6 +155,42 @@ internal sealed class DatabaseFile : IDisposable
         }
 
         Close();
+    }
+
+    private LiteDatabase Open(DatabaseAccess access)
+    {
+        if (_data.Length == 0 && _log.Length > 0)
+        {
+            throw new InvalidDataException("it is empty, and only its log is left");
+        }
+
+        if (_log.Length == 0 && IsOneBlankPage())
+        {
+            // The power failed while the database was made.
+            _data.SetLength(0);
+        }
+
+        // LiteDB reads the first page before the log. The power may have failed while a checkpoint replaced that page.
+        _data.FirstPage = _log.Recover(access.SkipsLastCommit);
+        PageCache.Bound();
+
+        // The binary collation makes keys case-sensitive. An existing file keeps the collation that it was made with.
+        var engine = new LiteEngine(
+            new EngineSettings
+            {
+                DataStream = _data,
+                LogStream = _log,
+                Collation = _data.Length == 0 ? Collation.Binary : null,
+            }
+        );
+        _data.FirstPage = null;
+        return new(engine);
+    }
+
+    private bool IsOneBlankPage()
+    {
+        Span<byte> start = stackalloc byte[64];
+        return _data.Length == DatabaseStream.PageBytes && _data.Read(start) > 0 && !start.ContainsAnyExcept((byte)0);
     }
 
     private void WriteToLog(Func<LiteDatabase, bool> change)

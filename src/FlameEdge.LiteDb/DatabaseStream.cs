@@ -6,15 +6,20 @@ namespace FlameEdge.LiteDb;
 /// A file of a database. A failed write is recorded instead of thrown, and later writes are skipped. The reason: LiteDB writes on its own
 /// thread, and waits forever if that thread has ended.
 /// </summary>
-/// <param name="path">The file, which is created if it is missing.</param>
+/// <param name="path">The file, which is created if it is missing and may be written.</param>
 /// <param name="fault">Shared by the files of a database.</param>
-/// <param name="flush">Waits until a file is on the disk.</param>
-internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHandle> flush) : Stream
+internal class DatabaseStream(string path, WriteFault fault, DatabaseAccess access) : Stream
 {
     /// <summary>The size of LiteDB's pages. LiteDB cannot open a file that ends within a page.</summary>
     public const int PageBytes = 8192;
 
-    private readonly SafeFileHandle _file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
+    private readonly SafeFileHandle? _file =
+        !access.IsReadOnly ? File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read)
+        : File.Exists(path) ? File.OpenHandle(path, share: FileShare.ReadWrite)
+        : null;
+
+    /// <summary>Is read in place of the file's first page; null for none.</summary>
+    public byte[]? FirstPage { get; set; }
 
     public override bool CanRead => true;
 
@@ -22,7 +27,8 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
 
     public override bool CanWrite => true;
 
-    public override long Length => RandomAccess.GetLength(_file);
+    /// <summary>The length of the whole pages.</summary>
+    public override long Length => _file is null ? 0 : RandomAccess.GetLength(_file) / PageBytes * PageBytes;
 
     public override long Position { get; set; }
 
@@ -30,7 +36,13 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
 
     public override int Read(Span<byte> buffer)
     {
-        var read = RandomAccess.Read(_file, buffer, Position);
+        using var step = access.Pulse?.Begin();
+        var read = _file is null ? 0 : RandomAccess.Read(_file, buffer, Position);
+        if (Position == 0 && FirstPage is { } first)
+        {
+            first.CopyTo(buffer);
+        }
+
         Position += read;
         return read;
     }
@@ -39,12 +51,12 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
     {
         var place = Position;
         Position += count;
-        Try(() => RandomAccess.Write(_file, buffer.AsSpan(offset, count), place));
+        Try(file => RandomAccess.Write(file, buffer.AsSpan(offset, count), place));
     }
 
-    public override void Flush() => Try(() => flush(_file));
+    public override void Flush() => Try(access.Flush);
 
-    public override void SetLength(long value) => Try(() => RandomAccess.SetLength(_file, value));
+    public override void SetLength(long value) => Try(file => RandomAccess.SetLength(file, value));
 
     public override long Seek(long offset, SeekOrigin origin) =>
         Position = origin switch
@@ -59,9 +71,11 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
     {
         try
         {
-            var present = Length;
-            RandomAccess.SetLength(_file, Math.Min(length, present - (present % PageBytes)));
-            flush(_file);
+            if (_file is not null && !fault.IsFrozen)
+            {
+                RandomAccess.SetLength(_file, Math.Min(length, Length));
+                access.Flush(_file);
+            }
         }
         catch (IOException)
         {
@@ -71,20 +85,21 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
 
     protected override void Dispose(bool disposing)
     {
-        _file.Dispose();
+        _file?.Dispose();
         base.Dispose(disposing);
     }
 
-    private void Try(Action write)
+    private void Try(Action<SafeFileHandle> write)
     {
-        if (fault.First is not null)
+        if (_file is null || fault.IsFrozen || fault.First is not null)
         {
             return;
         }
 
         try
         {
-            write();
+            using var step = access.Pulse?.Begin();
+            write(_file);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -1,5 +1,6 @@
 using System.IO.Hashing;
 using System.Text;
+using FlameEdge.State;
 using LiteDB;
 
 namespace FlameEdge.LiteDb;
@@ -21,6 +22,19 @@ internal static class DocumentRow
             [Text] = Encoding.UTF8.GetString(json),
             [Sum] = Checksum(key, json),
         };
+
+    /// <summary>Stores or deletes a document. Returns false if that changes nothing.</summary>
+    public static bool Apply(LiteDatabase database, StateChange change)
+    {
+        var collection = database.GetCollection(change.Collection);
+        if (change.Document is not { } document)
+        {
+            return collection.Delete(change.Key);
+        }
+
+        collection.Upsert(Of(change.Key, document.Span));
+        return true;
+    }
 
     /// <summary>The key of a row.</summary>
     public static string Key(BsonDocument row) => row[Id].AsString;

@@ -18,57 +18,52 @@ namespace FlameEdge.LiteDb;
 /// ahead-of-time compilation. The log is part of the state. It is merged into the database when it has grown, and when the store is
 /// disposed.
 /// </remarks>
-public sealed partial class LiteDbStateStore : IStateStore
+public sealed class LiteDbStateStore : IStateStore
 {
     private readonly AsyncLock _writer = new();
-    private readonly FileStream _lockFile;
+    private readonly FolderLock _lock;
+    private readonly DiskPulse? _pulse;
     private readonly ManifestFolder _manifests;
     private readonly DatabaseContents _contents;
-    private readonly string _path;
-    private DatabaseFile? _database;
-    private bool _isDisposed;
-    private readonly string _folder;
+    private readonly DatabaseOpener _opener;
+    private readonly string _blobFolder;
     private readonly ConcurrentDictionary<WorkerId, FileBlobStore> _blobs = new();
+    private DatabaseFile? _database;
 
-    private LiteDbStateStore(FileStream lockFile, ManifestFolder manifests, DatabaseFile database, string folder)
+    // Reads use the manifests while there is no database that can be read.
+    private IReadOnlyList<StateChange>? _copies;
+    private bool _wasWritable;
+    private bool _isDisposed;
+
+    private LiteDbStateStore(FolderLock held, DiskPulse? pulse, ILogger logger)
     {
-        _lockFile = lockFile;
-        _manifests = manifests;
-        _database = database;
-        _folder = folder;
-        _path = PathIn(folder);
-        _contents = new(folder);
+        _lock = held;
+        _pulse = pulse;
+        _manifests = new(Path.Combine(held.Folder, "manifests"), pulse);
+        _contents = new(held.Folder);
+        _opener = new(held.Folder, _manifests, pulse, logger);
+        _blobFolder = Path.Combine(held.Folder, "blobs");
     }
+
+    /// <inheritdoc cref="DatabaseOpener.Loss"/>
+    internal string? Loss => _opener.Loss;
 
     /// <inheritdoc/>
     public IBlobStore BlobsOf(WorkerId worker) =>
-        _blobs.GetOrAdd(worker, static (name, folder) => new FileBlobStore(Path.Combine(folder, "blobs", name.Value)), _folder);
+        _blobs.GetOrAdd(worker, static (name, store) => new(Path.Combine(store._blobFolder, name.Value)) { Pulse = store._pulse }, this);
 
     /// <summary>
     /// Opens or creates the state in <paramref name="folder"/>. A damaged database is set aside as <c>state.db.broken-n</c> and built
     /// again.
     /// </summary>
     /// <exception cref="StateException">The folder cannot be written, or another process holds it.</exception>
-    public static LiteDbStateStore Open(string folder, ILogger logger)
-    {
-        var lockFile = Lock(folder);
-        DatabaseFile? database = null;
-        try
-        {
-            var manifests = new ManifestFolder(Path.Combine(folder, "manifests"));
-            manifests.Sweep();
-            database = OpenOrRebuild(folder, manifests, logger);
-            var store = new LiteDbStateStore(lockFile, manifests, database, folder);
-            store.UpdateManifestsAndContents(database);
-            return store;
-        }
-        catch
-        {
-            database?.Dispose();
-            lockFile.Dispose();
-            throw;
-        }
-    }
+    public static LiteDbStateStore Open(string folder, ILogger logger) => Open(FolderLock.Take(folder), null, logger, isOnAnyDisk: false);
+
+    /// <summary>Opens the state on a full or read-only disk too. It reads what it can, and each commit tries the disk again.</summary>
+    /// <param name="held">The lock of the folder, which the store releases.</param>
+    /// <exception cref="StateException">The folder cannot be written for another reason, such as missing rights.</exception>
+    internal static LiteDbStateStore OpenOnAnyDisk(FolderLock held, DiskPulse? pulse, ILogger logger) =>
+        Open(held, pulse, logger, isOnAnyDisk: true);
 
     /// <summary>
     /// Describes what the state in a folder lost when its database was damaged, and what to do. It does not open the state.
@@ -80,7 +75,7 @@ public sealed partial class LiteDbStateStore : IStateStore
     /// The time of the last write to the state in a folder; null if there is no state. Call it before you open the state.
     /// </summary>
     public static DateTimeOffset? LastWriteIn(string folder) =>
-        new[] { PathIn(folder), DatabaseFile.LogOf(PathIn(folder)) }
+        new[] { DatabaseOpener.PathIn(folder), DatabaseFile.LogOf(DatabaseOpener.PathIn(folder)) }
             .Select(static path => new FileInfo(path))
             .Where(static file => file is { Exists: true, Length: > 0 })
             .Max(static file => (DateTimeOffset?)new DateTimeOffset(file.LastWriteTimeUtc));
@@ -90,7 +85,9 @@ public sealed partial class LiteDbStateStore : IStateStore
     {
         using var held = await _writer.EnterAsync(cancellationToken);
         ObjectDisposedException.ThrowIf(_isDisposed, this);
-        return Opened().Database.GetCollection(collection).FindById(key) is { } row ? DocumentRow.Json(row) : null;
+        return _copies is not null ? CopiesOf(collection).Find(copy => copy.Key == key).Value
+            : Readable().Database.GetCollection(collection).FindById(key) is { } row ? DocumentRow.Json(row)
+            : null;
     }
 
     /// <inheritdoc/>
@@ -98,7 +95,12 @@ public sealed partial class LiteDbStateStore : IStateStore
     {
         using var held = await _writer.EnterAsync(cancellationToken);
         ObjectDisposedException.ThrowIf(_isDisposed, this);
-        var rows = RowScan.Of(Opened().Database, collection);
+        if (_copies is not null)
+        {
+            return CopiesOf(collection);
+        }
+
+        var rows = RowScan.Of(Readable().Database, collection);
         return [.. rows.Select(row => KeyValuePair.Create(DocumentRow.Key(row), DocumentRow.Json(row)))];
     }
 
@@ -109,11 +111,13 @@ public sealed partial class LiteDbStateStore : IStateStore
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         try
         {
+            var file = Writable();
+
             // A manifest may be older than its row, but never newer, and never outlives it. So remove manifests before the commit, and
             // write them after it.
             _manifests.Remove(changes.Where(change => change is { IsManifest: true, Document: null }));
             CrashPoint.Reach("state-before-commit");
-            Write(changes);
+            Write(file, changes);
             CrashPoint.Reach("state-after-commit");
             _manifests.Keep(changes.Where(change => change is { IsManifest: true, Document: not null }));
             _contents.Add(
@@ -122,13 +126,9 @@ public sealed partial class LiteDbStateStore : IStateStore
                     .Select(static change => change.Collection)
             );
         }
-        catch (IOException error)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new StateException(
-                $"the state in {_folder} cannot be written: {CauseOf(error)}. "
-                    + "Free space or give the process write access to the folder; a run goes on with --resume.",
-                error
-            );
+            throw DurableFile.Unwritable($"the state in {_lock.Folder}", DatabaseOpener.CauseOf(error), error);
         }
     }
 
@@ -149,13 +149,42 @@ public sealed partial class LiteDbStateStore : IStateStore
         }
         finally
         {
-            await _lockFile.DisposeAsync();
+            _lock.Dispose();
         }
     }
 
-    private static string PathIn(string folder) => Path.Combine(folder, "state.db");
+    private static LiteDbStateStore Open(FolderLock held, DiskPulse? pulse, ILogger logger, bool isOnAnyDisk)
+    {
+        var store = new LiteDbStateStore(held, pulse, logger);
+        try
+        {
+            try
+            {
+                UnusedUpdates.Remove(store._blobFolder, store.Writable().Database);
+            }
+            catch (StateException error) when (isOnAnyDisk && DiskState.FaultOf(error) is not null)
+            {
+                store._database ??= store._opener.OpenToRead();
+                store._copies = store._database is null ? store._manifests.ReadAll() : null;
+            }
 
-    private static string CauseOf(Exception error) => (error.GetBaseException() is IOException cause ? cause : error).Message.TrimEnd('.');
+            return store;
+        }
+        catch
+        {
+            store._database?.Dispose();
+            held.Dispose();
+            throw;
+        }
+    }
+
+    private List<KeyValuePair<string, byte[]>> CopiesOf(string collection) =>
+        [
+            .. (_copies ?? [])
+                .Where(copy => copy.Collection == collection)
+                .Select(static copy => KeyValuePair.Create(copy.Key, copy.Document.GetValueOrDefault().ToArray()))
+                .OrderBy(static copy => copy.Key, StringComparer.Ordinal),
+        ];
 
     // Writes missing manifests. Earlier versions wrote none for answers, and a process may be killed between a row and its manifest.
     private void UpdateManifestsAndContents(DatabaseFile file)
@@ -174,179 +203,55 @@ public sealed partial class LiteDbStateStore : IStateStore
         _contents.Set(names.Where(name => RowScan.Of(file.Database, name).Any(row => !_manifests.Has(name, DocumentRow.Key(row)))));
     }
 
-    private void Write(IReadOnlyList<StateChange> changes)
+    private void Write(DatabaseFile file, IReadOnlyList<StateChange> changes)
     {
-        var file = Opened();
         try
         {
-            Apply(file, changes);
+            file.Apply(changes);
         }
         catch (IOException) when (file.MayFreeSpace)
         {
-            Opened().Fold();
-            Apply(Opened(), changes);
+            Writable().Fold();
+            Writable().Apply(changes);
         }
     }
 
-    // After a failed write, the files are reopened. They contain all committed changes.
-    private DatabaseFile Opened()
+    // After a failed write, the files are opened again.
+    private DatabaseFile Readable()
     {
-        if (_database is { IsBroken: false })
+        CloseIfBroken();
+        return _database ??= _opener.OpenAgain(isReadOnly: true);
+    }
+
+    private DatabaseFile Writable()
+    {
+        CloseIfBroken();
+        if (_database is { IsReadOnly: false })
         {
             return _database;
         }
 
+        _lock.Require();
+        var file = _wasWritable ? _opener.OpenAgain(isReadOnly: false) : _opener.OpenOrRebuild();
         _database?.Dispose();
-        _database = null;
-        try
+        _database = file;
+        _copies = null;
+        if (!_wasWritable)
         {
-            return _database = OpenAndVerify(_path, []);
+            _wasWritable = true;
+            _manifests.Sweep();
+            UpdateManifestsAndContents(file);
         }
-        catch (Exception error) when (error is not StateException)
-        {
-            throw new StateException(
-                $"{_path} cannot be opened again: {CauseOf(error)}. Free space or give the process write access to the folder; then it goes on.",
-                error
-            );
-        }
+
+        return file;
     }
 
-    private static FileStream Lock(string folder)
+    private void CloseIfBroken()
     {
-        try
+        if (_database is { IsBroken: true })
         {
-            Directory.CreateDirectory(folder);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw new StateException(
-                $"the state folder {folder} cannot be made: {error.Message.TrimEnd('.')}. "
-                    + "Give the process write access there, free space, or choose another folder.",
-                error
-            );
-        }
-
-        var path = Path.Combine(folder, "lock");
-        try
-        {
-            return new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1, FileOptions.None);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            throw new StateException(
-                $"the state folder {folder} cannot be locked: {error.Message.TrimEnd('.')}. Stop the other process that uses it, or choose another folder.",
-                error
-            );
+            _database.Dispose();
+            _database = null;
         }
     }
-
-    private static DatabaseFile OpenOrRebuild(string folder, ManifestFolder manifests, ILogger logger)
-    {
-        var path = PathIn(folder);
-        try
-        {
-            return OpenAndVerify(path, manifests.ReadAll());
-        }
-        catch (UnauthorizedAccessException error)
-        {
-            throw new StateException($"{path} cannot be opened: {error.Message.TrimEnd('.')}. Give the process write access to it.", error);
-        }
-        catch (IOException error) when (error is not EndOfStreamException)
-        {
-            throw new StateException($"{path} cannot be opened: {error.Message.TrimEnd('.')}. Free space or choose another folder.", error);
-        }
-        catch (Exception error)
-        {
-            // LiteDB throws arbitrary exceptions for a damaged file.
-            var aside = SetAside(path);
-            var restored = manifests.ReadAll();
-            var lost = StateLoss.Lost(new DatabaseContents(folder).Read(), restored);
-            LogRebuilt(logger, path, error.Message, aside, StateLoss.Kept(restored), lost ?? "nothing");
-            if (lost is not null)
-            {
-                StateLoss.Note(aside, lost);
-            }
-
-            var database = OpenAndVerify(path, []);
-            Apply(database, restored);
-            return database;
-        }
-    }
-
-    private static DatabaseFile OpenAndVerify(string path, IReadOnlyList<StateChange> mustHold)
-    {
-        var file = new DatabaseFile(path);
-        try
-        {
-            foreach (var collection in file.Database.GetCollectionNames().ToArray())
-            {
-                foreach (var row in RowScan.Of(file.Database, collection))
-                {
-                    DocumentRow.Json(row);
-                }
-            }
-
-            return mustHold.All(manifest => file.Database.GetCollection(manifest.Collection).FindById(manifest.Key) is not null)
-                ? file
-                : throw new InvalidDataException("a row is missing although its manifest file exists");
-        }
-        catch
-        {
-            file.Dispose();
-            throw;
-        }
-    }
-
-    private static string SetAside(string path)
-    {
-        var number = 1;
-        while (File.Exists($"{path}.broken-{number}"))
-        {
-            number++;
-        }
-
-        var aside = $"{path}.broken-{number}";
-        File.Move(path, aside);
-        var log = DatabaseFile.LogOf(path);
-        if (File.Exists(log))
-        {
-            File.Move(log, $"{log}.broken-{number}");
-        }
-
-        return aside;
-    }
-
-    private static void Apply(DatabaseFile file, IReadOnlyList<StateChange> changes)
-    {
-        if (changes.Count == 0)
-        {
-            return;
-        }
-
-        file.Commit(database =>
-        {
-            var hasChanged = false;
-            foreach (var change in changes)
-            {
-                var collection = database.GetCollection(change.Collection);
-                if (change.Document is { } document)
-                {
-                    collection.Upsert(DocumentRow.Of(change.Key, document.Span));
-                    hasChanged = true;
-                }
-                else
-                {
-                    hasChanged |= collection.Delete(change.Key);
-                }
-            }
-
-            return hasChanged;
-        });
-    }
-
-    [LoggerMessage(
-        Level = LogLevel.Warning,
-        Message = "{Path} could not be read ({Cause}); it was set aside as {Aside} and rebuilt from {Kept}. Lost: {Lost}."
-    )]
-    private static partial void LogRebuilt(ILogger logger, string path, string cause, string aside, string kept, string lost);
 }

@@ -5,7 +5,7 @@ using FlameEdge.State;
 namespace FlameEdge.LiteDb;
 
 /// <summary>Stores the documents from which a damaged database is rebuilt, each as a JSON file: <c>{collection}/{key}.json</c>.</summary>
-internal sealed class ManifestFolder(string folder)
+internal sealed class ManifestFolder(string folder, DiskPulse? pulse)
 {
     private const string Extension = ".json";
     private readonly Dictionary<string, StateChange> _late = new(StringComparer.Ordinal);
@@ -22,13 +22,24 @@ internal sealed class ManifestFolder(string folder)
         }
     }
 
-    /// <summary>Removes the manifests of rows that are about to be deleted.</summary>
+    /// <summary>Removes the manifests of rows that are about to be deleted. A manifest without its row would count as damage.</summary>
+    /// <exception cref="IOException">The disk is read-only or fails.</exception>
     public void Remove(IEnumerable<StateChange> changes)
     {
+        var removed = new List<string>();
         foreach (var path in changes.Select(PathOf))
         {
             _late.Remove(path);
-            DurableFile.TryDelete(path);
+            if (File.Exists(path))
+            {
+                File.Delete(path);
+                removed.Add(path);
+            }
+        }
+
+        foreach (var path in removed.DistinctBy(Path.GetDirectoryName))
+        {
+            DurableFile.FlushFolderOf(path);
         }
     }
 
@@ -61,7 +72,7 @@ internal sealed class ManifestFolder(string folder)
 
     /// <summary>Whether the manifest of a row is there and has the same content.</summary>
     public bool IsCurrent(StateChange row) =>
-        Has(row.Collection, row.Key) && row.Document is { } document && document.Span.SequenceEqual(File.ReadAllBytes(PathOf(row)));
+        Has(row.Collection, row.Key) && row.Document is { } document && document.Span.SequenceEqual(Read(PathOf(row)));
 
     private string PathOf(StateChange change) => Path.Combine(folder, change.Collection, Uri.EscapeDataString(change.Key) + Extension);
 
@@ -69,7 +80,7 @@ internal sealed class ManifestFolder(string folder)
     {
         if (change.Document is { } document)
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+            DurableFile.CreateFolder(Path.GetDirectoryName(path)!);
             DurableFile.Write(path, new ReadOnlySequence<byte>(document));
         }
     }
@@ -84,7 +95,21 @@ internal sealed class ManifestFolder(string folder)
                     .Select(path => new StateChange(
                         Path.GetFileName(Path.GetDirectoryName(path)!),
                         Uri.UnescapeDataString(Path.GetFileNameWithoutExtension(path)),
-                        File.ReadAllBytes(path)
+                        Read(path)
                     )),
             ];
+
+    // A file that the disk cannot read counts as a damaged one.
+    private byte[] Read(string path)
+    {
+        try
+        {
+            using var step = pulse?.Begin();
+            return File.ReadAllBytes(path);
+        }
+        catch (IOException error) when (DiskState.IsDefect(error))
+        {
+            return [];
+        }
+    }
 }

@@ -1,4 +1,6 @@
+using System.Text;
 using System.Text.Json;
+using FlameEdge.Diagnostics;
 using FlameEdge.Live.Running;
 using FlameEdge.State;
 using FlameEdge.Telemetry.Collecting;
@@ -43,17 +45,20 @@ internal static class StateLoss
             ? $"{restored.Count} files, with the classes that people have answered for {string.Join(", ", names)}"
             : $"{restored.Count} files";
 
-    /// <summary>Writes the note, if the disk has room.</summary>
-    public static void Note(string damagedFile, string lost)
+    /// <summary>Writes the note, if the disk has room. Returns the text that <see cref="Find"/> gives for it.</summary>
+    public static string Note(string damagedFile, string lost)
     {
+        var note = new FileInfo(Path.GetFullPath(damagedFile + NoteEnding));
         try
         {
-            File.WriteAllText(damagedFile + NoteEnding, lost);
+            DurableFile.Write(note.FullName, new(Encoding.UTF8.GetBytes(lost)));
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (StateException)
         {
             // The loss is also logged.
         }
+
+        return TextOf(note, lost);
     }
 
     /// <summary>Returns the newest note about a damaged file that is still in the folder, with a remedy; null if there is none.</summary>
@@ -65,21 +70,21 @@ internal static class StateLoss
                 .EnumerateFiles($"state.db.broken-*{NoteEnding}")
                 .Where(static file => File.Exists(file.FullName[..^NoteEnding.Length]))
                 .MaxBy(static file => file.LastWriteTimeUtc);
-            if (note is null)
-            {
-                return null;
-            }
-
-            var lost = File.ReadAllText(note.FullName);
-            var damaged = Path.Combine(note.DirectoryName ?? folder, "state.db.broken-*");
-            return FormattableString.Invariant($"its database was found damaged on {note.LastWriteTimeUtc:yyyy-MM-dd HH:mm} UTC. ")
-                + $"Lost: {lost[..Math.Min(lost.Length, LongestNote)]}. Restore a backup (docs/backup.md), "
-                + $"or accept the loss: delete {damaged} and start the program again";
+            return note is null ? null : TextOf(note, File.ReadAllText(note.FullName));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             return null;
         }
+    }
+
+    private static string TextOf(FileInfo note, string lost)
+    {
+        var found = note.Exists ? note.LastWriteTimeUtc : TimeProvider.System.GetUtcNow().UtcDateTime;
+        var damaged = Path.Combine(note.DirectoryName ?? string.Empty, "state.db.broken-*");
+        return FormattableString.Invariant($"its database was found damaged on {found:yyyy-MM-dd HH:mm} UTC. ")
+            + $"Lost: {lost[..Math.Min(lost.Length, LongestNote)]}. Restore a backup (docs/backup.md), "
+            + $"or accept the loss: delete {damaged} and start the program again";
     }
 
     private static bool IsAnswers(StateChange document) => document.Collection == AnswerRows.Collection;
@@ -106,13 +111,16 @@ internal static class StateLoss
             "live" => "the devices with their alarms and pauses, and what is usual for them (also from the answers usual and unusual)",
             MonitorStore.Copies => "the devices that had no file yet",
             MonitorStore.Checks => "what all checks but range have learned, which they learn anew",
-            "live_history" or "live_states" => "the history of devices",
+            "live_history" or "live_states" or "live_forms" => "the history of devices",
             Live.Journal.AgentJournal.Collection => "the last day of the journal",
             Live.Journal.OwnJournal.Collection => "the start of the agent's alarms about itself",
             MonitorStore.Datasets => "notes and acknowledgements under 'all'",
             LastAnswers.Collection => "the way to undo the last answers",
             "live_questions" => "the record of questions",
             "live_models" => "the models of jobs, which the controller sends again",
+            "notify_alarms" => "the record of reported alarms, so those that are on are reported again",
+            "notify_queues" => "messages that waited for a webhook",
+            Live.Notifying.LossNotice.Collection => "the record of the last message about a loss",
             "budget" => "the count of today's bytes",
             AnswerRows.Collection => "people's answers",
             Telemetry.AddedClasses.Collection => "the classes that people have added",

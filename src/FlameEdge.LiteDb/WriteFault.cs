@@ -5,4 +5,7 @@ internal sealed class WriteFault
 {
     /// <summary>The file and the cause of the failure; null if no write has failed.</summary>
     public (DatabaseStream File, Exception Cause)? First { get; set; }
+
+    /// <summary>True if the files must stay as they are, although no write has failed.</summary>
+    public bool IsFrozen { get; set; }
 }

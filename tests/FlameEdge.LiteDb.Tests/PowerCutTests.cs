@@ -25,7 +25,7 @@ public sealed class PowerCutTests : IDisposable
         byte[] data = [];
         byte[] log = [];
         var confirmed = 0;
-        using (var file = new DatabaseFile(path, Flush))
+        using (var file = new DatabaseFile(path, new() { Flush = Flush }))
         {
             for (; confirmed < Commits; confirmed++)
             {
@@ -62,7 +62,7 @@ public sealed class PowerCutTests : IDisposable
     public void A_small_row_that_is_replaced_costs_little_more_than_one_flush()
     {
         var flushes = 0;
-        using var file = new DatabaseFile(_folder["state.db"], _ => Interlocked.Increment(ref flushes));
+        using var file = new DatabaseFile(_folder["state.db"], new() { Flush = _ => Interlocked.Increment(ref flushes) });
         file.Commit(database => Write(database, 0, letters: 100));
         flushes = 0;
 
@@ -113,7 +113,7 @@ public sealed class PowerCutTests : IDisposable
         var path = _folder["cut.db"];
         File.WriteAllBytes(path, data);
         File.WriteAllBytes(DatabaseFile.LogOf(path), log);
-        using var file = new DatabaseFile(path, _ => { });
+        using var file = new DatabaseFile(path, new() { Flush = _ => { } });
         var rows = file.Database.GetCollection("rows").FindAll().Select(DocumentRow.Json).ToList();
         Assert.Equal(s_keys.Length, rows.Count);
         return Assert.Single(rows.SelectMany(row => row).Distinct());

@@ -51,7 +51,7 @@ public sealed class RowScanTests : IDisposable
     {
         string[] keys = [.. Enumerable.Range(0, count).Select(static number => $"{"aZé'"[number % 4]}.{number}")];
         var text = Encoding.UTF8.GetBytes(new string('7', bytes));
-        using var file = new DatabaseFile(Path, static _ => { });
+        using var file = new DatabaseFile(Path, new() { Flush = static _ => { } });
         file.Commit(database => database.GetCollection(Rows).Insert(keys.Select(key => DocumentRow.Of(key, text))) > 0);
         return [.. keys.Order(StringComparer.Ordinal)];
     }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs in the guest of ./test long service-guest, once before its reboot and once after it.
+# Runs in the guest of ./test long service-guest, once for each of its four boots.
 set -u
 export DEBIAN_FRONTEND=noninteractive
 work=/test
@@ -49,6 +49,11 @@ start_plant() {
   send_pumps 2 -u plant -P secret-word -h 127.0.0.1
 }
 
+start_webhook() {
+  printf 'HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n' >reply
+  socat -t 5 TCP-LISTEN:9000,bind=127.0.0.1,fork,reuseaddr SYSTEM:'timeout 2 cat >>webhook; cat reply' &
+}
+
 shows() {
   "${@:2}" | grep -e "$1"
 }
@@ -57,8 +62,7 @@ install_tool() {
   echo secret-word >/test/password
   must mosquitto_passwd -c -b /etc/mosquitto/passwords plant secret-word
   printf '%s\n' 'listener 1883 127.0.0.1' 'password_file /etc/mosquitto/passwords' >/etc/mosquitto/conf.d/plant.conf
-  printf 'HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n' >reply
-  socat -t 5 TCP-LISTEN:9000,bind=127.0.0.1,fork,reuseaddr SYSTEM:'timeout 2 cat >>webhook; cat reply' &
+  start_webhook
   must apt-get install -y ./amd64/*.deb
   must test "$(pid)" = 0
   must systemd-analyze verify --man=no "$unit.service"
@@ -148,6 +152,49 @@ replace_gateway() {
   useradd --system --user-group other && dpkg -i amd64/*.deb && follow 'A new gateway' 1
 }
 
+# reboot_on DISK: the service's folder is a card of its own. It is full or read-only at the next boot, and no pump leaks.
+reboot_on() {
+  local home=/var/lib/$unit
+  must systemctl stop "$unit"
+  if [ "$1" = full ]; then
+    must mount /dev/vdb /mnt
+    must cp -aT "$home" /mnt
+    must umount /mnt
+    echo "/dev/vdb $home ext4 rw 0 0" >>/etc/fstab
+    must mount "$home"
+    cat /dev/zero >"$home/ballast" 2>/dev/null
+    sync
+    cat /dev/zero >>"$home/ballast" 2>/dev/null
+  else
+    must rm "$home/ballast"
+    sed -i 's/ ext4 rw / ext4 ro /' /etc/fstab
+  fi
+  rm wet webhook
+  echo "$1" >card-state
+  systemctl reboot
+}
+
+card_boot() {
+  local fault
+  fault="the disk is $(<card-state)"
+  start_webhook
+  start_plant
+  check "the webhook learns that $fault" grep -q "nothing is stored, because $fault" webhook
+  check 'the earlier leaks end' shows 'Alarms: none' flame-edge service status
+  : >webhook
+  touch wet
+  check 'a new leak reaches the webhook' grep -q '"state":"began","text":"pump-.: leak is true' webhook
+  check 'alarms lists the fault' shows "$fault" flame-edge alarms
+  check 'service status names it' shows "$fault" flame-edge service status
+  must test "$(systemctl show --value -p NRestarts "$unit")" = 0
+  if [ "$(<card-state)" = full ]; then
+    reboot_on read-only
+  else
+    echo 'All steps have passed.'
+    systemctl poweroff
+  fi
+}
+
 second_boot() {
   start_plant
   check 'the same address shows the same history after a reboot' has_same_history
@@ -164,11 +211,16 @@ second_boot() {
   survives 'the purge of the agent and a restart' systemctl restart "$unit"
   must flame-edge service remove
   ! flame-edge service status || fail 'The service still runs.'
-  echo 'All steps have passed.'
-  systemctl poweroff
+  must systemctl disable --now flame-edge-controller
+  start_webhook
+  must flame-edge service install "${login[@]}" --notify http://127.0.0.1:9000/secret-hook 'hall/#'
+  check 'the service runs again' shows 'Devices: 2' flame-edge service status
+  reboot_on full
 }
 
-if [ -e rebooted ]; then
+if [ -e card-state ]; then
+  card_boot
+elif [ -e rebooted ]; then
   second_boot
 else
   first_boot

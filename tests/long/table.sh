@@ -61,7 +61,7 @@ runtime-curves      learning   Both runtimes in one job, and LeNet on all of MNI
 same-bits           same-bits  Checks that jobs give the same bits as with another version, also after a kill
 service-arm64       service    The arm64 tool watches a sensor and serves its page under qemu
 service-figures     service    Memory and writes of the native watch with its page and 100 devices
-service-guest       service    The packages under systemd in a Debian guest: install, kill, upgrade, reboot and purge
+service-guest       service    The packages under systemd in a Debian guest: install, kill, upgrade, reboots on bad disks, purge
 service-image       service    Builds the image, and runs two containers on one volume
 service-week        service    Writes of 100 devices on each of nine simulated days, and the memory of watch with that history
 status-traffic      fleet      The bytes that a long job costs the device of the aggregator

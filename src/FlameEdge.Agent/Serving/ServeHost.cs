@@ -28,15 +28,12 @@ internal static class ServeHost
             throw new TopologyException(string.Join("; ", faults));
         }
 
-        PrivateFiles.Keep(configuration.Settings.State, configuration.Settings.DataFolder);
+        PrivateFiles.KeepNewFiles();
+        using var held = AgentFolder.Lock(configuration.Settings.State);
+        AgentFolder.Prepare(held, configuration.Settings, line => error.WriteLine($"warning: {line}"));
         using var loggers = new Loggers(error) { MinLevel = configuration.Settings.LogLevel };
         using var notifier = SystemdNotifier.OfEnvironment();
-        if (StateOwner.Claim(configuration.Settings.State, configuration.Settings.Name, StateOwner.Machine()) is { } copied)
-        {
-            await error.WriteLineAsync($"warning: {copied}");
-        }
-
-        using var service = new AgentService(parts, configuration, loggers, level => loggers.MinLevel = level, notifier, parts.Time);
+        using var service = new AgentService(parts, configuration, held, loggers, level => loggers.MinLevel = level, notifier, parts.Time);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = s_shutdownBound);
         builder.Services.AddSingleton<IHostedService>(service);

@@ -10,6 +10,9 @@ namespace FlameEdge.State;
 /// </remarks>
 internal sealed class BlobPack
 {
+    /// <summary>The name of the file in a worker's folder.</summary>
+    public const string FileName = "updates";
+
     /// <summary>Above this size, the cost of a separate file is small beside that of the bytes.</summary>
     public const int MaxBlobBytes = 1 << 20;
 

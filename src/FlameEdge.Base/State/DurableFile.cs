@@ -9,6 +9,9 @@ namespace FlameEdge.State;
 /// <summary>Writes files atomically and durably.</summary>
 public static partial class DurableFile
 {
+    /// <summary>Called before a file or folder is flushed. A test of power cuts learns from it what the disk is sure to have.</summary>
+    internal static Action<SafeFileHandle>? BeforeFlush { get; set; }
+
     /// <summary>Writes or replaces a file durably.</summary>
     /// <exception cref="StateException">The folder is full, read-only or absent; the old file, if any, is untouched.</exception>
     public static void Write(string path, ReadOnlySequence<byte> content)
@@ -25,7 +28,7 @@ public static partial class DurableFile
                     offset += segment.Length;
                 }
 
-                RandomAccess.FlushToDisk(file);
+                FlushAll(file);
             }
 
             CrashPoint.Reach("file-before-rename");
@@ -50,7 +53,7 @@ public static partial class DurableFile
 
         try
         {
-            RandomAccess.FlushToDisk(file);
+            FlushAll(file);
             CrashPoint.Reach("file-before-rename");
             File.Move(from, to, overwrite: true);
             FlushFolderOf(to);
@@ -85,9 +88,11 @@ public static partial class DurableFile
     {
         if (!OperatingSystem.IsLinux())
         {
-            RandomAccess.FlushToDisk(file);
+            FlushAll(file);
             return;
         }
+
+        BeforeFlush?.Invoke(file);
 
         // EINVAL and ENOTSUP: the file system has no flush.
         const int interrupted = 4;
@@ -100,9 +105,38 @@ public static partial class DurableFile
         }
     }
 
-    internal static StateException Unwritable(string path, Exception error) =>
+    /// <summary>Creates a folder and its missing parents, so that they survive a power cut.</summary>
+    internal static void CreateFolder(string folder)
+    {
+        var place = Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
+        if (Directory.Exists(place))
+        {
+            return;
+        }
+
+        if (Path.GetDirectoryName(place) is { } parent)
+        {
+            CreateFolder(parent);
+        }
+
+        Directory.CreateDirectory(place);
+        try
+        {
+            FlushFolderOf(place);
+        }
+        catch (IOException error) when (DiskState.FaultOf(error) is null)
+        {
+            // This user may write to the parent, but not read it.
+        }
+    }
+
+    internal static StateException Unwritable(string path, Exception error) => Unwritable(path, error.Message, error);
+
+    /// <param name="what">The file or the state.</param>
+    internal static StateException Unwritable(string what, string cause, Exception error) =>
         new(
-            $"{path} cannot be written: {error.Message.TrimEnd('.')}. Free space or give the process write access to the folder; a run goes on with --resume.",
+            $"{what} cannot be written: {cause.TrimEnd('.')}. "
+                + $"{DiskState.AdviceOf(error, "Free space or give the process write access to the folder")}; a run goes on with --resume.",
             error
         );
 
@@ -119,14 +153,23 @@ public static partial class DurableFile
         var descriptor = Open(folder, readOnly);
         if (descriptor < 0)
         {
-            throw new IOException($"cannot open the folder {folder} to flush it");
+            var number = Marshal.GetLastPInvokeError();
+            throw new IOException($"cannot open the folder {folder} to flush it", number);
         }
 
         using var handle = new SafeFileHandle(descriptor, ownsHandle: true);
+        BeforeFlush?.Invoke(handle);
         if (Flush(descriptor) != 0)
         {
-            throw new IOException($"cannot flush the folder {folder}");
+            var number = Marshal.GetLastPInvokeError();
+            throw new IOException($"cannot flush the folder {folder}", number);
         }
+    }
+
+    private static void FlushAll(SafeFileHandle file)
+    {
+        BeforeFlush?.Invoke(file);
+        RandomAccess.FlushToDisk(file);
     }
 
     [LibraryImport("libc", EntryPoint = "open", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]

@@ -18,17 +18,19 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 
     private readonly string _folder;
     private readonly BlobPack _pack;
+    private volatile bool _hasFolder;
 
     /// <summary>Opens or creates the folder, and deletes the temporary files of interrupted writes.</summary>
-    /// <exception cref="StateException">The folder cannot be created.</exception>
+    /// <remarks>On a full or read-only disk, the first write that succeeds creates the folder.</remarks>
+    /// <exception cref="StateException">The folder cannot be created for another reason.</exception>
     public FileBlobStore(string folder)
     {
         _folder = folder;
         try
         {
-            Directory.CreateDirectory(folder);
-            _pack = new(Path.Combine(folder, "updates"));
-            foreach (var leftover in Directory.EnumerateFiles(folder, "*.tmp"))
+            _pack = new(Path.Combine(folder, BlobPack.FileName));
+            _hasFolder = TryCreateFolder();
+            foreach (var leftover in _hasFolder ? Directory.EnumerateFiles(folder, "*.tmp") : [])
             {
                 DurableFile.TryDelete(leftover);
             }
@@ -39,15 +41,24 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
         }
     }
 
-    /// <inheritdoc/>
-    public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
-        new(Put(HashOf(content), content));
+    /// <summary>Reports the progress of reads; null for none.</summary>
+    internal DiskPulse? Pulse { get; init; }
 
-    ValueTask<string> IChecksumBlobStore.PutWithChecksumAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
-        new(
+    /// <inheritdoc/>
+    public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken)
+    {
+        RequireFolder();
+        return new(Put(HashOf(content), content));
+    }
+
+    ValueTask<string> IChecksumBlobStore.PutWithChecksumAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken)
+    {
+        RequireFolder();
+        return new(
             _pack.TryAdd(content)?.ToString()
                 ?? Put(ChecksumName.New(MappedBody.Of(content)?.Checksum ?? ChecksumName.ChecksumOf(content)), content)
         );
+    }
 
     void IChecksumBlobStore.Flush() => _pack.Flush();
 
@@ -61,6 +72,7 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 
         try
         {
+            using var step = Pulse?.Begin();
             var bytes = await File.ReadAllBytesAsync(PathOf(hash), cancellationToken);
             if (IsWhole(hash, new(bytes)))
             {
@@ -71,7 +83,7 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
             DurableFile.TryDelete(PathOf(hash));
             return null;
         }
-        catch (FileNotFoundException)
+        catch (IOException error) when (error is FileNotFoundException or DirectoryNotFoundException || DiskState.IsDefect(error))
         {
             return null;
         }
@@ -106,24 +118,61 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
     /// <inheritdoc/>
     public ValueTask DeleteAsync(string hash, CancellationToken cancellationToken)
     {
-        if (PackedName.Parse(hash) is { } packed)
+        Delete(hash);
+        return ValueTask.CompletedTask;
+    }
+
+    /// <inheritdoc/>
+    public ValueTask<IReadOnlyList<string>> ListAsync(CancellationToken cancellationToken) => new(Names());
+
+    /// <summary>The names of all blobs.</summary>
+    internal IReadOnlyList<string> Names() =>
+        _hasFolder ? [.. Directory.EnumerateFiles(_folder).Select(path => Path.GetFileName(path)).Where(IsHash), .. _pack.Names()] : [];
+
+    /// <summary>Deletes a blob, if it is there.</summary>
+    internal void Delete(string name)
+    {
+        if (PackedName.Parse(name) is { } packed)
         {
             _pack.Delete(packed);
         }
         else
         {
-            DurableFile.TryDelete(PathOf(hash));
+            DurableFile.TryDelete(PathOf(name));
         }
-
-        return ValueTask.CompletedTask;
     }
-
-    /// <inheritdoc/>
-    public ValueTask<IReadOnlyList<string>> ListAsync(CancellationToken cancellationToken) =>
-        new([.. Directory.EnumerateFiles(_folder).Select(path => Path.GetFileName(path)).Where(IsHash), .. _pack.Names()]);
 
     /// <summary>Frees the space that was kept for further updates.</summary>
     internal void Trim() => _pack.Trim();
+
+    private bool TryCreateFolder()
+    {
+        try
+        {
+            DurableFile.CreateFolder(_folder);
+            return true;
+        }
+        catch (IOException error) when (DiskState.FaultOf(error) is not null)
+        {
+            return false;
+        }
+    }
+
+    private void RequireFolder()
+    {
+        try
+        {
+            if (!_hasFolder)
+            {
+                DurableFile.CreateFolder(_folder);
+                _hasFolder = true;
+            }
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw DurableFile.Unwritable(_folder, error);
+        }
+    }
 
     private string Put(string name, ReadOnlySequence<byte> content)
     {

@@ -2,6 +2,7 @@ using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Playing.Reading;
 using FlameEdge.Live.Playing.Reading.Exports;
+using FlameEdge.State;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -27,7 +28,11 @@ internal sealed class ExportTables(CsvRequest request, CsvSpec csv, TextWriter n
     /// <param name="folder">The folder of the results; null for the default.</param>
     public IReadOnlyList<string> Save(IReadOnlyList<string> paths, string? folder, CancellationToken cancellationToken)
     {
-        var tables = Path.Combine(folder ?? Path.Combine("out", SafeName.From($"learn {_options.Label}") ?? "job"), "export-tables");
+        folder ??= Path.Combine("out", SafeName.From($"learn {_options.Label}") ?? "job");
+
+        // A run in that folder may be reading its tables.
+        FolderLock.RequireFree(Path.GetFullPath(Path.Combine(folder, "state")));
+        var tables = Path.Combine(folder, "export-tables");
         string[] files = [.. paths.SelectMany(path => TablesOf(path, tables, isAlone: paths.Count == 1, cancellationToken))];
         if (_names.Count > 0)
         {

@@ -1,5 +1,6 @@
 using FlameEdge.Agent;
 using FlameEdge.Cli.Live;
+using FlameEdge.Cli.Watching;
 using FlameEdge.Control.Fleet;
 using FlameEdge.LiteDb;
 
@@ -10,7 +11,7 @@ internal static class LostStateFindings
 {
     /// <summary>A line if the controller or the agent that uses this state folder has lost something.</summary>
     public static IEnumerable<Finding> In(string folder) =>
-        from place in new[] { folder, Path.Combine(folder, "agent") }
+        from place in new[] { folder, Path.Combine(folder, "agent"), Path.Combine(folder, WatchFolder.Here.Controller) }
         let lost = LiteDbStateStore.LossIn(place)
         where lost is not null
         select new Finding(false, $"state in {folder}", lost, ExitCode.BadState);

@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Configuration;
+using FlameEdge.Agent.Serving;
 using FlameEdge.Cli.Watching;
 using FlameEdge.Diagnostics;
+using FlameEdge.State;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -50,19 +52,10 @@ internal sealed class ServiceFolder(ServiceMachine machine, WatchRequest request
 
     private string StateOf(AgentSettings settings) => Path.GetFullPath(_other.HasMoved ? request.Folder.State : settings.State);
 
-    private AgentSettings Stopped(AgentSettings settings)
-    {
-        var path = Path.Combine(StateOf(settings), "agent", "lock");
-        try
-        {
-            using var held = File.Exists(path) ? File.OpenHandle(path, share: FileShare.None) : null;
-            return settings;
-        }
-        catch (IOException error)
-        {
-            throw new TopologyException("--take-over: watch still runs in this folder; stop it first", error);
-        }
-    }
+    private AgentSettings Stopped(AgentSettings settings) =>
+        FolderLock.IsHeld(AgentFolder.OwnIn(StateOf(settings)))
+            ? throw new TopologyException("--take-over: watch still runs in this folder; stop it first")
+            : settings;
 
     // The service cannot read home folders.
     private void CopyAddresses(JsonObject settings)

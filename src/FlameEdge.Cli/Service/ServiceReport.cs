@@ -32,9 +32,9 @@ internal sealed class ServiceReport(ServiceMachine machine, TextWriter output, T
             return ExitCode.Ok;
         }
 
-        await output.WriteLineAsync(
-            $"Page: {WatchStatus.Read(machine.Folder, time)?.Page ?? $"does not run; see journalctl -u {ServiceMachine.Unit}"}"
-        );
+        var health = WatchHealth.Read(machine.Folder, time);
+        var missing = health.Code == ExitCode.BadState ? "its address is not stored" : "does not run";
+        await output.WriteLineAsync($"Page: {health.Page ?? $"{missing}; see journalctl -u {ServiceMachine.Unit}"}");
         try
         {
             await WriteDevicesAsync(new ServiceSettings(machine.Settings).ReadBroker(), cancellationToken);

@@ -106,7 +106,7 @@ internal static class ControllerVerb
     {
         var name = settings.Name;
         var folder = settings.State;
-        PrivateFiles.Keep(folder);
+        PrivateFiles.KeepNewFiles();
 
         // People want to see when a standby has a copy, and which controller is in charge.
         using var loggers = new Loggers(streams.Error) { MinLevel = settings.IsStandby ? LogLevel.Information : LogLevel.Warning };

@@ -8,6 +8,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Operating;
+using FlameEdge.State;
 
 namespace FlameEdge.Cli.Verbs;
 
@@ -88,18 +89,17 @@ internal static class DoctorVerb
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return new(
-                false,
-                "state folder",
-                $"{folder} cannot be written ({error.Message.ReplaceLineEndings(" ")}); give this user write access, or choose another with --state",
-                ExitCode.BadState
-            );
+            DurableFile.TryDelete(probe);
+            var why = DiskState.FaultOf(error) is { } fault
+                ? $", because {fault}. {DiskState.RemedyOf(fault)}"
+                : $" ({error.Message.ReplaceLineEndings(" ")}); give this user write access, or choose another with --state";
+            return new(false, "state folder", $"{folder} cannot be written{why}", ExitCode.BadState);
         }
     }
 
     private static Finding Space(string folder)
     {
-        var free = new DriveInfo(Path.GetFullPath(folder)).AvailableFreeSpace;
+        var free = DiskState.Of(folder).FreeBytes;
         return free >= LittleSpace
             ? new(true, "disk", $"{free / 1e9:0.0} GB free")
             : new(

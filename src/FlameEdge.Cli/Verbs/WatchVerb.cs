@@ -44,11 +44,9 @@ internal sealed class WatchVerb : Command, IGroupedOptions
         _modes.Check(parsed, filters);
         if (_running.IsHealthCheck(parsed))
         {
-            var status = WatchStatus.Read(WatchFolder.Here, time);
-            await streams.Output.WriteLineAsync(
-                status is { Page: null } ? "the page does not run" : status?.Line ?? "watch does not run here, or hangs"
-            );
-            return status?.Page is null ? ExitCode.TimedOut : ExitCode.Ok;
+            var health = WatchHealth.Read(WatchFolder.Here, time);
+            await streams.Output.WriteLineAsync(health.Line);
+            return health.Code;
         }
 
         if (_replay.Read(parsed) is { } request)

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Settings;
@@ -11,14 +12,14 @@ internal static class ClientFile
     private static readonly JsonSerializerOptions s_indented = new() { WriteIndented = true };
 
     /// <summary>Writes the file if there is none. Returns a warning if there is one for another broker.</summary>
-    public static string? Keep(string path, MqttOptions mqtt)
+    public static string? Keep(string path, MqttOptions mqtt, SmallFiles files)
     {
         if (!File.Exists(path))
         {
             var settings = new JsonObject(
                 ClientSetting.Of(mqtt).Select(static one => KeyValuePair.Create(one.Setting.Key, (JsonNode?)one.Text))
             );
-            File.WriteAllText(path, $"{settings.ToJsonString(s_indented)}\n");
+            files.Write(path, Encoding.UTF8.GetBytes($"{settings.ToJsonString(s_indented)}\n"));
             return null;
         }
 

@@ -8,7 +8,7 @@ using FlameEdge.LiteDb;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
-using Microsoft.Extensions.Logging.Abstractions;
+using FlameEdge.State;
 
 namespace FlameEdge.Cli.Watching;
 
@@ -31,7 +31,12 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
         {
             try
             {
-                if ((await ObstacleAsync(session, cancellationToken) ?? await VoteAsync(session, cancellationToken)) is { } obstacle)
+                if (DiskState.Of(folder.Controller).Fault is { } fault)
+                {
+                    // This gateway must not win the vote against one that can store the jobs.
+                    Warn(fault);
+                }
+                else if ((await ObstacleAsync(session, cancellationToken) ?? await VoteAsync(session, cancellationToken)) is { } obstacle)
                 {
                     Report(obstacle);
                 }
@@ -44,6 +49,10 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
             {
                 Report(error.Fault == ChannelFault.Fenced ? ControllerChoice.Elsewhere : $"No controller runs here: {error.Message}");
             }
+            catch (Exception error) when (error is FlameEdgeException or IOException or UnauthorizedAccessException)
+            {
+                Warn(error.Message);
+            }
 
             await Task.Delay(s_checkInterval, time, cancellationToken);
         }
@@ -52,7 +61,7 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
     /// <summary>Runs the controller until cancelled, or until another one takes over.</summary>
     public async Task ControlAsync(CancellationToken cancellationToken)
     {
-        PrivateFiles.Keep(folder.Controller);
+        PrivateFiles.KeepNewFiles();
         using var loggers = Loggers.ToError(screen.Error);
         var options = new ControllerOptions
         {
@@ -121,8 +130,18 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
             return false;
         }
 
-        await using var state = LiteDbStateStore.Open(folder.Controller, NullLogger.Instance);
+        using var loggers = Loggers.ToError(screen.Error);
+        await using var state = LiteDbStateStore.Open(folder.Controller, loggers.CreateLogger(nameof(LiteDbStateStore)));
         return (await state.ListAsync(ControllerCore.Jobs, cancellationToken)).Count > 0;
+    }
+
+    private void Warn(string why)
+    {
+        if (why != _reported)
+        {
+            _reported = why;
+            screen.Warn($"no controller runs here: {why.TrimEnd('.')}. The agent goes on, and watch tries again each minute");
+        }
     }
 
     private void Report(string line)

@@ -105,7 +105,7 @@ internal sealed class FoundSensors(
             {
                 Action<string, string> change = asked.IsWatched ? choice.Add : choice.LeaveOut;
                 change(dataset, name);
-                kept.Write(request.Folder.SearchFile);
+                kept.Write(request.Folder.SearchFile, file.Files);
                 changed(file.Read());
                 screen.News($"{dataset}: a person has {(asked.IsWatched ? "added" : "left out")} {name}");
             }
@@ -166,6 +166,6 @@ internal sealed class FoundSensors(
         }
 
         kept.Added.AddRange(datasets.Select(static dataset => dataset.Telemetry));
-        kept.Write(request.Folder.SearchFile);
+        kept.Write(request.Folder.SearchFile, file.Files);
     }
 }

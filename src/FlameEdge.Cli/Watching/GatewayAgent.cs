@@ -5,6 +5,7 @@ using FlameEdge.Agent.Serving;
 using FlameEdge.Agent.Systemd;
 using FlameEdge.Hosting;
 using FlameEdge.Running;
+using FlameEdge.State;
 
 namespace FlameEdge.Cli.Watching;
 
@@ -16,11 +17,13 @@ internal sealed class GatewayAgent : IDisposable
 
     /// <param name="parts">The program's engines and roles.</param>
     /// <param name="configuration">A configuration without faults.</param>
+    /// <param name="held">The lock of the agent's state.</param>
     /// <param name="error">Receives the agent's log.</param>
     /// <param name="finds">The search for sensors; null without one.</param>
     public GatewayAgent(
         HostParts parts,
         AgentConfiguration configuration,
+        FolderLock held,
         TextWriter error,
         TimeProvider time,
         IServiceReporter status,
@@ -28,14 +31,10 @@ internal sealed class GatewayAgent : IDisposable
     )
     {
         var settings = configuration.Settings;
-        PrivateFiles.Keep(settings.State, settings.DataFolder);
-        if (StateOwner.Claim(settings.State, settings.Name, StateOwner.Machine()) is { } copied)
-        {
-            error.WriteLine($"warning: {copied}");
-        }
-
+        PrivateFiles.KeepNewFiles();
+        AgentFolder.Prepare(held, settings, line => error.WriteLine($"warning: {line}"));
         _loggers = new(error) { MinLevel = settings.LogLevel };
-        _service = new(parts, configuration, _loggers, level => _loggers.MinLevel = level, status, time)
+        _service = new(parts, configuration, held, _loggers, level => _loggers.MinLevel = level, status, time)
         {
             Found = finds is null ? null : finds.Latest,
         };

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
@@ -7,8 +6,8 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Settings;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
-using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Watching;
 
@@ -28,15 +27,30 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
 
     public string Path => folder.AgentFile;
 
-    public bool Exists => File.Exists(Path);
+    /// <summary>Reads and writes this file, and the others of the folder.</summary>
+    public SmallFiles Files { get; init; } = new();
+
+    public bool Exists => Files.Exists(Path);
 
     /// <summary>True if the folder was moved or copied, and the file still has the path of the state that <c>watch</c> wrote.</summary>
     public bool HasMoved =>
         Exists
-        && File.Exists(folder.StatePathFile)
-        && File.ReadAllText(folder.StatePathFile) is var written
+        && Files.Read(folder.StatePathFile) is { } path
+        && Encoding.UTF8.GetString(path) is var written
         && written != OwnState
         && $"{ReadJson()["state"]}" == written;
+
+    /// <summary>True if the disk has damaged the file, and <see cref="Repair"/> can replace it. Reads use the last good one then.</summary>
+    public bool IsDamaged => IsDamage(Files.Read(Path)) && Files.Read(folder.GoodAgentFile) is { } good && !IsDamage(good);
+
+    private byte[] Content => Files.Read(IsDamaged ? folder.GoodAgentFile : Path) ?? [];
+
+    private string Text => Encoding.UTF8.GetString(JsonFile.ToUtf8(Content));
+
+    private string Remedy =>
+        Files.Exists(folder.GoodAgentFile)
+            ? $"correct it, or go back to the settings of the last start, which are in {folder.GoodAgentFile}"
+            : "correct it, or remove it to start anew";
 
     private string OwnState => System.IO.Path.GetFullPath(folder.State);
 
@@ -54,6 +68,23 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
         SetState(OwnState);
     }
 
+    /// <summary>Replaces a damaged file by the last good one. Returns a warning; null if the file is not damaged.</summary>
+    public string? Repair()
+    {
+        if (!IsDamaged)
+        {
+            return null;
+        }
+
+        var good = Content;
+        Files.Write($"{Path}.damaged", Files.Read(Path) ?? []);
+        Files.Write(Path, good);
+        return $"{Path} is damaged, so the settings of the last start are used, from {folder.GoodAgentFile}; check the disk";
+    }
+
+    /// <summary>Keeps a copy of the present settings, with which the agent runs.</summary>
+    public void KeepAsGood() => Files.Write(folder.GoodAgentFile, Content);
+
     /// <summary>Lets a moved or copied folder use its own state, unless a person has named another one.</summary>
     public void FollowMove()
     {
@@ -67,7 +98,7 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
     public void SetState(string path)
     {
         Change(settings => settings["state"] = path);
-        DurableFile.Write(folder.StatePathFile, new(Encoding.UTF8.GetBytes(path)));
+        Files.Write(folder.StatePathFile, Encoding.UTF8.GetBytes(path));
     }
 
     /// <summary>Reads the agent's configuration from the file, its drop-ins and the broker options.</summary>
@@ -77,11 +108,20 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
         var configuration = new ConfigSources
         {
             File = Path,
+            Content = Exists ? Content : null,
             Kinds = kinds,
             Environment = [],
             CommandLine = [.. BrokerKeys()],
         }.Read();
-        return configuration.Faults is { Count: > 0 } faults ? throw new TopologyException(string.Join("; ", faults)) : configuration;
+        if (configuration.Faults is not { Count: > 0 } faults)
+        {
+            return configuration;
+        }
+
+        var hasChanged = Files.Read(folder.GoodAgentFile) is { } good && !good.AsSpan().SequenceEqual(Content);
+        throw new TopologyException(
+            string.Join("; ", faults) + (hasChanged ? $"; the last good settings are in {folder.GoodAgentFile}" : null)
+        );
     }
 
     /// <summary>Reads the file alone, without drop-ins.</summary>
@@ -90,12 +130,12 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
     {
         try
         {
-            return JsonNode.Parse(File.ReadAllText(Path), documentOptions: s_lenient) as JsonObject
-                ?? throw new TopologyException($"{Path} must be a JSON object; correct it, or remove it to start anew");
+            return JsonNode.Parse(Text, documentOptions: s_lenient) as JsonObject
+                ?? throw new TopologyException($"{Path} must be a JSON object; {Remedy}");
         }
         catch (JsonException error)
         {
-            throw new TopologyException($"{Path} cannot be read: {error.Message.TrimEnd('.')}; correct it, or remove it to start anew");
+            throw new TopologyException($"{Path} cannot be read: {error.Message.TrimEnd('.')}; {Remedy}");
         }
     }
 
@@ -125,10 +165,10 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
             return;
         }
 
-        if (File.ReadAllText(Path) != before)
+        if (Text != before)
         {
             // Keep a copy, because rewriting loses the file's comments and layout.
-            File.Copy(Path, $"{Path}.before", overwrite: true);
+            Files.Write($"{Path}.before", Content);
         }
 
         Write(settings);
@@ -138,7 +178,7 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
     /// <exception cref="TopologyException">The changed configuration has mistakes.</exception>
     public void Try(Action change)
     {
-        var before = File.ReadAllBytes(Path);
+        var before = Content;
         try
         {
             change();
@@ -146,10 +186,14 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
         }
         catch (TopologyException)
         {
-            DurableFile.Write(Path, new(before));
+            Files.Write(Path, before);
             throw;
         }
     }
+
+    // A failing card leaves a file empty, or fills a part with zeros or ones. A person's mistake looks different.
+    private static bool IsDamage(byte[]? content) =>
+        content is not null && JsonFile.ToUtf8(content) is var text && (text.Length == 0 || text.AsSpan().ContainsAny((byte)0, (byte)0xFF));
 
     // One line for each key, and for each item of a list.
     private static string TextOf(JsonObject settings) =>
@@ -168,11 +212,7 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
             _ => value?.ToJsonString(s_plain) ?? "null",
         };
 
-    private void Write(JsonObject settings)
-    {
-        Directory.CreateDirectory(folder.Root);
-        DurableFile.Write(Path, new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(TextOf(settings))));
-    }
+    private void Write(JsonObject settings) => Files.Write(Path, Encoding.UTF8.GetBytes(TextOf(settings)));
 
     private IEnumerable<(string Key, string Text, string Place)> BrokerKeys() =>
         from value in ClientSetting.Of(mqtt)

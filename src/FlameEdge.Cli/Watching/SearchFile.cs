@@ -1,10 +1,8 @@
-using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Cli.Watching.Fields;
 using FlameEdge.Diagnostics;
-using FlameEdge.State;
 
 namespace FlameEdge.Cli.Watching;
 
@@ -35,9 +33,9 @@ internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject
                 }
                 : null;
         }
-        catch (Exception error) when (error is JsonException or InvalidOperationException or ArgumentException)
+        catch (Exception error) when (error is JsonException or InvalidOperationException or ArgumentException or IOException)
         {
-            throw new TopologyException($"{path} cannot be read: {error.Message.TrimEnd('.')}; remove it, or search anew with --again");
+            throw new TopologyException($"{path} cannot be read: {error.Message.TrimEnd('.')}; search anew with --again");
         }
     }
 
@@ -64,7 +62,7 @@ internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject
         return settings;
     }
 
-    public void Write(string path)
+    public void Write(string path, SmallFiles files)
     {
         var json = new JsonObject
         {
@@ -72,7 +70,7 @@ internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject
             ["added"] = new JsonArray([.. Added.Select(static dataset => dataset.DeepClone())]),
             ["leftOut"] = new JsonArray([.. LeftOut.Select(JsonOf)]),
         };
-        DurableFile.Write(path, new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes($"{json}\n")));
+        files.Write(path, Encoding.UTF8.GetBytes($"{json}\n"));
     }
 
     private static UnreadField FieldOf(JsonNode? json) =>

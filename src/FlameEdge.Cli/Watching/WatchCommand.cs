@@ -1,5 +1,6 @@
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Files;
+using FlameEdge.Agent.Serving;
 using FlameEdge.Agent.Systemd;
 using FlameEdge.Cli.Searching;
 using FlameEdge.Cli.Watching.Fields;
@@ -7,6 +8,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.Running;
+using FlameEdge.State;
 using FlameEdge.Telemetry;
 using FlameEdge.Waiting;
 using Polly;
@@ -25,23 +27,49 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
     /// <summary>Runs until cancelled.</summary>
     /// <exception cref="TopologyException">The settings have a mistake.</exception>
     /// <exception cref="ChannelException">The broker cannot be reached for a search.</exception>
+    /// <exception cref="StateException">Another process uses the folder.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        var file = new GatewayFile(request.Folder, request.Mqtt, parts.Roles.Kinds);
-        file.FollowMove();
+        var file = new GatewayFile(request.Folder, request.Mqtt, parts.Roles.Kinds) { Files = new(screen.Warn) };
         var known = file.Exists ? file.Read().Settings : null;
         if (request.Notify is { ChangesWebhook: true, Address: null } && known is not { Notify.Count: > 0 })
         {
             throw new TopologyException("there is no webhook for these options yet; add --notify or --notify-file");
         }
 
-        using var systemd = SystemdNotifier.OfEnvironment();
-        var status = new WatchStatus(request.Folder, systemd, time);
         _name = known is null ? GatewayName.Choose(request.Name, _machine, new Dictionary<string, bool>()) : SameName(known, file);
+
         if (request.Waits)
         {
             // From here on, this process creates files that only their owner can read.
-            PrivateFiles.Keep(known?.State ?? request.Folder.State, known?.DataFolder);
+            PrivateFiles.KeepNewFiles();
+        }
+
+        // Nothing is changed before the lock is held.
+        using var held = AgentFolder.Lock(known is null || file.HasMoved ? request.Folder.State : known.State);
+        try
+        {
+            if (file.Repair() is { } damage)
+            {
+                screen.Warn(damage);
+            }
+
+            file.FollowMove();
+            await RunAsync(file, known is null ? null : file.Read().Settings, held, cancellationToken);
+        }
+        finally
+        {
+            held.RemoveIfUnused();
+        }
+    }
+
+    private async Task RunAsync(GatewayFile file, AgentSettings? known, FolderLock held, CancellationToken cancellationToken)
+    {
+        using var systemd = SystemdNotifier.OfEnvironment();
+        var status = new WatchStatus(request.Folder, systemd, time);
+        if (request.Waits)
+        {
+            PrivateFiles.KeepFolder(known?.State ?? request.Folder.State, known?.DataFolder);
             status.Ready();
             _pageDue.SetResult();
         }
@@ -50,8 +78,9 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         {
             await TaskGroup.RunAsync(
                 cancellationToken,
-                token => WatchAsync(file, known, status, token),
+                token => WatchAsync(file, known, held, status, token),
                 token => ServeAsync(status, token),
+                token => file.Files.RunAsync(time, token),
                 _fields.RunAsync
             );
         }
@@ -77,7 +106,13 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         );
     }
 
-    private async Task WatchAsync(GatewayFile file, AgentSettings? known, WatchStatus status, CancellationToken cancellationToken)
+    private async Task WatchAsync(
+        GatewayFile file,
+        AgentSettings? known,
+        FolderLock held,
+        WatchStatus status,
+        CancellationToken cancellationToken
+    )
     {
         var waiting = request.Waits ? BrokerWait.Of(screen, status, time) : ResiliencePipeline.Empty;
         if (known is null)
@@ -100,7 +135,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
 
         if (!isSearching && request.Filters.Count > 0)
         {
-            search?.Write(request.Folder.SearchFile);
+            search?.Write(request.Folder.SearchFile, file.Files);
         }
 
         await using var finds = search is not null
@@ -113,7 +148,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             await status.DuringAsync(waiting.ExecuteAsync(token => new(finds.ListenAsync(token)), cancellationToken).AsTask());
         }
 
-        if (ClientFile.Keep(request.Folder.ClientFile, mqtt) is { } warning)
+        if (ClientFile.Keep(request.Folder.ClientFile, mqtt, file.Files) is { } warning)
         {
             screen.Warn(warning);
         }
@@ -124,14 +159,26 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         var notify = new WatchNotify(request.Folder, file, screen, time);
         await status.DuringAsync(notify.KeepAsync(request.Notify, cancellationToken));
         var gateway = new Gateway(request.Folder, mqtt, notify.SharedWebhook(), screen, time);
-        using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time, status, finds);
+        var configuration = file.Read();
+
+        // A drop-in, or a person during the search, may have named another state.
+        var state = configuration.Settings.State;
+        using var other = Path.GetFullPath(AgentFolder.OwnIn(state)) == held.Folder ? null : AgentFolder.Lock(state);
+        using var agent = new GatewayAgent(parts, configuration, other ?? held, screen.Error, time, status, finds);
+        file.KeepAsGood();
         _pageDue.TrySetResult();
         await TaskGroup.RunAsync(
             cancellationToken,
             agent.RunAsync,
             token => gateway.RunAsync(new(_name), token),
-            token => finds?.AddNewSendersAsync(agent.Change, token) ?? Task.Delay(Timeout.InfiniteTimeSpan, time, token)
+            token => finds?.AddNewSendersAsync(Change, token) ?? Task.Delay(Timeout.InfiniteTimeSpan, time, token)
         );
+
+        void Change(AgentConfiguration changed)
+        {
+            agent.Change(changed);
+            file.KeepAsGood();
+        }
     }
 
     // A start without a filter keeps the last ones.
@@ -139,7 +186,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         (
             !isKnown ? new([], [])
             : isSearching ? SearchFile.Anew(request.Folder.SearchFile)
-            : SearchFile.Read(request.Folder.SearchFile)
+            : LastSearch()
         )
             is { } kept
             ? kept with
@@ -147,6 +194,19 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
                 Filters = request.Filters.Count > 0 ? request.Filters : kept.Filters,
             }
             : null;
+
+    private SearchFile? LastSearch()
+    {
+        try
+        {
+            return SearchFile.Read(request.Folder.SearchFile);
+        }
+        catch (TopologyException error)
+        {
+            screen.Warn($"new devices are not added, because {error.Message}");
+            return null;
+        }
+    }
 
     private static string GoesOn(AgentSettings settings, GatewayFile file, bool isAdding) =>
         $"{settings.Name} goes on with {string.Join(", ", WatchedIn(settings).DefaultIfEmpty("no dataset"))}. "

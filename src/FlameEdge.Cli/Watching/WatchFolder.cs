@@ -14,6 +14,9 @@ internal sealed record WatchFolder(string Root)
     /// <summary>The agent's configuration.</summary>
     public string AgentFile => Path.Combine(Root, "agent.json");
 
+    /// <summary>The configuration with which the agent has last started.</summary>
+    public string GoodAgentFile => $"{AgentFile}.good";
+
     /// <summary>The filters of the search, and the datasets that it has added.</summary>
     public string SearchFile => Path.Combine(Root, "search.json");
 

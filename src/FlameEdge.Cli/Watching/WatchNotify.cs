@@ -4,7 +4,6 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Files;
 using FlameEdge.Diagnostics;
 using FlameEdge.Live.Notifying;
-using FlameEdge.State;
 
 namespace FlameEdge.Cli.Watching;
 
@@ -68,7 +67,7 @@ internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScr
         {
             // From here on, this process creates files that only their owner can read.
             PrivateFiles.Keep(settings.State, settings.DataFolder);
-            DurableFile.Write(OwnFile, new(Encoding.UTF8.GetBytes($"{given.OriginalString}\n")));
+            file.Files.Write(OwnFile, Encoding.UTF8.GetBytes($"{given.OriginalString}\n"));
         }
 
         var webhook = Find(request) ?? new(request.File ?? OwnFile, format);

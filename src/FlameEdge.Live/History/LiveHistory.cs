@@ -16,7 +16,9 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     /// <summary>How far back the history reaches.</summary>
     public static readonly TimeSpan Remembered = TimeSpan.FromDays(Days);
 
-    private const string Collection = "live_history";
+    /// <summary>The collection of the parts. Each can be read without the others.</summary>
+    public const string Collection = "live_history";
+
     private const int MinutesOfPart = 10;
     private const int Days = 7;
     private const int Parts = Days * 24 * 60 / MinutesOfPart;

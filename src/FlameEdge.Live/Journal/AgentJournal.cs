@@ -26,22 +26,31 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
     private static readonly TimeSpan s_archivedAfter = TimeSpan.FromDays(1);
 
     private readonly AsyncLock _gate = new();
+    private readonly Lock _adding = new();
     private readonly List<JournalEntry> _waiting = [];
     private readonly List<JournalLine> _rows = [];
     private readonly List<StateChange> _deletions = [];
     private JournalArchive? _archive;
     private long _dropped;
 
+    // The number of the first entry of this run.
+    private long _first;
+
+    private long Next => _rows is [.., var last] ? last.Number + 1 : _archive?.End ?? 0;
+
     /// <summary>Adds entries to the next <see cref="CommitAsync"/> that succeeds.</summary>
     public void Add(IReadOnlyList<JournalEntry> entries)
     {
-        if (_waiting.Count < MaxWaiting)
+        lock (_adding)
         {
-            _waiting.AddRange(entries);
-        }
-        else
-        {
-            _dropped += entries.Count;
+            if (_waiting.Count < MaxWaiting)
+            {
+                _waiting.AddRange(entries);
+            }
+            else
+            {
+                _dropped += entries.Count;
+            }
         }
     }
 
@@ -55,7 +64,8 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
             return;
         }
 
-        await WriteAsync([.. _waiting, .. Loss()], others, cancellationToken);
+        using var held = await _gate.EnterAsync(cancellationToken);
+        await StoreAsync(Waiting(), others, cancellationToken);
         _waiting.Clear();
         _dropped = 0;
     }
@@ -69,12 +79,28 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
     )
     {
         using var held = await _gate.EnterAsync(cancellationToken);
+        await StoreAsync(entries, others, cancellationToken);
+    }
+
+    /// <summary>Corrects the times of this run's entries. No monitor may add one meanwhile.</summary>
+    /// <exception cref="StateException">The state cannot be written.</exception>
+    public async Task CorrectAsync(ClockJump jump, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
         var archive = await OpenAsync(cancellationToken);
-        var next = _rows is [.., var last] ? last.Number + 1 : archive.End;
-        List<JournalLine> lines = [.. entries.Select((entry, index) => JournalLine.Of(entry with { Number = next + index }))];
-        await state.CommitAsync([.. others, .. _deletions, .. lines.Select(static line => RowOf(line))], cancellationToken);
-        _rows.AddRange(lines);
-        _deletions.Clear();
+        var waiting = _waiting.ConvertAll(entry => entry.Corrected(jump));
+        _waiting.Clear();
+        _waiting.AddRange(waiting);
+        var rows = _rows.ConvertAll(Corrected);
+        _rows.Clear();
+        _rows.AddRange(rows);
+        await state.CommitAsync([.. rows.Where(row => row.Number >= _first).Select(static row => RowOf(row))], cancellationToken);
+        await archive.RewriteAsync(_first, Corrected, cancellationToken);
+
+        JournalLine Corrected(JournalLine line) =>
+            line.Number >= _first && JournalJson.Default.JournalEntry.TryRead(line.Json) is { } entry
+                ? JournalLine.Of(entry.Corrected(jump))
+                : line;
     }
 
     /// <summary>Moves rows to the archive, and deletes what is too old.</summary>
@@ -92,20 +118,45 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
         await archive.ExpireAsync(cancellationToken);
     }
 
-    /// <summary>Reads one page of a reply.</summary>
+    /// <summary>Reads one page of a reply. It includes the entries that wait for the disk.</summary>
     /// <param name="topic">The topic of the request.</param>
     /// <exception cref="StateException">The state cannot be read.</exception>
     public async Task<JournalPage> ReadAsync(LiveTopic topic, JournalRequest request, CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
         var search = new JournalSearch(topic, request, time.GetUtcNow() - request.Length);
-        return await search.RunAsync(await OpenAsync(cancellationToken), _rows, cancellationToken);
+        var archive = await OpenAsync(cancellationToken);
+        var page = await search.RunAsync(archive, [.. _rows, .. LinesOf(Waiting())], cancellationToken);
+        return _dropped == 0 ? page : page with { LostUntil = time.GetUtcNow() };
     }
 
     private static StateChange RowOf(JournalLine line) => new(Collection, line.Number.ToString(CultureInfo.InvariantCulture), line.Json);
 
-    private JournalEntry[] Loss() =>
-        _dropped == 0 ? [] : [new("lost", $"{_dropped} entries could not be stored; check the agent's disk") { Time = time.GetUtcNow() }];
+    private JournalEntry[] Waiting()
+    {
+        lock (_adding)
+        {
+            return _dropped == 0
+                ? [.. _waiting]
+                : [.. _waiting, new("lost", $"{_dropped} entries could not be stored; check the agent's disk") { Time = time.GetUtcNow() }];
+        }
+    }
+
+    private List<JournalLine> LinesOf(IReadOnlyList<JournalEntry> entries) =>
+        [.. entries.Select((entry, index) => JournalLine.Of(entry with { Number = Next + index }))];
+
+    private async ValueTask StoreAsync(
+        IReadOnlyList<JournalEntry> entries,
+        IReadOnlyList<StateChange> others,
+        CancellationToken cancellationToken
+    )
+    {
+        await OpenAsync(cancellationToken);
+        var lines = LinesOf(entries);
+        await state.CommitAsync([.. others, .. _deletions, .. lines.Select(static line => RowOf(line))], cancellationToken);
+        _rows.AddRange(lines);
+        _deletions.Clear();
+    }
 
     private int DueRows()
     {
@@ -144,6 +195,7 @@ internal sealed class AgentJournal(IStateStore state, TimeProvider time, long ma
             );
             DropArchivedRows(archive);
             _archive = archive;
+            _first = Next;
         }
 
         return _archive;

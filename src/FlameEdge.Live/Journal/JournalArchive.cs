@@ -67,20 +67,30 @@ internal sealed class JournalArchive(IBlobStore files, TimeProvider time, long m
     /// <summary>Writes a file; durable on completion.</summary>
     public async Task AddAsync(IReadOnlyList<JournalLine> lines, CancellationToken cancellationToken)
     {
-        var segment = Describe(lines);
-        var head = JsonSerializer.SerializeToUtf8Bytes(segment, JournalJson.Default.JournalSegment);
-        var content = new ArrayBufferWriter<byte>(head.Length + 1 + lines.Sum(static line => line.Json.Length + 1));
-        foreach (var json in lines.Select(static line => line.Json).Prepend(head))
-        {
-            content.Write(json);
-            content.Write("\n"u8);
-        }
-
-        var name = await files.PutAsync(new(content.WrittenMemory), cancellationToken);
-        _segments.Add(segment with { Blob = name, Bytes = content.WrittenCount });
+        _segments.Add(await WriteAsync(Describe(lines), lines, cancellationToken));
         while (_segments.Count > 1 && _segments.Sum(static one => (long)Math.Max(one.Bytes, BlockBytes)) > maxBytes)
         {
             await DeleteOldestAsync(cancellationToken);
+        }
+    }
+
+    /// <summary>Writes the files again that have this entry or later ones.</summary>
+    public async Task RewriteAsync(long first, Func<JournalLine, JournalLine> change, CancellationToken cancellationToken)
+    {
+        foreach (var (index, old) in _segments.Index().Where(segment => segment.Item.End > first).ToList())
+        {
+            List<JournalLine> lines =
+            [
+                .. from json in await ReadAsync(old.Blob!, cancellationToken) ?? [] // Each segment of the archive has a file.
+                let entry = JournalJson.Default.JournalEntry.TryRead(json.Span)
+                where entry is not null
+                select change(new(entry.Number, entry.Time, json.ToArray())),
+            ];
+            if (lines.Count == old.End - old.First)
+            {
+                _segments[index] = await WriteAsync(old with { Newest = lines.Max(static line => line.Time) }, lines, cancellationToken);
+                await (_segments[index].Blob == old.Blob ? default : files.DeleteAsync(old.Blob!, cancellationToken));
+            }
         }
     }
 
@@ -101,6 +111,27 @@ internal sealed class JournalArchive(IBlobStore files, TimeProvider time, long m
     /// <summary>The entries of a file, the oldest first; null if it is damaged.</summary>
     public async Task<List<ReadOnlyMemory<byte>>?> ReadAsync(string name, CancellationToken cancellationToken) =>
         await LinesAsync(name, cancellationToken) is [_, .. var entries] ? entries : null;
+
+    private async Task<JournalSegment> WriteAsync(
+        JournalSegment segment,
+        IReadOnlyList<JournalLine> lines,
+        CancellationToken cancellationToken
+    )
+    {
+        var head = JsonSerializer.SerializeToUtf8Bytes(segment, JournalJson.Default.JournalSegment);
+        var content = new ArrayBufferWriter<byte>(head.Length + 1 + lines.Sum(static line => line.Json.Length + 1));
+        foreach (var json in lines.Select(static line => line.Json).Prepend(head))
+        {
+            content.Write(json);
+            content.Write("\n"u8);
+        }
+
+        return segment with
+        {
+            Blob = await files.PutAsync(new(content.WrittenMemory), cancellationToken),
+            Bytes = content.WrittenCount,
+        };
+    }
 
     private async Task DeleteOldestAsync(CancellationToken cancellationToken)
     {

@@ -40,4 +40,18 @@ internal sealed record JournalEntry(string Event, string Text)
 
     /// <summary>End of the pause, or of the answered period.</summary>
     public DateTimeOffset? Until { get; init; }
+
+    /// <summary>The entry with its true times.</summary>
+    public JournalEntry Corrected(ClockJump jump) =>
+        jump.Correct(Time) == Time
+            ? this
+            : this with
+            {
+                Time = Time + jump.By,
+                Since = Since is { } since ? jump.Correct(since) : null,
+                Until =
+                    Until > Time ? Until + jump.By
+                    : Until is { } until ? jump.Correct(until)
+                    : null,
+            };
 }

@@ -38,19 +38,26 @@ internal sealed class OwnJournal(string agent, AgentJournal journal, IStateStore
     /// <summary>Adds a step to the next <see cref="SaveAsync"/> that succeeds.</summary>
     public void Add(AlarmEvent step)
     {
-        var json = JsonSerializer.SerializeToUtf8Bytes(step.Cause, LiveJson.Default.LiveAlarm);
-        var change = new StateChange(Collection, step.Cause.Kind, json);
-        _unsaved[step.Cause.Kind] = step.Step == AlarmStep.Ended ? change with { Document = null } : change;
+        Keep(step.Cause.Kind, step.Step == AlarmStep.Ended ? null : step.Cause);
         if (_entries.Count < AgentJournal.MaxWaiting)
         {
             new DeviceJournal(agent, (_, entry) => _entries.Add(entry with { Time = time.GetUtcNow() })).Add(step);
         }
     }
 
+    /// <summary>Adds the present alarm of a kind to the next <see cref="SaveAsync"/> that succeeds; null for none.</summary>
+    public void Keep(string kind, LiveAlarm? alarm) =>
+        _unsaved[kind] = alarm is null
+            ? new(Collection, kind, null)
+            : new(Collection, kind, JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm));
+
+    /// <summary>Adds an entry about lost state to the next <see cref="SaveAsync"/> that succeeds.</summary>
+    public void AddLoss(string text) => _entries.Add(new("lost", text) { Time = time.GetUtcNow() });
+
     /// <summary>Stores the added steps. If the disk refuses them, they wait for the next call.</summary>
     public async Task SaveAsync(CancellationToken cancellationToken)
     {
-        if (_unsaved.Count == 0)
+        if (_unsaved.Count + _entries.Count == 0)
         {
             return;
         }

@@ -49,7 +49,8 @@ internal sealed record MessageSummary(
     private static MessageSummary OfOne(Notification message) =>
         new(
             1,
-            message.Skipped + (message.State is Notification.Began or Notification.Changed or Notification.Missed ? 1 : 0),
+            message.Skipped
+                + (message.State is Notification.Began or Notification.Changed or Notification.Missed or Notification.Notice ? 1 : 0),
             message.State is Notification.Ended or Notification.Resumed ? 1 : 0,
             message.State == Notification.Reminder ? 1 : 0,
             message.State == Notification.Question ? 1 : 0,

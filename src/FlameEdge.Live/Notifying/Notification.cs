@@ -20,6 +20,7 @@ internal sealed record Notification(string Id, AlarmSource Source, string State,
     public const string Reminder = "reminder";
     public const string Question = "question";
     public const string Summary = "summary";
+    public const string Notice = "notice";
 
     /// <summary>The incident of the alarm; null if it has none.</summary>
     public LiveIncident? Incident { get; init; }

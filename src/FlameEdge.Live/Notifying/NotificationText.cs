@@ -10,6 +10,7 @@ internal static class NotificationText
 {
     // Slack accepts 3000 characters in a block, and escaping makes five characters of '&'. ntfy accepts 4096 bytes.
     private const int LongestLine = 500;
+    private const int LongestNotice = 1200;
     private const int LongestBrief = 110;
     private static readonly TimeSpan s_lateAfter = TimeSpan.FromMinutes(1);
 
@@ -57,15 +58,16 @@ internal static class NotificationText
                 Notification.Reminder => $"{name}: not acknowledged after {TimeWords.Of((message.Time - alarm.Time).Duration())}: {bare}",
                 _ when message.Ending is { } earlier => $"{WithFirstValue(alarm)}{others}. About the earlier alarm: {earlier}",
                 _ => WithFirstValue(alarm) + others,
-            }
+            },
+            message.State == Notification.Notice ? LongestNotice : LongestLine
         );
     }
 
     /// <summary>Reduces a text to one short line, without control characters or broken surrogate pairs.</summary>
-    public static string Plain(string text)
+    public static string Plain(string text, int longest = LongestLine)
     {
         var letters = text.EnumerateRunes().Select(static letter => Rune.IsControl(letter) ? " " : letter.ToString());
-        return RetainedForm.Cut(string.Concat(letters), LongestLine) ?? string.Empty;
+        return RetainedForm.Cut(string.Concat(letters), longest) ?? string.Empty;
     }
 
     /// <summary>The start of a text, for a title or a list.</summary>

@@ -85,6 +85,42 @@ internal sealed class Notifier : IAsyncDisposable
         _changed.Send();
     }
 
+    /// <summary>Queues and stores a message that belongs to no alarm, and has no end.</summary>
+    public Task AnnounceAsync(AlarmSource source, string text)
+    {
+        var now = _time.GetUtcNow();
+        var notice = new LiveAlarm($"{source.Name}: {text}", AlarmWords.Major, now, source.Subject ?? Notification.Notice, []);
+        var message = Notification.Of(source, Notification.Notice, notice, now);
+        lock (_gate)
+        {
+            Array.ForEach(_queues, queue => queue.Add(message));
+        }
+
+        return _store.SaveAsync();
+    }
+
+    /// <summary>Lets the clock follow a jump, and corrects the times of alarms and waiting messages. Null without a jump.</summary>
+    public ClockJump? Follow(RunClock clock)
+    {
+        lock (_gate)
+        {
+            if (clock.TakeJump() is not { } jump)
+            {
+                return null;
+            }
+
+            foreach (var record in _book.Records.ToList())
+            {
+                _book.Restore(jump.Correct(record, NotifyJson.Default.AlarmRecord));
+                _book.Unsaved.Add(record.Source.Key);
+            }
+
+            Array.ForEach(_queues, queue => queue.Restore(jump.Correct(queue.Save(), NotifyJson.Default.StoredQueue)));
+            _changed.Send();
+            return jump;
+        }
+    }
+
     /// <summary>Ends the alarms of datasets that have no monitor.</summary>
     public void KeepOnly(IReadOnlyCollection<string> datasets)
     {

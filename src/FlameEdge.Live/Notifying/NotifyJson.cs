@@ -11,4 +11,5 @@ namespace FlameEdge.Live.Notifying;
 )]
 [JsonSerializable(typeof(AlarmRecord))]
 [JsonSerializable(typeof(StoredQueue))]
+[JsonSerializable(typeof(string))]
 internal sealed partial class NotifyJson : JsonSerializerContext;

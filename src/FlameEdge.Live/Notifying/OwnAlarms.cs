@@ -1,10 +1,13 @@
 using System.Globalization;
+using FlameEdge.Live.Devices;
 using FlameEdge.Live.Devices.Alarms;
 using FlameEdge.Live.Journal;
+using FlameEdge.State;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>The alarms of an agent or a controller about itself: it has no broker, or its certificate ends soon.</summary>
+/// <summary>The alarms of an agent or a controller about its broker, its certificate and its disk.</summary>
 /// <param name="name">The agent or controller.</param>
 /// <param name="isConnected">False without the broker, also before the first connection.</param>
 /// <param name="certificate">The end of the certificate in use, and whether that is soon; null while none is usable.</param>
@@ -28,10 +31,19 @@ internal sealed class OwnAlarms(
     private static readonly TimeSpan s_lostAfter = TimeSpan.FromMinutes(3);
     private readonly OwnCause _broker = new(name, "broker", "the broker is back, and watching goes on");
     private readonly OwnCause _certificate = new(name, "certificate", "its certificate is renewed");
+    private readonly OwnCause _disk = new(name, "disk", "the disk works again, and the state is stored");
+    private readonly OwnCause _space = new(name, "space", "the disk has room again", AlarmWords.Warning);
+    private readonly AsyncLock _checking = new();
     private readonly Dictionary<OwnCause, CauseLife> _lives = [];
     private readonly List<AlarmEvent> _steps = [];
     private long _connectedAt = time.GetTimestamp();
     private long _checks;
+
+    /// <summary>Reads the state of the program's disk; null if the disk is not watched.</summary>
+    public Func<DiskState>? Disk { get; init; }
+
+    /// <summary>Reports lost state; null for none.</summary>
+    public LossNotice? Loss { get; init; }
 
     /// <summary>Checks until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -40,8 +52,21 @@ internal sealed class OwnAlarms(
         while (true)
         {
             await Task.Delay(Pause, time, cancellationToken);
+            using var held = await _checking.EnterAsync(cancellationToken);
             Check();
+            await (Loss?.SendAsync(journal, cancellationToken) ?? Task.CompletedTask);
             await (journal?.SaveAsync(cancellationToken) ?? Task.CompletedTask);
+        }
+    }
+
+    /// <summary>Corrects the times of the alarms that are on.</summary>
+    public async Task CorrectAsync(ClockJump jump, CancellationToken cancellationToken)
+    {
+        using var held = await _checking.EnterAsync(cancellationToken);
+        foreach (var (cause, life) in _lives)
+        {
+            life.Restore(life.Present is { } alarm ? alarm with { Time = jump.Correct(alarm.Time) } : null);
+            journal?.Keep(cause.Kind, life.Present);
         }
     }
 
@@ -63,6 +88,15 @@ internal sealed class OwnAlarms(
             var date = end.UtcDateTime.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
             var warning = $"its certificate ends on {date} UTC and is not renewed; 'flame-edge doctor' shows what to do";
             Update(_certificate, isSoon ? new(warning) : null);
+        }
+
+        if (Disk?.Invoke() is { } disk)
+        {
+            Update(_disk, DiskTexts.OfFault(disk));
+            if (disk.Fault is null)
+            {
+                Update(_space, DiskTexts.OfSpace(disk, isOn: _lives.GetValueOrDefault(_space)?.Present is not null));
+            }
         }
     }
 

@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Notifying;
 /// <param name="name">The agent or controller.</param>
 /// <param name="kind">What the cause concerns, such as <c>broker</c>.</param>
 /// <param name="recovery">The words for its end.</param>
-internal sealed class OwnCause(string name, string kind, string recovery) : ICauseSource
+internal sealed class OwnCause(string name, string kind, string recovery, string severity = AlarmWords.Major) : ICauseSource
 {
     private Verdict _verdict = Verdict.CannotTell;
     private CauseText _text = new(string.Empty);
@@ -29,9 +29,7 @@ internal sealed class OwnCause(string name, string kind, string recovery) : ICau
 
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time) =>
-        cause?.Parts == _text
-            ? cause
-            : (cause ?? new(string.Empty, AlarmWords.Major, UtcSeconds.Cut(time.Utc), kind, [])).With(name, _text);
+        cause?.Parts == _text ? cause : (cause ?? new(string.Empty, severity, UtcSeconds.Cut(time.Utc), kind, [])).With(name, _text);
 
     /// <inheritdoc/>
     public TimeSpan Lasted(LiveAlarm cause, AlarmTime time) => time.Utc - cause.Time + (cause.Parts?.Lasted ?? default);

@@ -54,6 +54,7 @@ internal static class PushFormats
             Notification.Reminder => "Not acknowledged",
             Notification.Question => "Question",
             Notification.Summary => "Summary",
+            Notification.Notice => "Notice",
             _ when message.Alarm.Kind == Notification.Test => "Test",
             _ => "Alarm",
         };

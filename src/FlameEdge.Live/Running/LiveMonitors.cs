@@ -149,6 +149,33 @@ public sealed class LiveMonitors : IAsyncDisposable
     public Task RunAsync(CancellationToken cancellationToken) =>
         TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, FindRetainedAsync, _replies.RunAsync);
 
+    /// <summary>Starts each monitor again from its stored state, after <paramref name="change"/> has changed that state.</summary>
+    /// <param name="change">Gets the store and the watched datasets.</param>
+    /// <exception cref="StateException">The state cannot be read or written. The monitors run nevertheless.</exception>
+    internal async Task RestartAsync(Func<MonitorStore, string[], Task> change, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        try
+        {
+            foreach (var run in _monitors)
+            {
+                await run.TurnAsync(cancellationToken);
+                await run.EndAsync(cancellationToken);
+            }
+
+            await change(_store, [.. _monitors.Select(static run => run.Monitor.Terms.Dataset)]);
+        }
+        finally
+        {
+            var known = await _store.LoadAsync(cancellationToken);
+            var wholes = await _store.LoadDatasetsAsync(cancellationToken);
+            var all = _monitors.Select(static run => run.Monitor.Terms);
+            _monitors = [.. all.Select(terms => Start(terms, known, wholes.GetValueOrDefault(terms.Dataset)))];
+            await _collector.ObserveAsync(Of, cancellationToken);
+            _hurry.Send();
+        }
+    }
+
     /// <summary>Stores the monitors' state. Their retained messages stay, because the agent is expected to start again.</summary>
     public async ValueTask DisposeAsync()
     {

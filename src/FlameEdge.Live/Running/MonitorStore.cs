@@ -92,6 +92,29 @@ internal sealed class MonitorStore(IStateStore state, AgentJournal? journal = nu
         _unsaved.Clear();
     }
 
+    /// <summary>Corrects the stored times of this run. No monitor may run meanwhile.</summary>
+    /// <param name="watched">The datasets that had a monitor.</param>
+    public async Task CorrectAsync(ClockJump jump, IReadOnlyCollection<string> watched, CancellationToken cancellationToken)
+    {
+        foreach (var (dataset, memory) in await LoadDatasetsAsync(cancellationToken))
+        {
+            Add(dataset, jump.Correct(memory, DeviceJson.Default.DatasetMemory));
+        }
+
+        var known = (await LoadAsync(cancellationToken)).ToLookup(static memory => memory.Dataset, StringComparer.Ordinal);
+        foreach (var dataset in watched)
+        {
+            await SaveAsync(dataset, [.. known[dataset].Select(memory => (memory.Level, Corrected(memory)))], cancellationToken);
+        }
+
+        // The end of a pause may be weeks ahead. It was just stored by the wrong clock.
+        DeviceMemory? Corrected(DeviceMemory memory) =>
+            jump.Correct(memory, DeviceJson.Default.DeviceMemory) with
+            {
+                Paused = memory.Paused + jump.By,
+            };
+    }
+
     /// <summary>Writes copies that are outdated.</summary>
     /// <param name="most">The largest number of copies to write. Further ones wait for the next call.</param>
     public async Task CopyAsync(int most, CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using FlameEdge.Agent.Configuration;
+using FlameEdge.Agent.Files;
 using FlameEdge.Agent.Serving;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
@@ -8,6 +9,7 @@ using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Operating;
+using FlameEdge.State;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Waiting;
@@ -28,7 +30,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     /// <summary>Answers requests for certificates; null if the operator does that.</summary>
     public RenewalAuthority? Authority { get; init; }
 
-    /// <summary>True if an agent with the same login and webhook reports a lost broker and the end of the certificate.</summary>
+    /// <summary>True if an agent with the same login and webhook reports the broker, the certificate and the disk.</summary>
     public bool IsBesideAgent { get; init; }
 
     private string? Format => string.IsNullOrEmpty(options.NotifyFormat) ? null : options.NotifyFormat.ToLowerInvariant();
@@ -77,11 +79,15 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         policy.RequireAuthority(mqtt.CaFile);
         var rules = new PolicyWatch(options.Policy, policy, time, loggers.CreateLogger<PolicyWatch>());
         await using var state = LiteDbStateStore.Open(folder, loggers.CreateLogger<LiteDbStateStore>());
+        PrivateFiles.KeepFolder(folder);
+        var memory = new RetryingStateStore(state, time, loggers.CreateLogger<RetryingStateStore>());
         var log = loggers.CreateLogger<Notifier>();
         await using var notifier = await Notifier.StartAsync(options.Name, webhooks, state, log, time, cancellationToken);
         using var broker = new BrokerMetrics();
         mqtt.RenewalFolder = Path.Combine(folder, RenewedFiles.FolderName);
-        await using var self = new SelfWatch(notifier, log, time);
+        var loss = state.Loss ?? LiteDbStateStore.LossIn(folder);
+        await new LossNotice(options.Name, () => loss, notifier, state).SendAsync(journal: null, cancellationToken);
+        await using var self = new SelfWatch(notifier, log, time) { Disk = () => DiskState.Of(folder).After(memory.Fault) };
         if (!IsBesideAgent)
         {
             self.Start(options.Name, mqtt);
@@ -92,7 +98,6 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         broker.IsConnected = () => session.IsConnected;
         await using var channels = new MqttChannelBackend(session);
         options.Session = session.SessionId;
-        var memory = new RetryingStateStore(state, time, loggers.CreateLogger<RetryingStateStore>());
         var controller = new Controller(session.Bulletin, channels, memory, options, time, loggers.CreateLogger<Controller>())
         {
             Senders = () => rules.Present,

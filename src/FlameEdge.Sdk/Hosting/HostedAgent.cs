@@ -1,5 +1,4 @@
 using FlameEdge.Agent;
-using FlameEdge.Agent.Files;
 using FlameEdge.Agent.Serving;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -32,15 +31,11 @@ internal sealed partial class HostedAgent : BackgroundService
         {
             var configuration = _recipe.Read();
             var settings = configuration.Settings;
-            PrivateFiles.KeepFolder(settings.State, settings.DataFolder);
-            if (StateOwner.Claim(settings.State, settings.Name, StateOwner.Machine()) is { } copied)
-            {
-                LogCopied(copied);
-            }
-
+            using var held = AgentFolder.Lock(settings.State);
+            AgentFolder.Prepare(held, settings, LogCopied);
             var reporter = new HostedServiceStatus($"agent '{settings.Name}'", _time);
             _recipe.Parts.Running.Add(reporter);
-            using var service = new AgentService(_recipe.Parts.Program, configuration, _loggers, setLogLevel: null, reporter, _time);
+            using var service = new AgentService(_recipe.Parts.Program, configuration, held, _loggers, setLogLevel: null, reporter, _time);
             await service.RunAsync(stoppingToken);
         }
         catch (Exception exception) when (!stoppingToken.IsCancellationRequested)

@@ -1,5 +1,4 @@
 using FlameEdge.Agent;
-using FlameEdge.Agent.Files;
 using FlameEdge.Control.Jobs;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -30,7 +29,6 @@ internal sealed partial class HostedController : BackgroundService
         try
         {
             var options = _recipe.Read();
-            PrivateFiles.KeepFolder(options.State);
             var reporter = new HostedServiceStatus($"controller '{options.Name}'", _time);
             _recipe.Parts.Running.Add(reporter);
             await new ControllerService(_recipe.Parts.ReadMqtt(), options, _loggers, _time).RunAsync(

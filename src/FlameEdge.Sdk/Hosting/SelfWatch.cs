@@ -1,6 +1,7 @@
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
 using FlameEdge.Mqtt;
+using FlameEdge.State;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
@@ -9,7 +10,7 @@ namespace FlameEdge.Hosting;
 /// <summary>Runs the alarms of a program about itself, and its heartbeat. It starts before the program has its broker.</summary>
 internal sealed class SelfWatch(Notifier notifier, ILogger logger, TimeProvider time) : IAsyncDisposable
 {
-    private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "The watch of broker, certificate and heartbeat"));
+    private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "The watch of broker, certificate, disk and heartbeat"));
     private Heartbeat? _heartbeat;
 
     /// <summary>The session; null until the program has connected.</summary>
@@ -17,6 +18,15 @@ internal sealed class SelfWatch(Notifier notifier, ILogger logger, TimeProvider 
 
     /// <summary>Returns true if the program has monitors.</summary>
     public Func<bool> HasMonitors { get; set; } = static () => false;
+
+    /// <inheritdoc cref="OwnAlarms.Disk"/>
+    public Func<DiskState>? Disk { get; init; }
+
+    /// <inheritdoc cref="OwnAlarms.Loss"/>
+    public LossNotice? Loss { get; init; }
+
+    /// <summary>The alarms; null while they do not run.</summary>
+    public OwnAlarms? Alarms { get; private set; }
 
     /// <summary>The status of the heartbeat; null without one.</summary>
     public WebhookStatus? HeartbeatStatus => _heartbeat?.Status;
@@ -27,11 +37,8 @@ internal sealed class SelfWatch(Notifier notifier, ILogger logger, TimeProvider 
         if (journal is not null || notifier.Statuses().Count > 0)
         {
             var credentials = new Credentials(mqtt, time);
-            _tasks.StartAndRestart(
-                OwnAlarms.Pause,
-                time,
-                new OwnAlarms(name, notifier, HasBroker, () => EndOf(credentials), time, journal).RunAsync
-            );
+            Alarms = new(name, notifier, HasBroker, () => EndOf(credentials), time, journal) { Disk = Disk, Loss = Loss };
+            _tasks.StartAndRestart(OwnAlarms.Pause, time, Alarms.RunAsync);
         }
 
         if (heartbeat is not null)

@@ -18,5 +18,14 @@ public sealed class ExportTablesTests : Tool
         Assert.Equal((0, 0), (run.Exit, predicted.Exit));
         Assert.Equal("time,oil,state", File.ReadLines(Path.Combine(Folder, "export-tables", "b.csv")).First());
         Assert.Contains("2026-03-02T01:01:00,b,70.5,hot,hot,", predicted.Output, StringComparison.Ordinal);
+
+        using var running = State.FolderLock.Take(Path.Combine(Folder, "state"));
+        var table = await File.ReadAllTextAsync(Path.Combine(Folder, "export-tables", "b.csv"), TestContext.Current.CancellationToken);
+        await File.AppendAllTextAsync(export, "\n2026-03-02 02:00,b,state,ok", TestContext.Current.CancellationToken);
+        Assert.Equal(ExitCode.BadState, (await RunAsync("run", export, "--label", "state", "--out", Folder)).Exit);
+        Assert.Equal(
+            table,
+            await File.ReadAllTextAsync(Path.Combine(Folder, "export-tables", "b.csv"), TestContext.Current.CancellationToken)
+        );
     }
 }

@@ -59,7 +59,7 @@ public sealed class FieldChoiceTests : IDisposable
         foreach (var (dataset, name) in fields)
         {
             Choice.LeaveOut(dataset, name);
-            _kept.Write(_folder["search.json"]);
+            _kept.Write(_folder["search.json"], new());
             Assert.Empty(_sensors.Propose(_file.ReadJson(), SearchFile.Anew(_folder["search.json"]).Earlier).Datasets);
         }
 

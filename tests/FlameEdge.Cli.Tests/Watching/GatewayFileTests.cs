@@ -22,6 +22,54 @@ public sealed class GatewayFileTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("{ \"name\": \0\0\0\0")]
+    public void A_damaged_file_is_replaced_by_the_last_good_one(string damaged)
+    {
+        _file.Create("gw-1");
+        _file.KeepAsGood();
+        File.WriteAllText(_file.Path, damaged);
+
+        Assert.Equal("gw-1", _file.Read().Settings.Name);
+        Assert.Equal(damaged, File.ReadAllText(_file.Path));
+        Assert.Contains("agent.json.good", _file.Repair(), StringComparison.Ordinal);
+        Assert.Equal(File.ReadAllText($"{_file.Path}.good"), File.ReadAllText(_file.Path));
+        Assert.Null(_file.Repair());
+    }
+
+    [Fact]
+    public void A_mistake_of_a_person_is_refused_and_the_last_good_file_is_named()
+    {
+        _file.Create("gw-1");
+        _file.KeepAsGood();
+        File.WriteAllText(_file.Path, "{ \"name\": ");
+
+        Assert.Null(_file.Repair());
+        Assert.Contains("agent.json.good", Assert.Throws<TopologyException>(_file.Read).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("group", "broker")]
+    public void Changes_wait_for_a_full_disk_and_do_not_replace_what_a_person_writes_meanwhile()
+    {
+        using var disk = SmallDisk.Mount(kilobytes: 64);
+        List<string> warnings = [];
+        var file = new GatewayFile(new(disk["flame-edge"]), s_plant, new()) { Files = new(warnings.Add) };
+        disk.Fill();
+
+        file.Create("gw-1");
+        file.Add([("telemetry", Dataset("ovens", "heat"))]);
+        Assert.Single(file.Read().Settings.Telemetry.Sources);
+        disk.Grow(kilobytes: 256);
+        File.WriteAllText(disk["flame-edge/state-path"], "by hand");
+        file.Files.WriteWaiting();
+
+        Assert.Contains("ovens", File.ReadAllText(file.Path), StringComparison.Ordinal);
+        Assert.Equal("by hand", File.ReadAllText(disk["flame-edge/state-path"]));
+        Assert.Equal(2, warnings.Count);
+    }
+
     [Fact]
     public void The_agent_reads_what_was_added_and_gets_the_broker_from_the_options()
     {
@@ -77,9 +125,9 @@ public sealed class GatewayFileTests : IDisposable
     {
         var path = _folder["flame-edge.json"];
 
-        Assert.Null(ClientFile.Keep(path, s_plant));
-        Assert.Null(ClientFile.Keep(path, s_plant));
-        var warning = ClientFile.Keep(path, new() { Broker = new("mqtt://test.example") });
+        Assert.Null(ClientFile.Keep(path, s_plant, new()));
+        Assert.Null(ClientFile.Keep(path, s_plant, new()));
+        var warning = ClientFile.Keep(path, new() { Broker = new("mqtt://test.example") }, new());
 
         Assert.EndsWith("need --broker mqtt://test.example", warning, StringComparison.Ordinal);
         Assert.Equal(

@@ -26,6 +26,9 @@ internal sealed class ControllerBench : IAsyncDisposable
 
     public StoppingStore State { get; } = new();
 
+    /// <summary>Is used in place of <see cref="State"/>; null for none.</summary>
+    public IStateStore? OtherState { get; init; }
+
     public Controller? Controller { get; private set; }
 
     /// <summary>The controller at work; faulted where it could not remember.</summary>
@@ -44,7 +47,7 @@ internal sealed class ControllerBench : IAsyncDisposable
         Controller = new Controller(
             Board,
             new MemoryChannelBackend(Hub),
-            State,
+            OtherState ?? State,
             options,
             TimeProvider.System,
             NullLogger<Controller>.Instance

@@ -47,7 +47,9 @@ public sealed class AgentJournalTests : IAsyncDisposable
                     Assert.Equal(expected, pages.Entries());
                     Assert.All(pages, static page => Assert.Null(page.LostUntil));
                     Assert.Equal(
-                        expected.Where(entry => entry.Device == "d-7" && entry.Time >= _time.GetUtcNow().AddHours(-12)),
+                        added
+                            .Select(static (entry, index) => entry with { Number = index })
+                            .Where(entry => entry.Device == "d-7" && entry.Time >= _time.GetUtcNow().AddHours(-12)),
                         (await journal.PagesAsync("plant", "d-7", 0.5)).Entries()
                     );
                 },
@@ -122,6 +124,27 @@ public sealed class AgentJournalTests : IAsyncDisposable
         await WriteAsync(journal, Notes(7));
 
         Assert.Equal("7 entries could not be stored; check the agent's disk", (await journal.PagesAsync()).Entries()[^1].Text);
+    }
+
+    [Fact]
+    public async Task Entries_that_wait_for_the_disk_are_listed_and_dropped_ones_are_named()
+    {
+        var journal = new AgentJournal(_state, _time);
+        await WriteAsync(journal, Notes(1));
+        _state.RefusesCommits = true;
+        await Assert.ThrowsAsync<StateException>(() => WriteAsync(journal, Notes(2)));
+        var pages = await journal.PagesAsync();
+        Assert.Equal([0, 1, 2], pages.Entries().Select(static entry => entry.Number));
+        Assert.Null(pages[0].LostUntil);
+
+        journal.Add(Notes(AgentJournal.MaxWaiting));
+        journal.Add(Notes(1));
+
+        Assert.NotNull(
+            (
+                await journal.ReadAsync(new(new("a"), "all", "all", default), new(TimeSpan.FromDays(1), "a1"), CancellationToken.None)
+            ).LostUntil
+        );
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
+using FlameEdge.State;
 using FlameEdge.Tests.Live.Journal;
 
 namespace FlameEdge.Tests.Live.Notifying;
@@ -10,6 +11,7 @@ public sealed class OwnAlarmsTests : IAsyncDisposable
     private readonly NotifyBench _bench = new();
     private bool _isConnected = true;
     private (DateTimeOffset, bool)? _certificate;
+    private DiskState _disk = new(null, 4_000_000_000, 8_000_000_000);
 
     public ValueTask DisposeAsync() => _bench.DisposeAsync();
 
@@ -77,10 +79,53 @@ public sealed class OwnAlarmsTests : IAsyncDisposable
         );
     }
 
+    [Fact]
+    public async Task A_disk_is_reported_before_it_is_full_when_it_is_full_and_when_it_works_again()
+    {
+        var own = await StartAsync();
+        int[] counts = [.. new[] { 401, 399, 401, 0, 0, 599, 601 }.Select(PassWith)];
+
+        Assert.Equal([0, 1, 1, 2, 2, 3, 4], counts);
+        Assert.Equal(
+            [
+                "gw-1: the disk is nearly full: less than 400 MB are free",
+                "gw-1: nothing is stored, because the disk is full. Alarms go on, but a restart loses what has changed. Free space there",
+                "gw-1: the disk works again, and the state is stored",
+                "gw-1: the disk has room again",
+            ],
+            (await _bench.StoredAsync()).Select(NotificationText.HeadOf)
+        );
+
+        int PassWith(int megabytes)
+        {
+            _disk = _disk with { FreeBytes = megabytes * 1_000_000L, Fault = megabytes == 0 ? DiskState.Full : null };
+            return Pass(own, 5);
+        }
+    }
+
+    [Fact]
+    public async Task A_loss_gets_one_whole_message_and_one_entry_however_often_the_agent_starts()
+    {
+        var token = TestContext.Current.CancellationToken;
+        var journal = new AgentJournal(_bench.State, _bench.Time);
+        var loss = $"its database was found damaged. Lost: {string.Concat(Enumerable.Repeat("the history; ", 60))}and the journal";
+        for (var start = 0; start < 3; start++)
+        {
+            await _bench.StartAsync("missing");
+            var own = new OwnJournal("gw-1", journal, _bench.State, _bench.Time);
+            await new LossNotice("gw-1", () => loss, _bench.Notifier, _bench.State).SendAsync(own, token);
+            await own.SaveAsync(token);
+        }
+
+        var message = Assert.Single(await _bench.StoredAsync());
+        Assert.Equal(("notice", "loss", $"gw-1: {loss}"), (message.State, message.Alarm.Kind, NotificationText.HeadOf(message)));
+        Assert.Equal(loss, Assert.Single((await journal.PagesAsync()).Entries()).Text);
+    }
+
     private async Task<OwnAlarms> StartAsync()
     {
         await _bench.StartAsync("missing");
-        return new("gw-1", _bench.Notifier, () => _isConnected, () => _certificate, _bench.Time);
+        return new("gw-1", _bench.Notifier, () => _isConnected, () => _certificate, _bench.Time) { Disk = () => _disk };
     }
 
     // Gives the number of messages so far.

@@ -16,7 +16,7 @@ internal sealed class InMemoryJob(JobPlan plan)
 {
     public IEngine Engine { get; init; } = new SoftmaxEngine();
 
-    public MemoryStateStore State { get; init; } = new();
+    public IStateStore State { get; init; } = new MemoryStateStore();
 
     public IReadOnlyList<WorkerId>? Workers { get; init; }
 

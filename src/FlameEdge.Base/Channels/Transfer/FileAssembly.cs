@@ -142,8 +142,13 @@ internal sealed class FileAssembly : AssemblyBuffer
     /// <summary>
     /// Deletes partial bodies that are too old, and the oldest ones if there are too many. An open file stays usable after it is deleted.
     /// </summary>
-    private static void Sweep(string folder, string kept)
+    public static void Sweep(string folder, string? kept = null)
     {
+        if (!Directory.Exists(folder))
+        {
+            return;
+        }
+
         var now = TimeProvider.System.GetUtcNow().UtcDateTime;
         var partials = new DirectoryInfo(folder)
             .GetFiles()

@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Agent.Serving;
 using FlameEdge.Agent.Systemd;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
@@ -31,7 +32,9 @@ internal sealed class DemoPlant(HostParts parts, string root, MqttOptions mqtt, 
             file.Create(machine.Gateway);
             file.Add(machine.Settings);
             using var systemd = SystemdNotifier.OfEnvironment();
-            using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time, systemd);
+            var configuration = file.Read();
+            using var held = AgentFolder.Lock(configuration.Settings.State);
+            using var agent = new GatewayAgent(parts, configuration, held, screen.Error, time, systemd);
             await agent.RunAsync(cancellationToken);
         };
 

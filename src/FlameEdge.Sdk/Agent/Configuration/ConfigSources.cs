@@ -12,6 +12,9 @@ internal sealed record ConfigSources
     /// <summary>The file; null for the default one.</summary>
     public string? File { get; init; }
 
+    /// <summary>The content of the file; null to read it.</summary>
+    public byte[]? Content { get; init; }
+
     /// <summary>The environment's variables.</summary>
     public required IEnumerable<KeyValuePair<string, string>> Environment { get; init; }
 
@@ -26,17 +29,25 @@ internal sealed record ConfigSources
     {
         var file = Path.GetFullPath(File ?? DefaultFile);
         return new AgentConfiguration(
-            [.. LayersOf(file, mayBeMissing: File is null), ConfigLayer.OfEnvironment(Environment), ConfigLayer.OfCommandLine(CommandLine)],
+            [
+                .. LayersOf(file, mayBeMissing: File is null, Content),
+                ConfigLayer.OfEnvironment(Environment),
+                ConfigLayer.OfCommandLine(CommandLine),
+            ],
             Kinds
         );
     }
 
     /// <summary>The layers of a file and of the files in its drop-in folder.</summary>
-    public static IReadOnlyList<ConfigLayer> LayersOf(string file, bool mayBeMissing = false)
+    public static IReadOnlyList<ConfigLayer> LayersOf(string file, bool mayBeMissing = false, byte[]? content = null)
     {
         file = Path.GetFullPath(file);
         var layers = new List<ConfigLayer>();
-        if (!mayBeMissing || System.IO.File.Exists(file))
+        if (content is not null)
+        {
+            layers.Add(ConfigLayer.OfJson("file", file, JsonFile.ToUtf8(content)));
+        }
+        else if (!mayBeMissing || System.IO.File.Exists(file))
         {
             Add("file", file);
         }

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using FlameEdge.State;
 
 namespace FlameEdge.Agent.Files;
 
@@ -45,13 +46,17 @@ internal static partial class PrivateFiles
     /// </param>
     public static void Keep(string state, string? data = null)
     {
-        if (OperatingSystem.IsWindows())
-        {
-            return;
-        }
-
-        _ = SetUmask((uint)Others);
+        KeepNewFiles();
         KeepFolder(state, data);
+    }
+
+    /// <summary>Sets the umask so that only the owner can read new files of this process.</summary>
+    public static void KeepNewFiles()
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            _ = SetUmask((uint)Others);
+        }
     }
 
     /// <summary>Restricts only the state folder and leaves the umask alone. For a service that runs inside another program.</summary>
@@ -64,7 +69,14 @@ internal static partial class PrivateFiles
 
         if (!Directory.Exists(state))
         {
-            Directory.CreateDirectory(state, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+            try
+            {
+                Directory.CreateDirectory(state, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+            }
+            catch (IOException error) when (DiskState.FaultOf(error) is not null)
+            {
+                // The program reports its disk when it opens its state.
+            }
         }
         else
         {

@@ -46,6 +46,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="notifier">Reports alarms to webhooks.</param>
     /// <param name="found">Returns the last messages of a search for sensors; null without one.</param>
     /// <param name="journal">The agent's journal; null to open one.</param>
+    /// <param name="clock">The clock of the monitors; null for <paramref name="time"/>.</param>
     public AgentDatasets(
         MqttSession session,
         IStateStore state,
@@ -56,7 +57,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
         bool sendsHistory = true,
         Notifier? notifier = null,
         Func<IReadOnlyList<TopicMessage>>? found = null,
-        AgentJournal? journal = null
+        AgentJournal? journal = null,
+        TimeProvider? clock = null
     )
     {
         _time = time;
@@ -86,7 +88,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
                 Notifier = notifier,
                 Journal = journal,
                 Tell = new OnceEach(log).Report,
-                Time = time,
+                Time = clock ?? time,
             }
         );
         Datasets = new TelemetryDatasets(_collector, s_firstRowsTimeout, new FileDatasets(_loader));
@@ -94,6 +96,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
 
     /// <summary>Describes and loads the datasets by a data description that all workers of a job share.</summary>
     public IDescribedDatasets Datasets { get; }
+
+    public LiveMonitors Monitors => _monitors;
 
     /// <summary>Models of jobs that monitors use.</summary>
     public JobModels Models { get; }

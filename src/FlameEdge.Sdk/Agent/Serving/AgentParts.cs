@@ -25,11 +25,8 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
         StringComparer.Ordinal
     );
 
-    /// <summary>A description of the state that was lost from a damaged database; null if none was lost.</summary>
-    public string? LostState { get; init; }
-
-    /// <summary>Gives the reason why the state cannot be written at present, or null.</summary>
-    public Func<string?> StateFault { get; init; } = static () => null;
+    /// <summary>The agent's state, whose faults and losses it reports; null for none.</summary>
+    public AgentDisk? Disk { get; init; }
 
     /// <summary>Gives the status of the webhooks, or null without any.</summary>
     public Func<IReadOnlyList<WebhookReport>?> Webhooks { get; init; } = static () => null;
@@ -69,8 +66,8 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
                 ],
                 DatasetCount = settings.Datasets.Count + collected.Keys.Count(id => !settings.Datasets.ContainsKey(id)),
                 Labels = settings.Labels,
-                LostState = LostState,
-                StateFault = StateFault(),
+                LostState = Disk?.Loss,
+                StateFault = Disk?.Fault,
                 Notify = Webhooks(),
 
                 // A log line can quote a sensor's value. If the policy turns 'history' off, such values must stay on the gateway.
@@ -79,6 +76,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             Datasets = settings.Datasets,
             Collected = collected.Keys.ToHashSet(),
             Config = report,
+            Alert = Disk?.StartFault,
         };
 
     /// <summary>The strictest limits of the hardware, the profile, the configuration and the policy.</summary>

@@ -7,12 +7,14 @@ using FlameEdge.Control.Gates;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;
-using FlameEdge.LiteDb;
+using FlameEdge.Live;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Notifying;
+using FlameEdge.Live.Running;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Running;
+using FlameEdge.State;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Hosting;
@@ -25,11 +27,13 @@ namespace FlameEdge.Agent.Serving;
 /// </summary>
 /// <param name="host">The program's roles and engines.</param>
 /// <param name="local">The local configuration, without faults.</param>
+/// <param name="held">The lock of the state folder, which <see cref="AgentFolder"/> has prepared.</param>
 /// <param name="setLogLevel">Receives the configured level, which may change at any time; null if the host sets the level.</param>
 /// <param name="notifier">Reports the service's health, for example to the service manager.</param>
 internal sealed partial class AgentService(
     HostParts host,
     AgentConfiguration local,
+    FolderLock held,
     ILoggerFactory loggers,
     Action<LogLevel>? setLogLevel,
     IServiceReporter notifier,
@@ -44,6 +48,7 @@ internal sealed partial class AgentService(
     private readonly Channel<AgentConfiguration> _locals = Channel.CreateBounded<AgentConfiguration>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
+    private bool _isReady;
 
     /// <summary>Returns the last messages of a search for sensors. A new dataset begins with them.</summary>
     public Func<IReadOnlyList<TopicMessage>>? Found { get; init; }
@@ -59,12 +64,10 @@ internal sealed partial class AgentService(
     {
         var settings = local.Settings;
         var policy = settings.Policy is { } path ? AgentPolicy.Read(path) : new AgentPolicy();
-        var folder = Path.Combine(settings.State, "agent");
-        var lastActive = LiteDbStateStore.LastWriteIn(folder);
-        await using var database = LiteDbStateStore.Open(folder, _logger);
-        await using var state = new WatchedStateStore(database, time);
-        Directory.CreateDirectory(settings.DataFolder);
         policy.RequireAuthority(settings.Broker.CaFile);
+        var profile = ProfileFile.Read(settings.Profile);
+        await using var disk = new AgentDisk(held, ReportProgress, time, _logger);
+        var state = disk.State;
         var rules = new PolicyWatch(settings.Policy, policy, time, _logger);
         var config = new RemoteConfiguration(local, policy, rules);
         var present = config.Present.Configuration.Settings;
@@ -72,12 +75,13 @@ internal sealed partial class AgentService(
 
         // Starts before the broker is connected, because stored notifications do not need it.
         var log = loggers.CreateLogger<Notifier>();
-        await using var webhooks = await Notifier.StartAsync(settings.Name, settings.Notify, state, log, time, CancellationToken.None);
-        await using var self = new SelfWatch(webhooks, log, time);
-        var parts = new AgentParts(host, policy, ProfileFile.Read(settings.Profile), Hardware.Measure(settings.State))
+        var clock = new RunClock(time);
+        await using var webhooks = await Notifier.StartAsync(settings.Name, settings.Notify, state, log, clock, CancellationToken.None);
+        var loss = new LossNotice(settings.Name, () => disk.Loss, webhooks, state);
+        await using var self = new SelfWatch(webhooks, log, clock) { Disk = disk.Check, Loss = loss };
+        var parts = new AgentParts(host, policy, profile, Hardware.Measure(settings.State))
         {
-            LostState = LiteDbStateStore.LossIn(folder),
-            StateFault = () => state.Fault,
+            Disk = disk,
             Webhooks = () => WebhookReports.Of(webhooks, self.HeartbeatStatus),
             Log = _recent,
         };
@@ -85,25 +89,28 @@ internal sealed partial class AgentService(
         {
             // Reports ready before connecting. The broker may be unreachable for days, and the service manager would abort such a long
             // start.
-            notifier.Ready();
+            ReportReady();
             var mqtt = parts.MqttOf(present);
-            mqtt.RequestFolder = Path.Combine(folder, "requests");
+            mqtt.RequestFolder = Path.Combine(held.Folder, "requests");
             mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
-            var journal = new AgentJournal(state, time);
-            self.Start(settings.Name, mqtt, settings.Heartbeat, new(settings.Name, journal, state, time));
-            await using var session = await ConnectAsync(mqtt, new AgentId(settings.Name), stoppingToken);
+            var journal = new AgentJournal(state, clock);
+            self.Start(settings.Name, mqtt, settings.Heartbeat, new(settings.Name, journal, state, clock));
+            var follower = new ClockFollower(clock, webhooks, journal, ReportTelemetry) { Own = self.Alarms };
+            await using var session = await ConnectAsync(mqtt, follower, stoppingToken);
             await using var datasets = new AgentDatasets(
                 session,
                 state,
                 settings.DataFolder,
                 time,
                 ReportTelemetry,
-                lastActive,
+                disk.LastActive,
                 sendsHistory: policy.History != false,
                 webhooks,
                 Found,
-                journal
+                journal,
+                clock
             );
+            follower.Monitors = datasets.Monitors;
             self.HasMonitors = () => config.Present.Configuration.Settings.Watched.Monitors.Count > 0;
             self.Session = session;
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
@@ -116,11 +123,10 @@ internal sealed partial class AgentService(
                 time
             );
             gates.Keep(parts.LimitsOf(present));
-            var retryingStore = RetryingStoreOf(state, session, hasJoined: () => agent?.Incarnation > 0);
-            agent = new FleetAgent(SetupOf(parts, rules, config, session, retryingStore, datasets, gates, budget, stoppingToken));
+            agent = new FleetAgent(SetupOf(parts, rules, config, session, state, datasets, gates, budget, stoppingToken));
             using (agent)
             {
-                await RunAsync(agent, session, config, parts, datasets, gates, stoppingToken);
+                await RunAsync(agent, session, config, parts, datasets, gates, follower, stoppingToken);
             }
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
@@ -136,6 +142,7 @@ internal sealed partial class AgentService(
         AgentParts parts,
         AgentDatasets datasets,
         AgentGates gates,
+        ClockFollower follower,
         CancellationToken stoppingToken
     )
     {
@@ -143,12 +150,13 @@ internal sealed partial class AgentService(
             notifier,
             () => TimeSpan.FromTicks(Math.Max(agent.SinceTurn.Ticks, datasets.Stalled.Ticks)),
             () => session.IsConnected ? session.Silence : null,
-            () => StatusOf(agent, session),
+            () => StatusOf(agent, session, parts.Disk),
             time
         );
         await TaskGroup.RunAsync(
             stoppingToken,
             agent.RunAsync,
+            follower.RunAsync,
             token => config.RunAsync(session.Bulletin, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => config.FollowAsync(_locals.Reader, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => datasets.RunAsync(() => UpdateFacts(agent, parts, config.Present, datasets), token),
@@ -157,17 +165,19 @@ internal sealed partial class AgentService(
         );
     }
 
-    private RetryingStateStore RetryingStoreOf(WatchedStateStore state, MqttSession session, Func<bool> hasJoined)
+    private void ReportReady()
     {
-        var alert = new StartAlert(session, time);
-        return new(state, time, _logger, notifier.Alive)
+        if (!Interlocked.Exchange(ref _isReady, true))
         {
-            ReportAsync = (error, token) =>
-            {
-                state.Note(error);
-                return hasJoined() ? Task.CompletedTask : alert.PostAsync(error.Message, token);
-            },
-        };
+            notifier.Ready();
+        }
+    }
+
+    // The service manager would end a start that takes too long, so a slow disk makes the agent ready early.
+    private void ReportProgress()
+    {
+        ReportReady();
+        notifier.Alive();
     }
 
     private void ReportTelemetry(string line)
@@ -178,12 +188,12 @@ internal sealed partial class AgentService(
 
     private async Task ReportFaultsAsync(AgentParts parts, Action changed, CancellationToken cancellationToken)
     {
-        var reported = parts.StateFault();
+        (string?, string?, string?) reported = default;
         IReadOnlyList<WebhookReport>? webhooks = null;
         while (true)
         {
             await Task.Delay(s_heartbeatInterval, time, cancellationToken);
-            var fault = parts.StateFault();
+            var fault = (parts.Disk?.Fault, parts.Disk?.StartFault, parts.Disk?.Loss);
             var reports = parts.Webhooks();
             if (_recent.TryRenew() || fault != reported || !WebhookReports.AreSame(reports, webhooks))
             {
@@ -261,12 +271,13 @@ internal sealed partial class AgentService(
             select source.Name,
         ];
         var birth = facts.Birth with { Telemetry = datasets.Figures, Unlabelled = unlabelled.Length > 0 ? unlabelled : null };
-        return datasets.Figures.Count == 0 ? facts : facts with { Birth = birth, Alert = datasets.Alert };
+        return datasets.Figures.Count == 0 ? facts : facts with { Birth = birth, Alert = facts.Alert ?? datasets.Alert };
     }
 
     // Retries forever. An unreachable or refusing broker may recover, and an unattended gateway would not be restarted by hand.
-    private async Task<MqttSession> ConnectAsync(MqttOptions options, AgentId agent, CancellationToken cancellationToken)
+    private async Task<MqttSession> ConnectAsync(MqttOptions options, ClockFollower follower, CancellationToken cancellationToken)
     {
+        var agent = new AgentId(local.Settings.Name);
         var lastError = string.Empty;
         var pause = new ConnectPause();
         while (true)
@@ -293,6 +304,7 @@ internal sealed partial class AgentService(
                 )
                 {
                     notifier.Alive(); // The main loop has not started yet, so this loop sends the heartbeat.
+                    await follower.CheckAsync(cancellationToken);
                     await Task.Delay(s_heartbeatInterval, time, cancellationToken);
                 }
             }
@@ -304,7 +316,7 @@ internal sealed partial class AgentService(
         PolicyWatch rules,
         RemoteConfiguration config,
         MqttSession session,
-        RetryingStateStore state,
+        BufferedStateStore state,
         AgentDatasets datasets,
         AgentGates gates,
         ByteBudget budget,
@@ -318,7 +330,8 @@ internal sealed partial class AgentService(
             Bulletin = session.Bulletin,
             Contact = session,
             OpenBackends = () => [new MqttChannelBackend(session), new MqttChannelBackend(session, isDirect: true)],
-            State = state,
+            State = new RetryingStateStore(state.Durable, time, _logger, notifier.Alive),
+            StartState = new RetryingStateStore(state, time, _logger, notifier.Alive),
             Folders = new JobFolders(Path.Combine(settings.State, "jobs"), _logger),
             Roles = host.Roles,
             Engines = host.Engines,
@@ -346,11 +359,18 @@ internal sealed partial class AgentService(
         return new RunResults(folder, plan, () => RuntimeText.Of(plan, [worker.Id], host.Engines), plots: null);
     }
 
-    private static string StatusOf(FleetAgent agent, MqttSession session)
+    private static string StatusOf(FleetAgent agent, MqttSession session, AgentDisk? disk)
     {
         var state = agent.State;
-        return $"{(session.IsConnected ? state.State.ToString().ToLowerInvariant() : "waiting for the broker")}; "
-            + $"{state.Work.Count} workers{(state.Reason is { } reason ? $"; {reason}" : string.Empty)}";
+        string?[] parts =
+        [
+            session.IsConnected ? state.State.ToString().ToLowerInvariant() : "waiting for the broker",
+            $"{state.Work.Count} workers",
+            state.Reason,
+            disk?.Fault,
+            disk?.Loss,
+        ];
+        return string.Join("; ", parts.OfType<string>().Distinct(StringComparer.Ordinal));
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Agent} has joined the fleet at {Broker} (start number {Incarnation}).")]

@@ -49,11 +49,7 @@ internal sealed class RemoteConfiguration
     public TopicConfiguration Present { get; private set; }
 
     /// <summary>Reads the stored text of the <c>config</c> topic from disk. Returns an empty text if none is stored.</summary>
-    public static ReadOnlyMemory<byte> Kept(AgentSettings settings)
-    {
-        var path = FileOf(settings);
-        return File.Exists(path) ? File.ReadAllBytes(path) : ReadOnlyMemory<byte>.Empty;
-    }
+    public static ReadOnlyMemory<byte> Kept(AgentSettings settings) => Read(FileOf(settings)) ?? [];
 
     /// <summary>Applies the topic's messages until cancelled, and passes each new configuration to <paramref name="changed"/>.</summary>
     public async Task RunAsync(IBulletin bulletin, Func<TopicConfiguration, Task> changed, CancellationToken cancellationToken)
@@ -133,14 +129,27 @@ internal sealed class RemoteConfiguration
             : null;
     }
 
+    // A number is the time of its signature. So the time of a damaged file still keeps older texts out.
     private long KeptNumber() =>
-        File.Exists(_numberFile)
-        && long.TryParse(File.ReadAllText(_numberFile), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-            ? number
-            : 0;
+        Read(_numberFile) is not { } text ? 0
+        : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number
+        : new DateTimeOffset(File.GetLastWriteTimeUtc(_numberFile)).AddMinutes(-1).ToUnixTimeMilliseconds();
 
     private AcceptedSignature? KeptSignature() =>
-        File.Exists(_signatureFile) && File.ReadAllText(_signatureFile).Split(' ', 2) is [var hash, var signer] ? new(signer, hash) : null;
+        Encoding.UTF8.GetString(Read(_signatureFile) ?? []).Split(' ', 2) is [var hash, var signer] ? new(signer, hash) : null;
+
+    // A file that the disk cannot read counts as a damaged one.
+    private static byte[]? Read(string path)
+    {
+        try
+        {
+            return File.Exists(path) ? File.ReadAllBytes(path) : null;
+        }
+        catch (IOException error) when (DiskState.IsDefect(error))
+        {
+            return [];
+        }
+    }
 
     private void KeepSignature(NoticeSignature? signature)
     {

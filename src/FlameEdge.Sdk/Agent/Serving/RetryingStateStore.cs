@@ -17,8 +17,8 @@ internal sealed partial class RetryingStateStore(IStateStore inner, TimeProvider
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
 
-    /// <summary>Gets each failure, before the next attempt.</summary>
-    public Func<StateException, CancellationToken, Task> ReportAsync { get; init; } = static (_, _) => Task.CompletedTask;
+    /// <summary>The failure for which a read or write waits; null for none.</summary>
+    public StateException? Fault { get; private set; }
 
     public IBlobStore BlobsOf(WorkerId worker) => new Blobs(this, inner.BlobsOf(worker));
 
@@ -49,6 +49,7 @@ internal sealed partial class RetryingStateStore(IStateStore inner, TimeProvider
                 var done = await work();
                 if (!isFirst)
                 {
+                    Fault = null;
                     LogGoesOn();
                 }
 
@@ -61,7 +62,7 @@ internal sealed partial class RetryingStateStore(IStateStore inner, TimeProvider
                     LogWaits(exception.Message, s_pause.TotalSeconds);
                 }
 
-                await ReportAsync(exception, cancellationToken);
+                Fault = exception;
             }
 
             isWaiting?.Invoke();

@@ -1,4 +1,6 @@
+using System.Text;
 using FlameEdge.Diagnostics;
+using FlameEdge.State;
 
 namespace FlameEdge.Agent.Serving;
 
@@ -40,16 +42,32 @@ internal static class StateOwner
             var aside = isCopy ? SetAside(state, owner[0]) : null;
             if (owner is not [var known, var place] || known != name || place != machine)
             {
-                File.WriteAllText(file, $"{name}\n{machine}");
+                TryWrite(file, $"{name}\n{machine}");
             }
 
             return aside is null
                 ? null
                 : $"the state folder was copied from the agent '{owner[0]}' on another machine, so its content was moved to {aside}";
         }
+        catch (IOException exception) when (!isCopy && DiskState.FaultOf(exception) is not null)
+        {
+            return null;
+        }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             throw new StateException($"the state folder {state} cannot be written: {exception.Message}", exception);
+        }
+    }
+
+    private static void TryWrite(string file, string text)
+    {
+        try
+        {
+            DurableFile.Write(file, new(Encoding.UTF8.GetBytes(text)));
+        }
+        catch (StateException exception) when (DiskState.FaultOf(exception) is not null)
+        {
+            // The agent reports its disk, and the next start writes the file.
         }
     }
 

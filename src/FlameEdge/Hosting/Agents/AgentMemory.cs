@@ -8,7 +8,8 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>Stores an agent's incarnation and the controller that it follows.</summary>
 internal sealed class AgentMemory(IStateStore state)
 {
-    private const string Collection = "agent";
+    public const string Collection = "agent";
+
     private const string Key = "agent";
 
     public RememberedAgent Known { get; private set; } = new();
@@ -25,9 +26,12 @@ internal sealed class AgentMemory(IStateStore state)
                 : new();
 
     /// <summary>Stores new values durably.</summary>
-    public async Task KeepAsync(RememberedAgent known, CancellationToken cancellationToken)
+    public Task KeepAsync(RememberedAgent known, CancellationToken cancellationToken) => KeepAsync(known, state, cancellationToken);
+
+    /// <summary>Stores new values through another view of the same state.</summary>
+    public async Task KeepAsync(RememberedAgent known, IStateStore view, CancellationToken cancellationToken)
     {
-        await state.CommitAsync(
+        await view.CommitAsync(
             [
                 new StateChange(
                     Collection,

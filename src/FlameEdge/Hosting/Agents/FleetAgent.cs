@@ -313,7 +313,7 @@ public sealed partial class FleetAgent : IDisposable
     private async Task KeepAsync(Func<RememberedAgent, RememberedAgent> change, CancellationToken cancellationToken)
     {
         using var held = await _changing.EnterAsync(cancellationToken);
-        await _memory.KeepAsync(change(_memory.Known), cancellationToken);
+        await _memory.KeepAsync(change(_memory.Known), _setup.StartState ?? _setup.State, cancellationToken);
     }
 
     private async Task LeaveAsync(bool isWanted)

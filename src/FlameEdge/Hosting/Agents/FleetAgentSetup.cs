@@ -34,6 +34,9 @@ public sealed record FleetAgentSetup
     /// <summary>The agent's own durable state.</summary>
     public required IStateStore State { get; init; }
 
+    /// <summary>The same state for the number of the start. It may keep a change in memory, so that the agent joins on any disk.</summary>
+    internal IStateStore? StartState { get; init; }
+
     /// <summary>The folders in which its jobs store their state.</summary>
     public required IJobFolders Folders { get; init; }
 
