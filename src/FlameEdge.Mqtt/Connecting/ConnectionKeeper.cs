@@ -56,18 +56,18 @@ internal sealed partial class ConnectionKeeper(
             MqttConnection connection;
             try
             {
-                connection = await ConnectInTimeAsync(Retries(_policy.AtStart, ConnectionTrouble.Is));
+                connection = await ConnectInTimeAsync(Retries(_policy.AtStart, ConnectionTrouble.Is), options.StartTimeout);
             }
             catch (Exception exception) when (IsFailure(exception) && ConnectFault.IsSilence(last ?? exception))
             {
-                // A busy machine may have needed the time to load its own code. A broker that listens gets one attempt without haste.
+                // A busy machine may have needed the time to load its own code. A broker that listens gets one more attempt.
                 isListening = await ListeningPort.IsOpenAsync(options, cancellationToken);
                 if (!isListening)
                 {
                     throw;
                 }
 
-                connection = await ConnectInTimeAsync(ResiliencePipeline.Empty);
+                connection = await ConnectInTimeAsync(ResiliencePipeline.Empty, options.StartTimeout / 2);
             }
 
             tasks.Add(stopping => RunAsync(connection, stopping));
@@ -79,9 +79,9 @@ internal sealed partial class ConnectionKeeper(
 
         bool IsFailure(Exception exception) => !cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception);
 
-        async Task<MqttConnection> ConnectInTimeAsync(ResiliencePipeline attempts)
+        async Task<MqttConnection> ConnectInTimeAsync(ResiliencePipeline attempts, TimeSpan bound)
         {
-            using var deadline = new Deadline(options.StartTimeout, time, cancellationToken);
+            using var deadline = new Deadline(bound, time, cancellationToken);
             return await attempts.ExecuteAsync(
                 async token => await ConnectOrRefuseAsync(exception => last = MoreUsefulError(last, exception), token),
                 deadline.Token

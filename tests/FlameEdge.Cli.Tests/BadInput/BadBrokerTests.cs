@@ -31,7 +31,7 @@ public class BadBrokerTests
             "no-such-host.invalid:1883",
             .. new[] { closed.Number, PortOf(silent), PortOf(web), PortOf(mail) }.Select(port => $"127.0.0.1:{port}"),
         ];
-        await Task.WhenAll(addresses.Select(IsRefused));
+        await Task.WhenAll(addresses.Select(address => IsRefused(address, isSilent: address == $"127.0.0.1:{PortOf(silent)}")));
 
         await stopping.CancelAsync();
         await serving;
@@ -63,7 +63,7 @@ public class BadBrokerTests
 
     private static int PortOf(TcpListener listener) => ((IPEndPoint)listener.LocalEndpoint).Port;
 
-    private static async Task IsRefused(string address)
+    private static async Task IsRefused(string address, bool isSilent)
     {
         using var bench = new Bench();
 
@@ -82,7 +82,12 @@ public class BadBrokerTests
             "aggregator_0"
         );
 
-        outcome.IsRefusal(ExitCode.BrokerUnreachable, "cannot reach the broker", address, "check that it runs, its address");
+        outcome.IsRefusal(
+            ExitCode.BrokerUnreachable,
+            "cannot reach the broker",
+            address,
+            isSilent ? "its port is open" : "check that it runs, its address"
+        );
         Outcome.HasNoResults(bench.Out);
     }
 
