@@ -275,7 +275,8 @@ public sealed class TableFileTests : IDisposable
     private async Task<string> ParquetAsync()
     {
         var token = TestContext.Current.CancellationToken;
-        DataField[] fields = [new DataField<DateTime>("time"), new DataField<double>("heat"), new DataField<string>("state")];
+        var localTime = new DateTimeDataField("time", DateTimeFormat.Timestamp, isAdjustedToUTC: false, DateTimeTimeUnit.Millis);
+        DataField[] fields = [localTime, new DataField<double>("heat"), new DataField<string>("state")];
         await using var file = File.Create(_files["pump.parquet"]);
         await using var writer = await WriterAsync(file, fields);
         foreach (var rows in s_rows.Chunk(25))
