@@ -32,7 +32,8 @@ public class CanoeIdleTests
             TestContext.Current.CancellationToken
         );
         await using var broker = await Mosquitto.StartAsync();
-        await using var relay = BrokerRelay.Start(new Uri($"mqtt://127.0.0.1:{broker.Port}"));
+        await using var cable = new TcpProxy(() => broker.Port) { HidesKeepAlive = true };
+        await using var relay = BrokerRelay.Start(new Uri($"mqtt://127.0.0.1:{cable.Port}"));
         using var output = new TestOutput();
         var run = ClockedProgram.RunAsync(
             ["run", folder["job.json"], "--broker", relay.Uri.ToString().TrimEnd('/'), "--out", folder["out"]],

@@ -25,6 +25,9 @@ public sealed class TcpProxy : IAsyncDisposable
     /// <summary>Where clients connect.</summary>
     public int Port { get; }
 
+    /// <summary>True to give the broker the longest keep-alive. It then keeps a client with a slow test clock.</summary>
+    public bool HidesKeepAlive { get; init; }
+
     /// <summary>
     /// Breaks every present connection; new ones are refused until <see cref="Restore"/> where <paramref name="staysDown"/>.
     /// </summary>
@@ -87,7 +90,7 @@ public sealed class TcpProxy : IAsyncDisposable
                 {
                     var server = new TcpClient();
                     await server.ConnectAsync(IPAddress.Loopback, _serverPort(), _stopping.Token);
-                    var cable = new Cable(client, server);
+                    var cable = new Cable(client, server, HidesKeepAlive);
                     lock (_gate)
                     {
                         _cables.Add(cable);
@@ -107,7 +110,7 @@ public sealed class TcpProxy : IAsyncDisposable
         }
     }
 
-    private sealed class Cable(TcpClient client, TcpClient server)
+    private sealed class Cable(TcpClient client, TcpClient server, bool hidesKeepAlive)
     {
         public volatile bool IsFrozen;
 
@@ -127,10 +130,18 @@ public sealed class TcpProxy : IAsyncDisposable
         private async Task CarryAsync(TcpClient from, TcpClient to)
         {
             var buffer = new byte[256 * 1024];
+            var isConnect = hidesKeepAlive && from == client;
             try
             {
                 for (int read; (read = await from.GetStream().ReadAsync(buffer)) > 0; )
                 {
+                    // In CONNECT, the version and the flags lie between the protocol's name and the keep-alive.
+                    if (isConnect && buffer.AsSpan(0, read).IndexOf("MQTT"u8) is >= 0 and var name)
+                    {
+                        buffer.AsSpan(name + 6, 2).Fill(0xFF);
+                        isConnect = false;
+                    }
+
                     if (!IsFrozen)
                     {
                         await to.GetStream().WriteAsync(buffer.AsMemory(0, read));
