@@ -212,9 +212,12 @@ second_boot() {
   must flame-edge service remove
   ! flame-edge service status || fail 'The service still runs.'
   must systemctl disable --now flame-edge-controller
+  # The released folder has no rule for leaks.
+  must rm -r "/var/lib/$unit/flame-edge"
   start_webhook
   must flame-edge service install "${login[@]}" --notify http://127.0.0.1:9000/secret-hook 'hall/#'
-  check 'the service runs again' shows 'Devices: 2' flame-edge service status
+  check 'a new service reports the leaks' grep -q 'leak is true' webhook
+  check 'of both pumps' shows 'Alarms: 2' flame-edge service status
   reboot_on full
 }
 
