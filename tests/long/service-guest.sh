@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs in the guest of ./test long service-guest, once for each of its four boots.
+# Runs in the guest of ./test long service-guest, once for each boot.
+# The story 'upkeep' has two boots: upgrade, backup and purge. The story 'cards' has three: a good, a full and a read-only disk.
 set -u
 export DEBIAN_FRONTEND=noninteractive
 work=/test
@@ -174,6 +175,15 @@ reboot_on() {
   systemctl reboot
 }
 
+good_card_boot() {
+  install_tool
+  start_plant
+  check 'the page has a history' has_history
+  touch wet
+  check 'both pumps leak' shows 'Alarms: 2' flame-edge service status
+  reboot_on full
+}
+
 card_boot() {
   local fault
   fault="the disk is $(<card-state)"
@@ -211,18 +221,14 @@ second_boot() {
   survives 'the purge of the agent and a restart' systemctl restart "$unit"
   must flame-edge service remove
   ! flame-edge service status || fail 'The service still runs.'
-  must systemctl disable --now flame-edge-controller
-  # The released folder has no rule for leaks.
-  must rm -r "/var/lib/$unit/flame-edge"
-  start_webhook
-  must flame-edge service install "${login[@]}" --notify http://127.0.0.1:9000/secret-hook 'hall/#'
-  check 'a new service reports the leaks' grep -q 'leak is true' webhook
-  check 'of both pumps' shows 'Alarms: 2' flame-edge service status
-  reboot_on full
+  echo 'All steps have passed.'
+  systemctl poweroff
 }
 
 if [ -e card-state ]; then
   card_boot
+elif [ "$(<story)" = cards ]; then
+  good_card_boot
 elif [ -e rebooted ]; then
   second_boot
 else

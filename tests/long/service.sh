@@ -28,13 +28,22 @@ service_guest() {
   printf '%s\n' '[Unit]' 'Wants=multi-user.target' 'After=multi-user.target' 'FailureAction=poweroff' \
     '[Service]' 'ExecStart=/bin/bash /test/service-guest.sh' 'StandardOutput=tty' 'TTYPath=/dev/ttyS1' \
     >"$guest/etc/systemd/system/trial.service"
+  run_guest "$guest" cards
+  run_guest "$guest" upkeep
+  lintian --allow-root --fail-on error,warning "$kept"/amd64/*.deb
+}
+
+# run_guest FOLDER STORY: boots a fresh disk made from the folder, and plays one story of service-guest.sh.
+run_guest() {
+  local guest=$1
+  echo "$2" >"$guest/test/story"
+  rm -f "$work"/{disk,card}
   mkfs.ext4 -q -d "$guest" "$work/disk" 3G && mkfs.ext4 -q -m 0 "$work/card" 32M || exit 1
   timeout 1h qemu-system-x86_64 -cpu Nehalem -m 2G -nic none -display none -serial "file:$kept/console.log" -serial stdio \
     -drive "file=$work/disk,format=raw,if=virtio" -drive "file=$work/card,format=raw,if=virtio" \
     -kernel "$guest/vmlinuz" -initrd "$guest/initrd.img" \
     -append 'root=/dev/vda rw quiet console=ttyS0 systemd.unit=trial.service systemd.hostname=gw' </dev/null | tee "$work/log"
   grep -q '^All steps have passed' "$work/log" || fail "The guest's console is in $kept/console.log."
-  lintian --allow-root --fail-on error,warning "$kept"/amd64/*.deb
 }
 
 # ./test long service-image [--built]
