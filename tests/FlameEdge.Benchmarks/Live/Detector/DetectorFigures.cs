@@ -21,25 +21,20 @@ internal static class DetectorFigures
     /// <summary>Writes the tables. False if a set is unknown, or its folder is missing.</summary>
     /// <param name="output">Where to.</param>
     /// <param name="error">Receives what is wrong.</param>
-    /// <param name="data">The folder with the folders <c>machines</c>, <c>nab</c> and <c>skab</c>.</param>
+    /// <param name="data">The folder with the folders <c>machines</c>, <c>nab</c>, <c>real-faults</c> and <c>skab</c>.</param>
     /// <param name="names">The sets; empty for all.</param>
     public static async Task<bool> RunAsync(TextWriter output, TextWriter error, string data, string[] names)
     {
-        var sets = DetectorSet.All.Where(set => names.Length == 0 || names.Contains(set.Name)).ToList();
-        if (names.Except(sets.Select(static set => set.Name)).FirstOrDefault() is { } unknown)
+        if (await ChooseAsync(error, data, names) is not { } sets)
         {
-            await error.WriteLineAsync(
-                $"There is no set '{unknown}'. Choose from {string.Join(", ", DetectorSet.All.Select(set => set.Name))}."
-            );
             return false;
         }
 
-        if (sets.Find(set => !Directory.Exists(Path.Combine(data, set.Folder))) is { } lacking)
+        await RealFaultFigures.WriteAsync(output, sets.FindAll(static set => set.IsOfWatch), data);
+        sets.RemoveAll(static set => set.IsOfWatch);
+        if (sets.Count == 0)
         {
-            await error.WriteLineAsync(
-                $"The set '{lacking.Name}' needs the folder {lacking.Folder} in {data}. Name another folder with --data."
-            );
-            return false;
+            return true;
         }
 
         var remarks = new List<string>();
@@ -65,6 +60,29 @@ internal static class DetectorFigures
         }
 
         return true;
+    }
+
+    /// <summary>The sets with these names, or all. Null if one is unknown, or its folder is missing.</summary>
+    public static async Task<List<DetectorSet>?> ChooseAsync(TextWriter error, string data, string[] names)
+    {
+        var sets = DetectorSet.All.Where(set => names.Length == 0 || names.Contains(set.Name)).ToList();
+        if (names.Except(sets.Select(static set => set.Name)).FirstOrDefault() is { } unknown)
+        {
+            await error.WriteLineAsync(
+                $"There is no set '{unknown}'. Choose from {string.Join(", ", DetectorSet.All.Select(set => set.Name))}."
+            );
+            return null;
+        }
+
+        if (sets.Find(set => !Directory.Exists(Path.Combine(data, set.Folder))) is { } lacking)
+        {
+            await error.WriteLineAsync(
+                $"The set '{lacking.Name}' needs the folder {lacking.Folder} in {data}. Name another folder with --data."
+            );
+            return null;
+        }
+
+        return sets;
     }
 
     // SKAB lasts hours in its own time, so nothing is accepted there.
@@ -98,7 +116,7 @@ internal static class DetectorFigures
         foreach (var fleet in set.Read(folder).Select(one => one with { Settings = one.Settings with { AcceptAfter = acceptAfter } }))
         {
             var windows = new List<PlayedWindow>();
-            devices.AddRange(await fleet.PlayAsync(nab is null ? null : windows.Add));
+            devices.AddRange((await fleet.PlayAsync(nab is null ? null : windows.Add)).Scores);
             nab?.Add(fleet, windows);
             asked = fleet.Settings.FalseAlarmsPerWeek;
             faults += fleet.Faults.Count;

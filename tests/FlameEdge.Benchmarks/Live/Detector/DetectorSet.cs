@@ -23,6 +23,11 @@ internal sealed record DetectorSet(string Name, string Folder, Func<string, IEnu
     /// <summary>All rows.</summary>
     public static IReadOnlyList<DetectorSet> All { get; } =
     [
+        new("probes", "real-faults/probes", Whole) { IsOfWatch = true },
+        new("wells", "real-faults/wells", Whole) { IsOfWatch = true },
+        new("spacecraft", "real-faults/spacecraft", Whole) { IsOfWatch = true },
+        new("slow", Turbines, static folder => [SlowFaults.InTurbines(RecordedFleet.Read(folder))]) { IsOfWatch = true },
+        new("wear", Turbines, static _ => [SlowFaults.WornPumps()]) { IsOfWatch = true },
         new("made-step", Turbines, static folder => [PlantedFaults.Step.In(RecordedFleet.Read(folder))]) { Goal = (25, 0.25, 0.52) },
         new("made-drift", Turbines, static folder => [PlantedFaults.Drift.In(RecordedFleet.Read(folder))]) { Goal = (25, 0.25, 0.57) },
         new("made-stuck", Turbines, static folder => [PlantedFaults.Stuck.In(RecordedFleet.Read(folder))]) { Goal = (19, 0.30, 0.43) },
@@ -40,6 +45,9 @@ internal sealed record DetectorSet(string Name, string Folder, Func<string, IEnu
 
     /// <summary>The faults to find, the most false alarms a week, and the least average precision; null for no goal.</summary>
     public (int Found, double FalseAlarms, double Precision)? Goal { get; init; }
+
+    /// <summary>True if the set is played with the defaults of <c>flame-edge watch --file</c>, beside the simple rules.</summary>
+    public bool IsOfWatch { get; init; }
 
     /// <summary>False alarms a week as the report shows them. For SKAB they are those of an hour of the recording.</summary>
     public double Shown(double perWeek) => Folder == "skab" ? perWeek * SkabSlowed / HoursOfWeek : perWeek;
