@@ -54,6 +54,11 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
             yield return $"Windows that were dropped at a gap in the recording: {replay.Gaps}. If there are many, check 'rateHz' and 'hold'.";
         }
 
+        if (replay.FailedReads.Select(static one => $"{one.Count} of '{one.Field}'").ToList() is [_, ..] failed)
+        {
+            yield return $"Full-scale numbers are failed reads, and count as missing values: {RecordingRemarks.ListOf(failed)}.";
+        }
+
         if (outcome.Setup.Plan.Devices.Where(device => replay.Named(device)?.HasLimit != true).ToList() is [_, ..] young)
         {
             yield return $"No alarm for unusual behaviour was possible for {RecordingRemarks.ListOf(young)}: "

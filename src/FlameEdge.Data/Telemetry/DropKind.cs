@@ -9,6 +9,6 @@ internal enum DropKind
     /// <summary>A window gives no row. A monitor still sees it.</summary>
     Window,
 
-    /// <summary>Nothing is wrong: the message was not for this dataset, or brought nothing new.</summary>
+    /// <summary>No reading is lost: the message was not for this dataset, brought nothing new, or only lacked a value.</summary>
     Harmless,
 }

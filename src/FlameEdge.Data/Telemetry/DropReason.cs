@@ -55,6 +55,13 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
 
     public static DropReason Repeated { get; } = new("repeated", DropKind.Harmless, "the same reading had come before, and counts once");
 
+    public static DropReason FailedRead { get; } =
+        new(
+            "failed read",
+            DropKind.Harmless,
+            "a full-scale number, such as 65535, counted as a missing value; check the probe and its cable"
+        );
+
     public static DropReason OtherDevice { get; } =
         new("other device", DropKind.Harmless, "the sender has never had any of the fields; a narrower 'filter' leaves it out");
 
@@ -81,6 +88,7 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
         EmptyWindow,
         ClassChanged,
         Repeated,
+        FailedRead,
         OtherDevice,
         OtherMetrics,
     ];

@@ -61,6 +61,9 @@ internal sealed class Replay
     /// <inheritdoc cref="ReplayIntake.Gaps"/>
     public long Gaps => _intake.Gaps;
 
+    /// <inheritdoc cref="ReplayIntake.FailedReads"/>
+    public IEnumerable<(string Field, long Count)> FailedReads => _intake.FailedReads;
+
     /// <summary>After the last row, the incidents in the order of their starts. Those of missing values alone are left out.</summary>
     public IReadOnlyList<PlayedIncident> Incidents { get; private set; } = [];
 

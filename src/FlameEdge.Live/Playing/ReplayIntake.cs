@@ -33,6 +33,12 @@ internal sealed class ReplayIntake
     /// <summary>The number of windows that were discarded at a gap in the times.</summary>
     public long Gaps => _readings.Gaps;
 
+    /// <summary>The fields that had failed reads, each with their number.</summary>
+    public IEnumerable<(string Field, long Count)> FailedReads =>
+        _plan
+            .Dataset.NumberFields.Select(name => (name, Count: _drops.ByField.GetValueOrDefault($"{DropReason.FailedRead.Name} {name}")))
+            .Where(static one => one.Count > 0);
+
     /// <summary>Takes a row, and returns how many windows it completes.</summary>
     public int Take(RecordedRow row)
     {
@@ -51,6 +57,7 @@ internal sealed class ReplayIntake
         {
             var seconds = (row.Time - DateTimeOffset.UnixEpoch).TotalSeconds;
             var samples = new TelemetrySamples(seconds, Array.ConvertAll(row.Values, static value => new[] { value }));
+            _readings.Check(device, samples, seconds);
             _monitor.NoteMessage(device.Name, _signs.Of(samples));
             _readings.Take(device, new TimedReading(samples, device.Name, seconds));
             _rows.TakeRows();

@@ -37,8 +37,35 @@ internal sealed class DeviceReadings(
             [
                 .. fields.Select(name => settings.Fields.Contains(name) && !settings.Counters.Contains(name) ? new RisingField() : null),
             ],
+            Failed = new FailedReads[fields.Count],
             Windows = NewWindows(),
         };
+
+    /// <summary>Returns NaN for a failed read, and counts it. Any other number is returned unchanged.</summary>
+    /// <param name="arrival">The arrival time, in seconds.</param>
+    public double Checked(TelemetryDevice device, int field, double number, double arrival)
+    {
+        if (device.Counters[field] is not null || !device.Failed[field].Take(number, arrival))
+        {
+            return number;
+        }
+
+        var why = FormattableString.Invariant($"field '{fields[field]}' holds {number}, which senders use for a failed read");
+        drops.Add(DropReason.FailedRead, fields[field], why);
+        return double.NaN;
+    }
+
+    /// <summary>Makes the failed reads of a message missing. A list of samples stays as it is, because a sampled signal may clip.</summary>
+    public void Check(TelemetryDevice device, TelemetrySamples samples, double arrival)
+    {
+        for (var field = 0; field < samples.Fields.Length; field++)
+        {
+            if (samples.Fields[field] is [var number] && !double.IsNaN(number))
+            {
+                samples.Fields[field][0] = Checked(device, field, number, arrival);
+            }
+        }
+    }
 
     /// <summary>Takes the value on a field's own topic. Without a filter, such values make the samples.</summary>
     public void TakeValue(TelemetryDevice device, int field, double value, ArrivedMessage message)

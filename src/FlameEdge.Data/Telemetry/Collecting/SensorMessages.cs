@@ -29,7 +29,13 @@ internal sealed class SensorMessages(
     /// <summary>Takes the value on a field's own topic; NaN for a missing one.</summary>
     public void TakeValue(ArrivedMessage message, int field, double value)
     {
-        if (Admit(message.Name, message) is not { } device || !NoteMessage(device, _signs.Of(field, !double.IsNaN(value)), message))
+        if (Admit(message.Name, message) is not { } device)
+        {
+            return;
+        }
+
+        value = readings.Checked(device, field, value, message.Arrival);
+        if (!NoteMessage(device, _signs.Of(field, !double.IsNaN(value)), message))
         {
             return;
         }
@@ -106,6 +112,7 @@ internal sealed class SensorMessages(
         FieldSigns? signs = null;
         for (var at = 0; at < samples.Count; at++)
         {
+            readings.Check(device, samples[at], message.Arrival);
             var reading = new TimedReading(samples[at], message.Topic, message.Arrival);
             if (samples[at].IsHistorical)
             {

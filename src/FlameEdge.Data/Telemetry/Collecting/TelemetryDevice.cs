@@ -38,6 +38,9 @@ internal sealed class TelemetryDevice(string name)
     /// <summary>Detects fields that only rise: [fields]. Null for a counter, and for a field that only labels need.</summary>
     public required RisingField?[] Rising { get; init; }
 
+    /// <summary>Recognises failed reads: [fields].</summary>
+    public required FailedReads[] Failed { get; init; }
+
     /// <summary>Its open window.</summary>
     public required IWindowCutter Windows { get; init; }
 

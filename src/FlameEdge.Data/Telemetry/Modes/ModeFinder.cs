@@ -19,8 +19,8 @@ internal static class ModeFinder
     // The resolution of sensors, as a fraction of a value. Two adjacent readings are not two modes.
     private const double Resolution = 1e-3;
 
-    // A mode has at least this share of the windows. Anything rarer is noise or a fault.
-    private const double LeastPart = 0.05;
+    /// <summary>A mode has at least this share of the windows. Anything rarer is noise or a fault.</summary>
+    public const double LeastPart = 0.05;
 
     /// <summary>Finds one to <paramref name="most"/> modes. It needs at least one window.</summary>
     /// <param name="rows">The windows.</param>
