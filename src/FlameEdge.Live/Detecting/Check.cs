@@ -24,6 +24,9 @@ internal enum Check
     /// <summary>A value has moved in one direction for weeks.</summary>
     Drift,
 
+    /// <summary>One window is very far from what the other values predict. People know it as a part of <see cref="Relation"/>.</summary>
+    Far,
+
     /// <summary>A window is far from all operating modes.</summary>
     Range,
 }

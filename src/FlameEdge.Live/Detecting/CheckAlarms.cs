@@ -8,7 +8,7 @@ internal sealed class CheckAlarms
     private static readonly TimeSpan s_soonestClear = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan s_latestClear = TimeSpan.FromHours(1);
     private readonly DetectorSettings _settings;
-    private readonly HeldState[] _states = new HeldState[CheckSet.Names.Length];
+    private readonly HeldState[] _states = new HeldState[CheckSet.Count];
 
     // The checks that were on when the values stopped.
     private CheckMemory[] _suspended = [];
@@ -120,14 +120,14 @@ internal sealed class CheckAlarms
                 .. from state in _states.Index()
                 let held = state.Item.Save(now)
                 where held is not null
-                select new CheckMemory(CheckSet.Names[state.Index], held),
+                select new CheckMemory(CheckSet.KeyOf((Check)state.Index), held),
             ];
 
     private void Restore(IReadOnlyList<CheckMemory> memory, TimeSpan now)
     {
         for (var check = 0; check < _states.Length; check++)
         {
-            var name = CheckSet.Names[check];
+            var name = CheckSet.KeyOf((Check)check);
             var held = _settings.Checks.Has((Check)check) ? memory.FirstOrDefault(known => known.Check == name)?.Held : null;
             _states[check] = HeldState.Of(_settings.RaiseAfter, s_soonestClear, held, now);
         }

@@ -4,24 +4,35 @@ namespace FlameEdge.Live.Detecting;
 /// <param name="Bits">One bit for each <see cref="Check"/>.</param>
 internal readonly record struct CheckSet(int Bits)
 {
-    /// <summary>The names, in the order of <see cref="Check"/>.</summary>
-    public static readonly string[] Names = ["stuck", "relation", "record", "jump", "clock", "week", "drift", "range"];
+    /// <summary>The number of members of <see cref="Check"/>.</summary>
+    public const int Count = (int)Check.Range + 1;
+
+    private static readonly string[] s_names = ["stuck", "relation", "record", "jump", "clock", "week", "drift", "relation", "range"];
+
+    /// <summary>The names that people can choose.</summary>
+    public static string[] Names { get; } = [.. s_names.Distinct()];
 
     /// <summary>Every check.</summary>
-    public static CheckSet All => new((1 << Names.Length) - 1);
+    public static CheckSet All => new((1 << Count) - 1);
 
     /// <summary>True if the set has a check that learns once a day. All checks except <see cref="Check.Range"/> do.</summary>
     public bool HasDaily => (Bits & ~(1 << (int)Check.Range)) != 0;
 
     /// <summary>The checks with these names.</summary>
     public static CheckSet Of(IEnumerable<string> names) =>
-        new(names.Select(Find).OfType<Check>().Distinct().Sum(static check => 1 << (int)check));
+        new(All.Each().Where(check => names.Contains(NameOf(check))).Sum(static check => 1 << (int)check));
 
-    /// <summary>The check with this name; null for an unknown one.</summary>
-    public static Check? Find(string name) => Array.IndexOf(Names, name) is >= 0 and var at ? (Check)at : null;
+    /// <summary>The name of a check in settings and messages.</summary>
+    public static string NameOf(Check check) => s_names[(int)check];
 
-    /// <summary>The name of a check.</summary>
-    public static string NameOf(Check check) => Names[(int)check];
+    /// <summary>The name of a check in the stored state. No two checks have the same.</summary>
+    public static string KeyOf(Check check) => check == Check.Far ? "far" : NameOf(check);
+
+    /// <summary>The check with this <see cref="KeyOf">key</see>; null for an unknown one.</summary>
+    public static Check? Find(string key) =>
+        key == KeyOf(Check.Far) ? Check.Far
+        : Array.IndexOf(s_names, key) is >= 0 and var at ? (Check)at
+        : null;
 
     /// <summary>The checks of the set, in their order.</summary>
     public IEnumerable<Check> Each() => Enum.GetValues<Check>().Where(Has);

@@ -1,4 +1,5 @@
 using FlameEdge.Live.Detecting.Daily;
+using FlameEdge.Live.Detecting.Levels;
 
 namespace FlameEdge.Live.Detecting;
 
@@ -22,18 +23,28 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     private const int WindowsBetweenModes = 12;
 
     // The other checks stop learning when `range` has been on for this many hours. Otherwise the repair would raise a new alarm.
+    // They go on if the device wanders, because there the old level does not return.
     private const int LastingHours = 6;
 
     // The checks that do not know the week.
-    private static readonly Check[] s_brief = [Check.Stuck, Check.Relation, Check.Record, Check.Jump, Check.Clock, Check.Range];
+    private static readonly Check[] s_brief = [Check.Stuck, Check.Relation, Check.Record, Check.Jump, Check.Clock, Check.Far, Check.Range];
 
-    private readonly double[] _ofLimit = Row.Unknown<double>(CheckSet.Names.Length);
+    // The checks that a level that moves by itself sets off.
+    private static readonly Check[] s_small = [Check.Record, Check.Jump, Check.Clock, Check.Range];
+
+    private readonly double[] _ofLimit = Row.Unknown<double>(CheckSet.Count);
     private int _windowsAbove;
     private TimeSpan _calmFrom;
     private bool _isLasting;
 
+    /// <summary>Owns the checks that learn once a day; null if none is chosen.</summary>
+    public LevelKeeper? Levels { get; set; }
+
     /// <summary>The checks that learn once a day; null if none is chosen.</summary>
-    public DailyChecks? Daily { get; set; }
+    public DailyChecks? Daily => Levels?.Checks;
+
+    /// <summary>How long the device had been watched at its last window.</summary>
+    public TimeSpan Age { get; private set; }
 
     /// <summary>True while the device's alarm rests. Its checks are off, but the fault is not over.</summary>
     public bool IsResting { get; set; }
@@ -56,6 +67,9 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     /// <summary>True while a check is on or may be about to go on. The modes must not learn then.</summary>
     public bool IsInDoubt => alarms.IsInDoubt || (range.HasModes && _windowsAbove > 0) || HasShifted;
 
+    /// <summary>True if no check is on, and the last window is within the limit of <c>range</c>.</summary>
+    public bool IsCalm => _windowsAbove == 0 && !alarms.IsInDoubt;
+
     // True if the device's windows are so far apart that one window is enough for an alarm.
     private bool IsSlow => pace.Step > TimeSpan.Zero && pace.Step >= settings.RaiseAfter * SlowPart;
 
@@ -77,12 +91,26 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
             _calmFrom = age + settings.Hour;
         }
 
-        Daily?.Take(window, peers, new(age, utc, pace.Step, passed, isLearned && !_isLasting, age >= _calmFrom && !alarms.IsInDoubt));
+        Age = age;
+        window = Levels is null ? window : Levels.Spikes.Take(window, age);
+        var wanders = Levels?.Wandering.IsOn(age) == true;
+        var isCalm = age >= _calmFrom && !alarms.IsInDoubt;
+        Levels?.Take(
+            window,
+            peers,
+            new(age, utc, pace.Step, passed, isLearned && (!_isLasting || wanders), isCalm)
+            {
+                IsKnownFault = !isLearned,
+                Wanders = wanders,
+                IsResting = IsResting,
+            }
+        );
         for (var check = Check.Stuck; check < Check.Range; check++)
         {
             _ofLimit[(int)check] = Daily?.OfLimit(check) ?? double.NaN;
         }
 
+        range.IsCalm = Daily?.IsReady(Check.Far) == true;
         var judged = range.Judge(window);
         _ofLimit[(int)Check.Range] = judged?.OfLimit ?? double.NaN;
         _windowsAbove = judged?.OfLimit > 1 ? Math.Min(_windowsAbove + 1, WindowsBetweenModes) : 0;
@@ -98,6 +126,11 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         {
             ExcuseHabit(isLearned);
         }
+
+        if (isLearned && wanders)
+        {
+            HoldBackSmall();
+        }
     }
 
     /// <summary>Discards the last window's scores. If a window is given, <c>range</c> judges it again.</summary>
@@ -111,9 +144,15 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     /// <summary>Turns the checks on or off by the last window. <c>range</c> comes last, because it depends on the others.</summary>
     public void Tick(TimeSpan now)
     {
+        var wasOn = alarms.IsOn;
         for (var check = Check.Stuck; check <= Check.Range; check++)
         {
             alarms.Update(check, ShareOf(check) > (alarms[check].IsOn ? EndOf(check) : BeginningOf(check)), pace.Step, now);
+        }
+
+        if (alarms.IsOn && !wasOn)
+        {
+            Levels?.Wandering.NoteAlarm(Age);
         }
 
         _isLasting = now - alarms[Check.Range].Since >= settings.Hour * LastingHours;
@@ -140,6 +179,24 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
             {
                 _ofLimit[(int)check] = Math.Min(_ofLimit[(int)check], SlowEnd);
             }
+        }
+    }
+
+    private void HoldBackSmall()
+    {
+        if (Daily?.Largeness > (alarms.IsOn ? SlowEnd : 1))
+        {
+            return;
+        }
+
+        foreach (var check in s_small)
+        {
+            if (_ofLimit[(int)check] > 1 && check != Check.Range)
+            {
+                Levels?.Wandering.NoteHeld(Age);
+            }
+
+            _ofLimit[(int)check] = Math.Min(_ofLimit[(int)check], LowestEnd);
         }
     }
 

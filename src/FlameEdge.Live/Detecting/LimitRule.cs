@@ -24,6 +24,13 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
     /// <summary>For <see cref="Check.Record"/>, <see cref="Check.Jump"/> and <see cref="Check.Clock"/>.</summary>
     public static readonly LimitRule Band = new(Part: 1.0 / 3, AssumedSpread: 0.2, AssumedDays: 16, Caution: 1, Tail: 1) { Least = 1.3 };
 
+    /// <summary>For <see cref="Check.Far"/>, whose scores are deviations. At one false alarm a week it is 1.5 times the median.</summary>
+    public static readonly LimitRule Far = new(Part: 1.0 / 3, AssumedSpread: 0.15, AssumedDays: 1000, Caution: 0, Tail: 1)
+    {
+        Least = 8,
+        CountsFirstDay = false,
+    };
+
     private const int DaysOfWeek = 7;
     private const double LowPart = 0.1;
 
@@ -34,6 +41,9 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
     /// The lowest limit. One odd day widens a band for weeks, and the low scores of that time must not set the limit after it.
     /// </summary>
     public double Least { get; init; } = 1;
+
+    /// <summary>True if the first day, which has no scores, counts as a day with the score 1.</summary>
+    public bool CountsFirstDay { get; init; } = true;
 
     /// <summary>The limit.</summary>
     /// <param name="days">Natural logarithms of the last days' highest scores; at least one.</param>

@@ -11,6 +11,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
 {
     // A cap on scores, far beyond every limit.
     private const double MaxScore = 1e6;
+    private const double MuchSmaller = 0.2;
 
     /// <summary>The lower end of the usual range of each value.</summary>
     public float[] Lows => lows;
@@ -50,13 +51,15 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
 
     /// <summary>
     /// Widens the ranges to at least those of another mode, because a few consecutive windows vary less than those of a week.
+    /// A value that is much smaller here, as after a change of its unit, gets the same width relative to its size.
     /// </summary>
     public OperatingMode AtLeastAsWideAs(OperatingMode other)
     {
         var wide = new OperatingMode([.. lows], [.. highs], windows, isKept) { Steps = Steps };
         for (var value = 0; value < lows.Length; value++)
         {
-            var missing = (((double)other.Highs[value] - other.Lows[value]) - ((double)highs[value] - lows[value])) / 2;
+            var scale = SizeOf(value) / other.SizeOf(value) is < MuchSmaller and var part ? part : 1;
+            var missing = ((scale * ((double)other.Highs[value] - other.Lows[value])) - ((double)highs[value] - lows[value])) / 2;
             if (float.IsNaN(lows[value]))
             {
                 // Without a range, any number of a sensor that returns would fit this mode.
@@ -134,6 +137,8 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         Enumerable
             .Range(0, Math.Min(window.Length, lows.Length))
             .Any(value => !float.IsNaN(window[value]) && (lows[value] > other.Highs[value] || highs[value] < other.Lows[value]));
+
+    private double SizeOf(int value) => Math.Max(Math.Abs(lows[value]), Math.Abs(highs[value]));
 
     private static (float Low, float High) RangeOf(float[] column, double outside)
     {

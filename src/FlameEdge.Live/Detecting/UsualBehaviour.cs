@@ -47,6 +47,9 @@ internal sealed class UsualBehaviour
     /// <inheritdoc cref="DailyLimit.Ordinary"/>
     public double Ordinary => _limit.Ordinary;
 
+    /// <summary>True if the device is known not to be spiky, so that its rare gross windows are faults.</summary>
+    public bool IsCalm { get; set; }
+
     /// <summary>True if the device has more than one mode.</summary>
     public bool HasModes => _modes.Length > 1;
 
@@ -123,7 +126,7 @@ internal sealed class UsualBehaviour
         if (isEnough)
         {
             var step = (rows.Count / EnoughForFit) + 1;
-            Fit(WithoutLoneFault([.. rows.Where((_, index) => index % step == 0).Select(static row => row.Values)]));
+            Fit(WithoutFaults([.. rows.Where((_, index) => index % step == 0).Select(static row => row.Values)]));
         }
 
         if (_limit.IsToSettle(age))
@@ -267,13 +270,14 @@ internal sealed class UsualBehaviour
         return ofDay >= 4 * FewestForRange && _limit.Highest is { } counted ? Math.Min(highest, counted) : highest;
     }
 
-    // The first windows of a fault come before its alarm, and would widen a range for a week. Outliers that recur may be a new mode, so
-    // they stay.
-    private List<float[]> WithoutLoneFault(List<float[]> windows)
+    // The first windows of a fault come before its alarm, and would widen a range for a week. Outliers stay only if they recur, and are
+    // enough for a mode.
+    private List<float[]> WithoutFaults(List<float[]> windows)
     {
         var isGross = windows.ConvertAll(IsGross);
         var stretches = isGross.Where((gross, at) => gross && (at == 0 || !isGross[at - 1])).Count();
-        return stretches == 1 ? [.. windows.Where((_, at) => !isGross[at])] : windows;
+        var areRare = IsCalm && isGross.Count(static gross => gross) < ModeFinder.LeastPart * windows.Count;
+        return stretches == 1 || areRare ? [.. windows.Where((_, at) => !isGross[at])] : windows;
     }
 
     private OperatingMode Likest(ReadOnlySpan<float> window, OperatingMode nearest)

@@ -12,6 +12,12 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
     private const int MaxReasons = 3;
     private const int FewestDigits = 4;
 
+    // A value whose usual range spans more than this factor may also jump by 10 or 100 without a change of its unit.
+    private const double Steady = 3;
+
+    /// <summary>The last window without a sign of an alarm; empty if it is not known.</summary>
+    public float[] Sound { get; init; } = [];
+
     /// <summary>Up to three different values: first the most deviating value of each active check, then the next ones.</summary>
     /// <param name="on">The checks that are on.</param>
     /// <param name="begun">The checks that have just gone on. They come first.</param>
@@ -27,6 +33,11 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
             chosen = FindingsOf(Check.Range).Where(static own => own.Is > own.AlarmAbove || own.Is < own.AlarmBelow).Take(1).Concat(chosen);
         }
 
+        if (on.Has(Check.Drift))
+        {
+            chosen = chosen.Take(1).Concat(FindingsOf(Check.Drift)).Concat(chosen);
+        }
+
         return [.. chosen.DistinctBy(static finding => finding.Value).Take(MaxReasons).Select(ReasonOf)];
     }
 
@@ -37,10 +48,23 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
     public static double DistanceOf(UsualRange range) =>
         Math.Max(range.Low - range.Is, range.Is - range.High) / Math.Max(range.High - range.Low, double.Epsilon);
 
+    // A machine that starts or stops may change by such a factor too, but it stays within its band.
+    private string UnitOf(Finding finding) =>
+        finding.Check is Check.Range or Check.Record or Check.Far
+        && ValueChoice.FieldOf(finding.Value) != finding.Value
+        && daily?.BandOf(finding.Value) is var (middle, half)
+        && Math.Abs(finding.Is - middle) > half
+        && finding.High < Steady * finding.Low
+        && Array.IndexOf(names, finding.Value) is >= 0 and var place
+        && place < Sound.Length
+            ? UnitChange.WordsOf(Sound[place], finding.Is)
+            : string.Empty;
+
     private bool IsInRange(string value) =>
         ranges.Any(range => names[range.Value] == value && range.Is <= range.AlarmAbove && range.Is >= range.AlarmBelow);
 
-    private LiveReason ReasonOf(Finding finding)
+    /// <summary>A finding as people and programs get it.</summary>
+    public LiveReason ReasonOf(Finding finding)
     {
         var digits = NumberWords.DigitsFor(FewestDigits, finding.Is, finding.Low, finding.High);
         var name = terms.ShownName(finding.Value);
@@ -52,7 +76,8 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
             AlarmAbove = Shown(finding.AlarmAbove),
             AlarmBelow = Shown(finding.AlarmBelow),
         };
-        return AlarmWords.Named(reason, name);
+        reason = AlarmWords.Named(reason, name);
+        return UnitOf(finding) is [_, ..] unit ? reason with { Text = AlarmWords.Reason(reason) + unit } : reason;
 
         double? Shown(double? value) => NumberWords.Round(value, digits);
     }

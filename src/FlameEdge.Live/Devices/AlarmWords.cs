@@ -40,12 +40,16 @@ internal static class AlarmWords
     /// <summary>The text for unusual behaviour. The hint of a neighbour's model helps to find the cause.</summary>
     public static CauseText Unusual(TimeSpan lasted, IReadOnlyList<LiveReason> because, NeighbourHint? hint)
     {
-        var reason = because is [var first, ..] ? $": {Reason(first)}" : string.Empty;
+        var reason = because.Count > 0 ? $": {Reasons(because)}" : string.Empty;
         var help = hint is null
             ? string.Empty
             : string.Create(CultureInfo.InvariantCulture, $"; {hint.From} knows this: {hint.Class}, {hint.Confidence:0.0}");
         return new("unusual", lasted, reason + help);
     }
+
+    /// <summary>The text of the first reason. A drift is named too, because it outlasts the other causes.</summary>
+    public static string Reasons(IReadOnlyList<LiveReason> because) =>
+        string.Join("; also ", because.Where(static (reason, place) => place == 0 || reason.Check == "drift").Select(Reason));
 
     /// <summary>The text for a value outside its usual range.</summary>
     public static string Reason(LiveReason reason)

@@ -17,7 +17,7 @@ internal static class FindingWords
         {
             Check.Stuck => $"{name} has been {Numbers(finding.Is)[0]} for {TimeWords.Of(finding.Stillness.Lasted)}, "
                 + $"otherwise at most {TimeWords.Of(finding.Stillness.Longest)}",
-            Check.Relation when Numbers(finding.Is, expected) is var texts =>
+            Check.Relation or Check.Far when Numbers(finding.Is, expected) is var texts =>
                 $"{name} is {texts[0]}, expected {texts[1]}{Sources(finding)}",
             Check.Record when Numbers(finding.Is, finding.Low, finding.High) is var texts =>
                 $"{name} is {texts[0]}, on most days {texts[1]} to {texts[2]}",
@@ -25,8 +25,12 @@ internal static class FindingWords
             Check.Clock when Numbers(finding.Is, expected) is var texts => $"{name} is {texts[0]}, at this hour usually {texts[1]}",
             Check.Week when Numbers(finding.Is, expected) is var texts =>
                 $"{name} is {texts[0]}, on {finding.Day}s at this hour usually {texts[1]}",
-            Check.Drift when Numbers(finding.Is, expected) is var texts =>
-                $"{name} {(finding.Is > expected ? "rises" : "falls")} steadily, from {texts[1]} to {texts[0]} in two weeks",
+            Check.Drift when Numbers(finding.Is, expected) is var texts => $"{name} {(finding.Is > expected ? "rises" : "falls")} steadily"
+                + (
+                    finding.From.Count == 0
+                        ? $", from {texts[1]} to {texts[0]} in three weeks"
+                        : $": it is {texts[0]}, expected {texts[1]}{Sources(finding)}"
+                ),
             _ => null,
         };
     }

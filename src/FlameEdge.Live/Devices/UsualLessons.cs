@@ -17,6 +17,15 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
         }
     }
 
+    /// <summary>Makes a device due to learn, because its history has changed.</summary>
+    public void Hurry(string level)
+    {
+        lock (gate)
+        {
+            devices.At(level)?.HurryFit();
+        }
+    }
+
     /// <summary>Fits a device's usual behaviour to its windows without an alarm, given oldest first.</summary>
     public void Learn(string level, IReadOnlyList<HistoryRow> rows)
     {

@@ -1,5 +1,5 @@
 using FlameEdge.Live.Detecting;
-using FlameEdge.Live.Detecting.Daily;
+using FlameEdge.Live.Detecting.Levels;
 using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
 
@@ -15,9 +15,11 @@ internal sealed class UsualWatch
     private readonly WindowPace _pace;
     private readonly Detector _detector;
     private float[] _window;
+    private float[] _sound = [];
     private bool _isJudged;
     private bool _isConfirmed;
     private bool _isChanged;
+    private TimeSpan _tickedAt;
 
     // False after a start until the first window, silence or answer. Until then, the device keeps its state from before the start.
     private bool _hasNews;
@@ -37,7 +39,7 @@ internal sealed class UsualWatch
         var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
         _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
         _pace = new(TimeSpan.FromSeconds(last.StepSeconds));
-        _detector = new(_settings, _usual, _alarms, _pace) { Daily = DailyOf(memory?.Checks) };
+        _detector = new(_settings, _usual, _alarms, _pace) { Levels = LevelsOf(memory?.Checks) };
         _window = memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : last.Window ?? [];
         _isJudged = _window.Length > 0;
         _isConfirmed = last.IsConfirmed;
@@ -57,6 +59,21 @@ internal sealed class UsualWatch
 
     /// <summary>True while the check <c>drift</c> is on.</summary>
     public bool IsDrifting => _alarms[Check.Drift].IsOn;
+
+    /// <summary>True if <c>drift</c> is the only check that is on.</summary>
+    public bool IsOnlyDrifting => _alarms.On.Bits == 1 << (int)Check.Drift;
+
+    /// <inheritdoc cref="Detecting.Daily.FarMisses.IsSpiky"/>
+    public bool IsSpiky => _detector.Daily?.IsSpiky == true;
+
+    /// <summary>True if the last window is gross, and the device is past its first week, in which it shows new behaviour every day.</summary>
+    public bool IsGross => _detector.Daily?.IsGross == true;
+
+    /// <summary>True while the check <c>stuck</c> is on.</summary>
+    public bool IsStuck => _alarms[Check.Stuck].IsOn;
+
+    /// <summary>A drift that has ended at a new level during the present alarm; null for none.</summary>
+    public LiveReason? Settled => _detector.Daily?.Settled is { } drift ? new AlarmReasons(_terms, Names, [], null).ReasonOf(drift) : null;
 
     /// <summary>True if no check is on but those that judge hours or days. They stay on long after a machine has stopped.</summary>
     public bool IsOnlyLagging => _alarms.On.Each().All(static check => check is Check.Relation or Check.Week or Check.Drift);
@@ -83,7 +100,7 @@ internal sealed class UsualWatch
     public bool IsInDoubt => _usual.IsSettled && _detector.IsInDoubt;
 
     /// <summary>True if the daily checks should be stored: after a day, an answer, and a check that has gone on or off.</summary>
-    public bool IsSaveDue => _detector.Daily is { } daily && (_isChanged || daily.IsSaveDue);
+    public bool IsSaveDue => _detector.Levels is { } levels && (_isChanged || levels.IsSaveDue);
 
     /// <inheritdoc cref="WindowPace.Step"/>
     public TimeSpan Step => _pace.Step;
@@ -97,7 +114,7 @@ internal sealed class UsualWatch
     public TimeSpan LearnedAt => Step * (HistorySpan.FewestRows - 1) > LiveHistory.Remembered ? TimeSpan.Zero : _usual.ExpectedAt(Step);
 
     /// <summary>The names of the checks that can raise an alarm.</summary>
-    public IReadOnlyList<string> ReadyChecks => [.. CheckSet.All.Each().Where(_detector.IsReady).Select(CheckSet.NameOf)];
+    public IReadOnlyList<string> ReadyChecks => [.. CheckSet.All.Each().Where(_detector.IsReady).Select(CheckSet.NameOf).Distinct()];
 
     private string[] Names => [.. _terms.Values, .. _differences];
 
@@ -110,7 +127,7 @@ internal sealed class UsualWatch
         {
             _usual.Change(_terms.Values.Count, _terms.Values.Count + names.Count, names.Except(_differences).Any() ? age : null);
             _differences = [.. names];
-            _detector.Daily = DailyOf(_detector.Daily?.Save());
+            _detector.Levels = LevelsOf(_detector.Levels?.Save());
             _isChanged = true;
         }
     }
@@ -135,6 +152,10 @@ internal sealed class UsualWatch
         _isJudged = true;
         _restoredOfLimit = null;
         _detector.Take(features, peers, age, utc, isLearned: !isKnownFault && !_isConfirmed);
+        _sound =
+            _detector.IsCalm ? features
+            : _alarms.IsOn && Lasted(_tickedAt) > _settings.Hour ? []
+            : _sound;
     }
 
     /// <summary>Discards the last window, because it is out of date.</summary>
@@ -163,6 +184,7 @@ internal sealed class UsualWatch
         }
 
         var before = _alarms.On;
+        _tickedAt = now;
         if (_hasNews)
         {
             _detector.Tick(now);
@@ -185,14 +207,14 @@ internal sealed class UsualWatch
         Array.IndexOf(Names, name) is >= 0 and var at && at < _window.Length && !float.IsNaN(_window[at]) ? _window[at] : null;
 
     /// <summary>True if the value of a reason still exists, and its check has a limit.</summary>
-    public bool Watches(LiveReason reason) => Names.Contains(reason.Value) && _detector.IsReady(CheckOf(reason));
+    public bool Watches(LiveReason reason) => Names.Contains(reason.Value) && ChecksOf(reason).Any(_detector.IsReady);
 
     /// <summary>True if a present window was found normal, by the check and in the value of an alarm's first reason.</summary>
     public bool HasChecked(LiveReason? reason) =>
         _isJudged
         && !_alarms.IsSuspended
         && !_alarms.IsInDoubt
-        && (reason is null || !Watches(reason) || (ValueOf(reason.Value) is not null && _detector.HasJudged(CheckOf(reason))));
+        && (reason is null || !Watches(reason) || (ValueOf(reason.Value) is not null && ChecksOf(reason).Any(_detector.HasJudged)));
 
     /// <inheritdoc cref="UsualBehaviour.IsLike"/>
     public bool IsLike(float[] fault, float[] window) => _usual.IsLike(fault, window);
@@ -200,7 +222,7 @@ internal sealed class UsualWatch
     /// <summary>Turns all checks off after a repair. Only new windows can turn them on again.</summary>
     public void Repair(TimeSpan now)
     {
-        _detector.Daily?.ForgetHours();
+        _detector.Daily?.Repair();
         _isChanged = true;
         Drop(isPause: true, now);
     }
@@ -212,15 +234,22 @@ internal sealed class UsualWatch
     public void TakeBack(ModeMemory[] modes)
     {
         _usual.Restore(modes);
-        _detector.Daily?.TakeBack();
+        _detector.Levels?.TakeBack();
+    }
+
+    /// <summary>Returns the period of an accepted level that has just lapsed, once; otherwise null.</summary>
+    public (DateTimeOffset From, DateTimeOffset To)? TakeLapsed()
+    {
+        var lapsed = _detector.Levels?.Lapsed;
+        _detector.Levels?.Lapsed = null;
+        return lapsed;
     }
 
     /// <summary>How long the device has been unusual.</summary>
     public TimeSpan Lasted(TimeSpan now) => now - (_alarms.Since ?? now);
 
     /// <inheritdoc cref="UsualBehaviour.Learn"/>
-    public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age) =>
-        _usual.Learn(_differences.Length == 0 ? rows : [.. rows.Select(row => row with { Values = Whole(row.Values) })], age);
+    public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age) => _usual.Learn([.. rows.Select(ForFit)], age);
 
     /// <inheritdoc cref="UsualBehaviour.UntilSettling"/>
     public TimeSpan? UntilSettling(TimeSpan age) => _usual.UntilSettling(age);
@@ -239,8 +268,12 @@ internal sealed class UsualWatch
 
         if (wasAlarm)
         {
-            _detector.Daily?.Accept(answer.From, answer.To, isPresent ? _alarms.On : default, answer.IsByTime);
-            _isChanged = true;
+            var change = new AcceptedChange(answer.From, answer.To, windows, answer.IsByTime)
+            {
+                On = isPresent ? _alarms.On : default,
+                SteadyFrom = answer.To - Lasted(_tickedAt),
+            };
+            _detector.Levels?.Accept(change, _detector.Age);
         }
 
         if (isPresent)
@@ -277,7 +310,7 @@ internal sealed class UsualWatch
     /// <summary>The values that the active checks find unusual. If there are none, the values furthest from their usual range.</summary>
     /// <param name="isBegunFirst">False to leave the checks that have just gone on in their usual order.</param>
     public IReadOnlyList<LiveReason> Reasons(bool isBegunFirst = true) =>
-        new AlarmReasons(_terms, Names, Ranges(), _detector.Daily).Of(_alarms.On, isBegunFirst ? Begun : default);
+        new AlarmReasons(_terms, Names, Ranges(), _detector.Daily) { Sound = _sound }.Of(_alarms.On, isBegunFirst ? Begun : default);
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
     public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, Ranges(), null).Limits();
@@ -302,13 +335,14 @@ internal sealed class UsualWatch
     public byte[]? SaveChecks()
     {
         _isChanged = false;
-        return _detector.Daily?.Save();
+        return _detector.Levels?.Save();
     }
 
-    private static Check CheckOf(LiveReason reason) => CheckSet.Find(reason.Check ?? string.Empty) ?? Check.Range;
+    private static IEnumerable<Check> ChecksOf(LiveReason reason) =>
+        CheckSet.Of([reason.Check ?? string.Empty]).Each().DefaultIfEmpty(Check.Range);
 
-    private DailyChecks? DailyOf(byte[]? state) =>
-        _settings.Checks.HasDaily ? DailyChecks.Of(_settings, Names, _terms.Form.Sampling, state) : null;
+    private LevelKeeper? LevelsOf(byte[]? state) =>
+        _settings.Checks.HasDaily ? LevelKeeper.Of(_settings, Names, _terms.Form.Sampling, state) : null;
 
     private void Review()
     {
@@ -316,6 +350,14 @@ internal sealed class UsualWatch
         _restoredOfLimit = null;
         _detector.Review(_isJudged ? _window : []);
     }
+
+    private HistoryRow ForFit(HistoryRow row) =>
+        (_detector.Levels?.Spikes.Without(Whole(row.Values)) ?? Whole(row.Values)) is var values && values != row.Values
+            ? row with
+            {
+                Values = values,
+            }
+            : row;
 
     // Without a model the last values are missing.
     private float[] Whole(float[] shown)

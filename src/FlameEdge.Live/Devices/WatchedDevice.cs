@@ -307,6 +307,9 @@ internal sealed class WatchedDevice
     /// <summary>True if the device should learn its usual behaviour again.</summary>
     public bool IsFitDue(TimeSpan now) => _fits.IsDue(now, _usual.IsInDoubt);
 
+    /// <inheritdoc cref="FitSchedule.Hurry"/>
+    public void HurryFit() => _fits.Hurry();
+
     /// <summary>Reads the device's history, and returns its windows with the differences that <see cref="Use"/> compares.</summary>
     public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) =>
         _numbers.Recall(rows, now, utc);
@@ -330,16 +333,11 @@ internal sealed class WatchedDevice
     /// <summary>True if the device has an alarm for a class or for unusual behaviour. People can judge such alarms.</summary>
     public bool HasBehaviourAlarm => _sources.Periods.Present is not null;
 
-    /// <summary>The answer that <c>acceptAfter</c> gives, if it is due; otherwise null.</summary>
+    /// <summary>The answer that <c>acceptAfter</c> gives or takes back, if one is due; otherwise null.</summary>
     public GivenAnswer? TakeAcceptance(TimeSpan now, DateTimeOffset utc) =>
-        _sources.Acceptance.TakeDue(now) is { } from
-            ? Present(isUsual: true, utc) with
-            {
-                From = from,
-                IsUsual = true,
-                IsByTime = true,
-            }
-            : null;
+        _usual.TakeLapsed() is var (first, last) ? new(Level, first, last, []) { IsUsual = false, IsByTime = true }
+        : _sources.Acceptance.TakeDue(now) is { } from ? Present(isUsual: true, utc) with { From = from, IsUsual = true, IsByTime = true }
+        : null;
 
     /// <inheritdoc cref="AlarmSources.TryAccept"/>
     public bool TryAccept(IReadOnlyList<HistoryRow> rows, DateTimeOffset utc) => _sources.TryAccept(rows, utc);

@@ -71,6 +71,14 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
 
     private async Task<string?> KeepAsync(GivenAnswer answer, CancellationToken cancellationToken)
     {
+        if (answer is { IsByTime: true, IsUsual: false })
+        {
+            // An accepted level has lapsed, so the modes must not learn it any longer.
+            await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: true, cancellationToken);
+            monitor.Lessons.Hurry(answer.Level);
+            return null;
+        }
+
         var known = await history.ReadAsync(answer.Level, answer.From, answer.To, cancellationToken);
         var shown = monitor.Recent.With(answer.Windows.Concat(known), answer.Level, answer.From, answer.To);
         if (shown.Count == 0)

@@ -28,7 +28,8 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
     public ReadOnlySpan<float> Last => _last;
 
     /// <summary>Takes the values of a window.</summary>
-    public void Take(ReadOnlySpan<float> values, in Moment moment)
+    /// <param name="wasGross">True if the window before was gross. A value that is back then makes no jump.</param>
+    public void Take(ReadOnlySpan<float> values, in Moment moment, bool wasGross)
     {
         var part = PartOf(moment);
         var jumps = Of(BandSignal.Jump);
@@ -40,12 +41,12 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         {
             var number = values[value];
             var before = double.IsNaN(_means[value]) ? number : _means[value];
-            if (moment.IsCalm && !double.IsNaN(_means[value]))
+            if (moment.IsCalm && !wasGross && !double.IsNaN(_means[value]))
             {
                 _calm[value] = before;
             }
 
-            var isBack = EndsFault(number, records[value], before, _calm[value], moment.IsLearned ? part : 0);
+            var isBack = EndsFault(number, records[value], before, _calm[value], moment.IsLearned && !wasGross ? part : 0);
             if (isBack)
             {
                 before = _calm[value];
@@ -63,12 +64,10 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
             clocks[value] = number - clocks[value];
             levels[value] = (float)after;
         }
-
-        if (moment.IsLearned)
-        {
-            _profile.Note(values, moment.PlantTicks);
-        }
     }
+
+    /// <summary>Notes a window for the usual level of its hour.</summary>
+    public void Note(ReadOnlySpan<float> values, in Moment moment) => _profile.Note(values, moment.PlantTicks);
 
     /// <inheritdoc cref="HourProfile.EndDay"/>
     public void EndDay() => _profile.EndDay();

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Live.Detecting.Daily;
 
@@ -20,6 +21,12 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
     /// <summary>The limit; NaN until a day is over.</summary>
     public double Value { get; private set; } = double.NaN;
 
+    /// <summary>The median of the days' highest scores; NaN until a day is over.</summary>
+    public double Ordinary { get; private set; } = double.NaN;
+
+    /// <summary>The number of days that it has seen.</summary>
+    public int Days => _allDays;
+
     /// <summary>Counts a score for the day's highest, if it lasts long enough for an alarm.</summary>
     public void Count(double score, TimeSpan age) =>
         _highest = Math.Max(_highest, _held.Update(Math.Max(double.MinNumber(score, MostLimits * Value), LeastScore), age));
@@ -27,12 +34,12 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
     /// <summary>Forgets the scores of this day.</summary>
     public void DropDay() => _highest = 0;
 
-    /// <summary>Ends a day. The first one has no scores, and counts as 1.</summary>
+    /// <summary>Ends a day. The first one has no scores, and counts as 1 if the rule says so.</summary>
     public void EndDay()
     {
-        if (_allDays == 0 || _highest > 0)
+        if ((_allDays == 0 && rule.CountsFirstDay) || _highest > 0)
         {
-            _days.Add(_allDays++ == 0 ? 0 : Math.Log(_highest));
+            _days.Add(_allDays++ == 0 && rule.CountsFirstDay ? 0 : Math.Log(_highest));
             _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MaxDays));
             Fit();
         }
@@ -50,5 +57,9 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
         Fit();
     }
 
-    private void Fit() => Value = _days.Count == 0 ? double.NaN : rule.Of(_days, _allDays, settings.FalseAlarmsPerWeek);
+    private void Fit()
+    {
+        Value = _days.Count == 0 ? double.NaN : rule.Of(_days, _allDays, settings.FalseAlarmsPerWeek);
+        Ordinary = _days.Count == 0 ? double.NaN : Math.Exp(Quantiles.At<double>([.. _days.Order()], 0.5));
+    }
 }

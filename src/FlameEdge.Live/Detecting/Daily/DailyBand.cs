@@ -7,6 +7,9 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="settings">How often a false alarm may come.</param>
 internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings settings)
 {
+    /// <summary>A score above this many times the limit is gross.</summary>
+    public const double GrossLimits = 1.5;
+
     private const double DayQuantile = 0.9;
 
     // A cap on scores, far beyond every limit.
@@ -25,6 +28,9 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
 
     /// <summary>The band of a value; NaN while it has none.</summary>
     public (double Middle, double Half) Of(int value) => (_middles[value], _halves[value]);
+
+    /// <summary>The <see cref="SensorStep"/> of a value; 0 for none.</summary>
+    public double StepOf(int value) => _steps[value];
 
     /// <summary>How far a value is from the middle of its band: 1 is at the band's end. NaN if that is not known.</summary>
     public double ScoreOf(ReadOnlySpan<float> signals, int value)
@@ -50,6 +56,25 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
         }
 
         return highest < 0 ? double.NaN : Math.Min(highest, MaxScore);
+    }
+
+    /// <summary>A value's highest score of a day, as a fraction of the limit.</summary>
+    public double OfLimit(DayExtremes day, int value) => Math.Max(ScoreOf(day.Lows, value), ScoreOf(day.Highs, value)) / Limit.Value;
+
+    /// <summary>Replaces a value's extremes of a day by the ends of its band if they are beyond them, so that they teach nothing.</summary>
+    public void Withhold(DayExtremes day, int value)
+    {
+        var at = _start + value;
+        var (middle, half) = Of(value);
+        if (ScoreOf(day.Lows, value) > Limit.Value)
+        {
+            day.Withhold(at, isHigh: false, Math.Clamp(day.Lows[at], middle - half, middle + half));
+        }
+
+        if (ScoreOf(day.Highs, value) > Limit.Value)
+        {
+            day.Withhold(at, isHigh: true, Math.Clamp(day.Highs[at], middle - half, middle + half));
+        }
     }
 
     /// <summary>Computes the bands again from the given days.</summary>

@@ -7,6 +7,13 @@ internal sealed class DailyBands
 
     // With fewer days, the hourly profile is too uncertain.
     private const int DaysForClock = 4;
+
+    // In its first week a device shows new behaviour every day. So what lasts for hours is learned then, even if it is gross.
+    private const int BriefHours = 2;
+
+    // Later, only what lasts for half a day is learned. Such a change would otherwise keep a device without `acceptAfter` in alarm.
+    private const int LastingHours = 12;
+    private readonly TimeSpan _hour;
     private readonly ValueChoice _values;
     private readonly int _count;
     private readonly BandSignals _signals;
@@ -16,11 +23,13 @@ internal sealed class DailyBands
     private readonly List<DayExtremes> _days = [];
     private DayExtremes _today;
     private int _allDays;
+    private TimeSpan _grossToday;
 
     /// <param name="settings">How often a false alarm may come.</param>
     /// <param name="names">The values of a window.</param>
     public DailyBands(DetectorSettings settings, IReadOnlyList<string> names)
     {
+        _hour = settings.Hour;
         _values = ValueChoice.ForBands(names);
         _count = _values.Names.Length;
         _signals = new(_count, settings);
@@ -32,6 +41,26 @@ internal sealed class DailyBands
     /// <summary>True once a day is learned.</summary>
     public bool HasDay => _allDays > 0;
 
+    /// <inheritdoc cref="FarMisses.IsSpiky"/>
+    public bool IsSpiky { get; set; }
+
+    /// <summary>True if the last window is beyond the limit of <c>record</c>, and no check should learn from it yet.</summary>
+    public bool IsWithheld { get; private set; }
+
+    /// <summary>True if the last window is beyond that limit, and the bands learn it because it has lasted.</summary>
+    public bool IsAllowed { get; private set; }
+
+    /// <summary>The last window's score of <c>record</c>; NaN if it is not known.</summary>
+    public double RecordScore => _ofLimit[(int)BandSignal.Record] * _bands[(int)BandSignal.Record].Limit.Value;
+
+    /// <summary>True after the device's first week.</summary>
+    public bool KnowsWeek { get; private set; }
+
+    /// <summary>True if the last window is gross, and the device is past its first week.</summary>
+    public bool IsGross => KnowsWeek && !IsSpiky && _ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits;
+
+    private bool WithholdsGross => !IsSpiky && _grossToday <= _hour * (KnowsWeek ? LastingHours : BriefHours);
+
     /// <summary>Whether a signal can raise an alarm.</summary>
     public bool IsReady(BandSignal signal) =>
         _bands[(int)signal].Limit.Value > 0 && (signal != BandSignal.Clock || _allDays >= DaysForClock);
@@ -39,11 +68,20 @@ internal sealed class DailyBands
     /// <summary>The last window's score as a fraction of the limit; NaN if that is not known.</summary>
     public double OfLimit(BandSignal signal) => IsReady(signal) ? _ofLimit[(int)signal] : double.NaN;
 
+    /// <summary>The usual band of a value, by its name; NaN while it has none.</summary>
+    public (double Middle, double Half) BandOf(string name) =>
+        Array.IndexOf(_values.Names, name) is >= 0 and var value ? _bands[(int)BandSignal.Record].Of(value) : (double.NaN, double.NaN);
+
+    /// <summary>The <see cref="SensorStep"/> of a value, by its name; 0 for none.</summary>
+    public double StepOf(string name) =>
+        Array.IndexOf(_values.Names, name) is >= 0 and var value ? _bands[(int)BandSignal.Record].StepOf(value) : 0;
+
     /// <summary>Judges a window, and notes it for the end of the day.</summary>
     public void Take(ReadOnlySpan<float> window, in Moment moment)
     {
         var values = _values.Pick(window);
-        _signals.Take(values, moment);
+        KnowsWeek = moment.Age >= _hour * PastHours.Week;
+        _signals.Take(values, moment, !IsSpiky && _ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits);
         for (var signal = 0; signal < Signals; signal++)
         {
             var band = _bands[signal];
@@ -51,12 +89,21 @@ internal sealed class DailyBands
             _ofLimit[signal] = score / band.Limit.Value;
             if (moment.IsLearned && !double.IsNaN(score))
             {
-                band.Limit.Count(score, moment.Age);
+                band.Limit.Count(_ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits && WithholdsGross ? 1 : score, moment.Age);
             }
         }
 
+        var isBeyond = _ofLimit[(int)BandSignal.Record] > 1;
+        IsWithheld = isBeyond && WithholdsGross;
+        IsAllowed = isBeyond && moment.IsLearned && !IsWithheld && !IsSpiky;
         if (moment.IsLearned)
         {
+            _grossToday += isBeyond ? moment.Passed : default;
+            if (!IsWithheld)
+            {
+                _signals.Note(values, moment);
+            }
+
             _resolutions.Note(values);
             _today.Note(_signals.Last, moment.Utc);
         }
@@ -70,6 +117,20 @@ internal sealed class DailyBands
             return;
         }
 
+        for (var value = 0; WithholdsGross && value < _count; value++)
+        {
+            if (_bands[(int)BandSignal.Record].OfLimit(_today, value) > DailyBand.GrossLimits)
+            {
+                Array.ForEach(_bands, band => band.Withhold(_today, value));
+            }
+        }
+
+        if (IsSpiky)
+        {
+            _days.ForEach(static day => day.Release());
+        }
+
+        _grossToday = default;
         _allDays++;
         _days.ForEach(static day => day.Age());
         _resolutions.EndDay();
@@ -124,12 +185,12 @@ internal sealed class DailyBands
     /// <inheritdoc cref="DailyChecks.Walk"/>
     public void Walk(StateWalk state)
     {
-        state.Values(_values.Names);
+        var isSame = state.Values(_values.Names);
         state.Number(ref _allDays);
         _signals.Walk(state);
         _resolutions.Walk(state);
-        _today.Walk(state);
-        state.List(_days, LimitRule.MaxDays, NewDay, day => day.Walk(state));
+        _today.Walk(state, isSame);
+        state.List(_days, LimitRule.MaxDays, NewDay, day => day.Walk(state, isSame));
         Array.ForEach(_bands, band => band.Limit.Walk(state));
         if (state.IsReading)
         {

@@ -1,11 +1,23 @@
+using FlameEdge.Live.Detecting.Levels;
+
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The checks of one device that learn once a day, from all windows of that day. Not thread-safe.</summary>
 /// <remarks>A window allocates nothing. Missing values (NaN) are neither judged nor learned.</remarks>
 internal sealed class DailyChecks
 {
-    // The version of the binary state. Version 1 has no weeks.
-    private const int Version = 2;
+    /// <summary>The first version of the binary state that has the weeks.</summary>
+    public const int WithWeeks = 2;
+
+    /// <summary>The first version that has <see cref="Check.Far"/>, withheld extremes and held drifts. It is the present one.</summary>
+    public const int WithFar = 3;
+
+    // A window is large if a miss has this many deviations, or a value is this many halves of its band from the middle.
+    private const double LargeMiss = 6;
+    private const double LargeRecord = 3;
+
+    // A held drift has at least this score.
+    private const double OfDrift = 1.25;
 
     // On the first day after a start, the state is also stored after each quarter, because a gateway may lose its power every evening.
     private const int Quarters = 4;
@@ -21,6 +33,7 @@ internal sealed class DailyChecks
     private DateTimeOffset _utc;
     private long _quarter;
     private long _quartersOfRun;
+    private bool _isSeasonal;
 
     private DailyChecks(DetectorSettings settings, IReadOnlyList<string> names, string sampling)
     {
@@ -32,7 +45,7 @@ internal sealed class DailyChecks
         _stuck = new(settings, _means.Names);
         _clock = new(settings.Zone);
         _weeks = new(settings, _means.Names);
-        _relation = _means.Names.Length >= (settings.HasPeers ? 1 : 2) ? new(settings, _means.Names) : null;
+        _relation = _means.Names.Length > 0 ? new(settings, _means.Names) : null;
     }
 
     /// <summary>True if the state should be stored.</summary>
@@ -41,19 +54,45 @@ internal sealed class DailyChecks
     /// <summary>True if the moving mean of a value is beyond its limit.</summary>
     public bool HasShifted => _bands.OfLimit(BandSignal.Level) > 1;
 
+    /// <inheritdoc cref="FarMisses.IsSpiky"/>
+    public bool IsSpiky => _relation?.Far.IsSpiky == true;
+
+    /// <inheritdoc cref="DailyBands.IsGross"/>
+    public bool IsGross => _bands.IsGross || (_bands.KnowsWeek && OfLimit(Check.Far) > 1);
+
+    /// <summary>How large the last window's deviation is, whatever the limits are. Above 1 it is large.</summary>
+    public double Largeness => double.MaxNumber((_relation?.Far.Largest ?? 0) / LargeMiss, _bands.RecordScore / LargeRecord);
+
+    /// <summary>A drift that has ended at a new level during the present alarm; null for none.</summary>
+    public Finding? Settled =>
+        _weeks.Drift.Held.HasSettled ? _weeks.Drift.Findings().FirstOrDefault()
+        : _relation?.Drift.Held.HasSettled == true ? _relation.DriftFindings().FirstOrDefault()
+        : null;
+
+    private bool IsDrifting => _weeks.Drift.Held.IsOn || _relation?.Drift.Held.IsOn == true;
+
+    private bool KnowsDrifts => !double.IsNaN(_weeks.Drift.OfLimit) || _relation?.Drift.IsReady == true;
+
     /// <summary>Creates the checks, and restores the parts of a stored state that still fit.</summary>
     /// <param name="settings">How often a false alarm may come.</param>
     /// <param name="names">The names of a window's values. Stored values are matched by name.</param>
     /// <param name="sampling">Describes how windows are cut. A state stored with other windows is ignored.</param>
     /// <param name="state">The result of <see cref="Save"/>; null to start without knowledge.</param>
-    public static DailyChecks Of(DetectorSettings settings, IReadOnlyList<string> names, string sampling, byte[]? state = null)
+    /// <param name="forgotten">Values that start without knowledge, although they are stored.</param>
+    public static DailyChecks Of(
+        DetectorSettings settings,
+        IReadOnlyList<string> names,
+        string sampling,
+        byte[]? state = null,
+        IReadOnlyCollection<string>? forgotten = null
+    )
     {
         var checks = new DailyChecks(settings, names, sampling);
         try
         {
             if (state is not null)
             {
-                checks.Walk(new(state));
+                checks.Walk(new(state, forgotten));
             }
 
             return checks;
@@ -71,7 +110,8 @@ internal sealed class DailyChecks
             Check.Stuck => _stuck.IsReady,
             Check.Relation => _relation?.IsReady == true,
             Check.Week => _weeks.Week.IsReady,
-            Check.Drift => !double.IsNaN(_weeks.Drift.OfLimit),
+            Check.Far => _relation?.Far.IsReady == true,
+            Check.Drift => KnowsDrifts,
             _ => _bands.IsReady(SignalOf(check)),
         };
 
@@ -82,7 +122,11 @@ internal sealed class DailyChecks
             Check.Stuck => _stuck.OfLimit,
             Check.Relation => _relation?.IsReady == true ? _relation.OfLimit : double.NaN,
             Check.Week => _weeks.Week.OfLimit,
-            Check.Drift => _weeks.Drift.OfLimit,
+            Check.Clock when _weeks.Week.IsAsOtherWeeks => Math.Min(_bands.OfLimit(BandSignal.Clock), 0.5),
+            Check.Far => _relation?.Far.OfLimit ?? double.NaN,
+            Check.Drift => IsDrifting ? OfDrift
+            : KnowsDrifts ? Math.Min(double.MaxNumber(_weeks.Drift.OfLimit, 0), 0.5)
+            : double.NaN,
             _ => _bands.OfLimit(SignalOf(check)),
         };
 
@@ -93,9 +137,13 @@ internal sealed class DailyChecks
             Check.Stuck => _stuck.Findings(),
             Check.Relation => _relation?.Findings() ?? [],
             Check.Week => _weeks.Week.Findings(TimeZoneInfo.ConvertTime(_utc, _settings.Zone).DayOfWeek),
-            Check.Drift => _weeks.Drift.Findings(),
+            Check.Far => _relation?.FarFindings() ?? [],
+            Check.Drift => _weeks.Drift.Findings().Concat(_relation?.DriftFindings() ?? []),
             _ => _bands.Findings(SignalOf(check), check),
         };
+
+    /// <inheritdoc cref="DailyBands.BandOf"/>
+    public (double Middle, double Half) BandOf(string name) => _bands.BandOf(name);
 
     /// <summary>Judges a window. At the first window of a day, the checks learn from the previous day.</summary>
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
@@ -103,11 +151,18 @@ internal sealed class DailyChecks
     {
         moment = moment with { PlantTicks = _clock.TicksAt(moment.Utc) };
         _utc = moment.Utc;
+        if (moment is { IsCalm: true, IsResting: false })
+        {
+            EndDrifts(static held => held.HasSettled);
+        }
+
+        _bands.IsSpiky = IsSpiky;
         Advance(moment.Age.Ticks / (_settings.Day.Ticks / Quarters));
         var means = _means.Pick(window);
         _bands.Take(window, moment);
+        moment = moment with { IsWithheld = _bands.IsWithheld, IsAllowed = _bands.IsAllowed };
         _stuck.Take(means, moment);
-        _weeks.Take(means, moment);
+        _weeks.Take(means, moment with { Wanders = moment.Wanders || _isSeasonal || IsSpiky });
         _relation?.Take(means, peers, moment);
         if (moment.IsLearned)
         {
@@ -118,28 +173,30 @@ internal sealed class DailyChecks
     /// <inheritdoc cref="WeeklyHabits.Take"/>
     public bool IsHabit(double ofLimit, bool isLearned) => _weeks.Habits.Take(ofLimit, isLearned);
 
-    /// <summary>Handles an alarm that people marked as usual.</summary>
-    /// <param name="from">When the alarm's cause began.</param>
-    /// <param name="to">When the cause ended.</param>
-    /// <param name="on">The checks that are on. <c>relation</c> learns again from the start if it is one of them.</param>
-    /// <param name="isByTime">
-    /// True for <c>acceptAfter</c>. The change may be a fault that passes, so the checks keep what they know.
-    /// </param>
-    public void Accept(DateTimeOffset from, DateTimeOffset to, CheckSet on, bool isByTime)
+    /// <summary>Handles an alarm that counts as usual. Only a person can accept a stuck value, or let <c>relation</c> start again.</summary>
+    public void Accept(AcceptedChange change)
     {
-        _bands.Accept(from, to, isByTime);
-        _stuck.Accept();
+        _bands.Accept(change.From, change.To, change.IsByTime);
         _weeks.Week.Accept();
-        if (on.Has(Check.Drift))
+        if (change.On.Has(Check.Drift))
         {
             _weeks.Drift.Accept();
+            EndDrifts(static _ => true);
         }
 
-        if (isByTime)
+        foreach (var window in change.Windows)
+        {
+            _relation?.Allow(_means.Pick(window));
+        }
+
+        if (change.IsByTime)
         {
             _relation?.Tolerate(true);
+            return;
         }
-        else if (on.Has(Check.Relation))
+
+        _stuck.Accept();
+        if (change.On.Has(Check.Relation))
         {
             _relation?.Restart();
         }
@@ -150,13 +207,29 @@ internal sealed class DailyChecks
     {
         _bands.Reject(from, to, windows);
         _weeks.Reject(_clock.TicksAt(from), _clock.TicksAt(to));
+        _relation?.Far.Allowed.Clear();
     }
 
-    /// <summary>Forgets how the last hours have differed, because the machine was repaired.</summary>
+    /// <summary>Forgets the days of an alarm whose accepted level has passed.</summary>
+    public void Drop(DateTimeOffset from, DateTimeOffset to)
+    {
+        _bands.Reject(from, to, []);
+        _weeks.Drop(_clock.TicksAt(from), _clock.TicksAt(to));
+        _relation?.Far.Allowed.Clear();
+    }
+
+    /// <summary>Forgets how the last hours have differed.</summary>
     public void ForgetHours()
     {
         _relation?.ForgetMisses();
         _weeks.Week.Interrupt();
+    }
+
+    /// <summary>Forgets the last hours and any drift, because the machine was repaired.</summary>
+    public void Repair()
+    {
+        ForgetHours();
+        EndDrifts(static _ => true);
     }
 
     /// <summary>Takes back an acceptance by time.</summary>
@@ -174,8 +247,8 @@ internal sealed class DailyChecks
     /// <summary>Writes the state, or reads it.</summary>
     internal void Walk(StateWalk state)
     {
-        var version = state.Count(Version, int.MaxValue);
-        if (version is not (1 or Version) || !state.Values([_sampling]))
+        state.Version = state.Count(WithFar, int.MaxValue);
+        if (state.Version is < 1 or > WithFar || !state.Values([_sampling]))
         {
             return;
         }
@@ -184,7 +257,7 @@ internal sealed class DailyChecks
         _cover.Walk(state);
         _bands.Walk(state);
         _stuck.Walk(state);
-        if (version > 1)
+        if (state.Version >= WithWeeks)
         {
             _clock.Walk(state);
             _weeks.Walk(state);
@@ -192,7 +265,8 @@ internal sealed class DailyChecks
 
         if (state.Count(_relation is null ? 0 : 1, 1) == 1)
         {
-            _relation?.Walk(state, version);
+            _relation?.Walk(state);
+            Review();
         }
     }
 
@@ -204,6 +278,26 @@ internal sealed class DailyChecks
             Check.Clock => BandSignal.Clock,
             _ => throw new ArgumentOutOfRangeException(nameof(check)),
         };
+
+    // Passes on what one check has learned for another.
+    private void Review()
+    {
+        _isSeasonal = _relation?.Drift.IsSeasonal == true;
+        _relation?.Far.Steps = Array.ConvertAll(_means.Names, _bands.StepOf);
+    }
+
+    private void EndDrifts(Func<HeldDrift, bool> isOver)
+    {
+        if (isOver(_weeks.Drift.Held))
+        {
+            _weeks.Drift.Held.Clear();
+        }
+
+        if (_relation?.Drift.Held is { } held && isOver(held))
+        {
+            held.Clear();
+        }
+    }
 
     private void Advance(long quarter)
     {
@@ -223,6 +317,7 @@ internal sealed class DailyChecks
             _stuck.EndDay();
             _weeks.EndDay();
             _relation?.EndDay();
+            Review();
         }
     }
 }

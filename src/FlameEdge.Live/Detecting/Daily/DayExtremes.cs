@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The lowest and the highest number of each signal and value on one day. NaN marks a value that did not arrive.</summary>
@@ -9,6 +11,12 @@ internal sealed class DayExtremes(int length)
     // A level that lasts for this many days is within the bands anyway.
     private const int DaysByTime = 3;
 
+    // People can answer about the last week.
+    private const int DaysWithheld = 8;
+
+    // The gross extremes that the bands have not learned: their index in the lows, or the length plus their index in the highs.
+    private readonly List<Gross> _withheld = [];
+    private int _age;
     private long _fromTicks = long.MaxValue;
     private long _toTicks = long.MinValue;
 
@@ -42,10 +50,26 @@ internal sealed class DayExtremes(int length)
         _toTicks = Math.Max(_toTicks, utc.UtcTicks);
     }
 
+    /// <summary>Replaces a gross extreme by an ordinary number, until the day is accepted.</summary>
+    public void Withhold(int at, bool isHigh, double ordinary)
+    {
+        var place = isHigh ? length + at : at;
+        _withheld.Add(new(place, Extreme(place)));
+        Extreme(place) = (float)ordinary;
+    }
+
+    /// <summary>Puts back the extremes that were withheld.</summary>
+    public void Release()
+    {
+        _withheld.ForEach(gross => Extreme(gross.At) = gross.Number);
+        _withheld.Clear();
+    }
+
     /// <summary>Marks the day's alarm as usual. Each jump then also counts in the opposite direction, so the return is usual too.</summary>
     /// <param name="isByTime">True for <c>acceptAfter</c>. That holds for a few days, so a fault that has passed is found again.</param>
     public void Accept(bool isByTime)
     {
+        Release();
         _accepted = isByTime && _accepted != ForGood ? ForGood + DaysByTime : ForGood;
         var count = length / BandSignals.Signals;
         foreach (var at in Enumerable.Range((int)BandSignal.Jump * count, count))
@@ -62,18 +86,36 @@ internal sealed class DayExtremes(int length)
         {
             _accepted = 0;
         }
+
+        if (++_age >= DaysWithheld)
+        {
+            _withheld.Clear();
+        }
     }
 
     /// <summary>True if the period overlaps the time from the day's first window to its last.</summary>
     public bool Overlaps(DateTimeOffset from, DateTimeOffset to) => from.UtcTicks <= _toTicks && to.UtcTicks >= _fromTicks;
 
     /// <inheritdoc cref="DailyChecks.Walk"/>
-    public void Walk(StateWalk state)
+    /// <param name="hasSameValues">False if the stored values have other places. What was withheld is lost then.</param>
+    public void Walk(StateWalk state, bool hasSameValues)
     {
         state.Number(ref _fromTicks);
         state.Number(ref _toTicks);
         _accepted = state.Count(_accepted, ForGood + DaysByTime);
         state.OfValues<float>(Lows, BandSignals.Signals);
         state.OfValues<float>(Highs, BandSignals.Signals);
+        if (state.Version >= DailyChecks.WithFar)
+        {
+            state.Number(ref _age);
+            state.List(_withheld);
+            _withheld.RemoveAll(gross => !hasSameValues || gross.At < 0 || gross.At >= 2 * length);
+        }
     }
+
+    private ref float Extreme(int place) => ref place < length ? ref Lows[place] : ref Highs[place - length];
+
+    // This is stored as it lies in memory, so its members keep their order.
+    [StructLayout(LayoutKind.Sequential)]
+    private readonly record struct Gross(int At, float Number);
 }

@@ -10,11 +10,12 @@ internal struct MissSum
     /// <summary>A miss of less than this many deviations lowers the sums.</summary>
     public const double Slack = 2;
 
+    /// <summary>The other values explain a value if its misses vary by less than this part of its own deviation.</summary>
+    public const double ExplainedBelow = 0.7;
+
     // A single outlier counts as at most this many deviations.
     private const double MaxDeviations = 4;
 
-    // The other values explain a value if its misses vary by less than this part of its own deviation.
-    private const double ExplainedBelow = 0.7;
     private const double Fade = 1 - (1.0 / LimitRule.MaxDays);
     private double _count;
     private double _sum;

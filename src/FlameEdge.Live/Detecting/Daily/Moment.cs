@@ -18,4 +18,19 @@ internal readonly record struct Moment(
 {
     /// <summary>The time on the <see cref="PlantClock"/>.</summary>
     public long PlantTicks { get; init; } = Utc.UtcTicks;
+
+    /// <summary>True if the device's level moves by itself.</summary>
+    public bool Wanders { get; init; }
+
+    /// <summary>True while the device's alarm rests.</summary>
+    public bool IsResting { get; init; }
+
+    /// <inheritdoc cref="DailyBands.IsWithheld"/>
+    public bool IsWithheld { get; init; }
+
+    /// <inheritdoc cref="DailyBands.IsAllowed"/>
+    public bool IsAllowed { get; init; }
+
+    /// <summary>True if people or a model call the present behaviour a fault.</summary>
+    public bool IsKnownFault { get; init; }
 }

@@ -12,8 +12,14 @@ internal sealed class Relation
 
     // The score stops at this many times the limit.
     private const double MaxOfLimit = 1.3;
+
+    // Two weeks of a fault would otherwise lift the limit above every later one. This one is reached within 27 hours.
+    private const double MaxLimit = 10;
     private const int PartsOfResolution = 3;
     private const int MaxSources = 2;
+
+    // An accepted miss raises an alarm again when it is this many times as large.
+    private const double TimesAccepted = 2;
     private readonly DetectorSettings _settings;
     private readonly string[] _names;
     private readonly int _rows;
@@ -26,6 +32,11 @@ internal sealed class Relation
     private readonly double[] _misses;
     private readonly MissSum[] _sums;
     private readonly bool[] _isTolerated;
+
+    // The moving mean of each miss, and what that was at an acceptance.
+    private readonly double[] _recent;
+    private readonly double[] _accepted;
+    private bool _isKnownFault;
     private RelationModel _model;
     private CheckLimit _limit;
     private DayCover _cover;
@@ -44,14 +55,24 @@ internal sealed class Relation
         _misses = new double[names.Length];
         _sums = new MissSum[names.Length];
         _isTolerated = new bool[names.Length];
+        _recent = new double[names.Length];
+        _accepted = new double[names.Length];
         Restart();
     }
+
+    /// <summary>Judges single windows.</summary>
+    public FarMisses Far { get; private set; }
+
+    /// <summary>Judges the last weeks.</summary>
+    public RelationDrift Drift { get; private set; }
 
     /// <summary>True if the other inputs explain a value.</summary>
     public bool IsReady => Array.Exists(_sums, static sum => sum.Deviation > 0);
 
     /// <summary>The score as a fraction of the limit; NaN before a day is learned.</summary>
-    public double OfLimit => Score / _limit.Value;
+    public double OfLimit => Score / Limit;
+
+    private double Limit => Math.Min(_limit.Value, MaxLimit);
 
     private double Score
     {
@@ -67,7 +88,7 @@ internal sealed class Relation
         }
     }
 
-    /// <summary>Judges a window, and notes it for the end of the day. A window that lacks an input changes nothing.</summary>
+    /// <summary>Judges a window, and notes it for the end of the day. In a window that lacks an input, each value is judged alone.</summary>
     /// <param name="means">The device's means.</param>
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
     public void Take(ReadOnlySpan<float> means, ReadOnlySpan<float> peers, in Moment moment)
@@ -76,26 +97,47 @@ internal sealed class Relation
         _window.AsSpan(means.Length).Fill(float.NaN);
         peers.CopyTo(_window.AsSpan(means.Length));
         _resolutions.Note(_window);
-        if (!_inputs.Note(_window))
-        {
-            return;
-        }
-
-        for (var input = 0; input < _whole.Length; input++)
+        _isKnownFault = moment.IsKnownFault;
+        var isWhole = _inputs.Note(_window);
+        for (var input = 0; isWhole && input < _whole.Length; input++)
         {
             _whole[input] = _inputs.IsUsed(input) ? _window[input] : 0;
         }
 
         if (_model.IsFitted)
         {
-            Judge(moment);
+            if (isWhole)
+            {
+                Judge(moment with { IsLearned = moment.IsLearned && !moment.IsWithheld });
+            }
+
+            if (moment.IsAllowed)
+            {
+                Far.Allow(_model, means, isWhole ? _misses : []);
+            }
+
+            Far.Take(_model, means, isWhole ? _misses : [], moment);
         }
 
-        if (moment.IsLearned)
+        if (isWhole && moment.IsLearned && !moment.IsWithheld)
         {
-            _model.Note(_whole);
+            _model.Note(_whole, Far.IsAtAllowedLevel);
             _cover.Note(moment.Age);
         }
+    }
+
+    /// <summary>Lets windows like an accepted one raise no alarm by themselves.</summary>
+    public void Allow(ReadOnlySpan<float> means)
+    {
+        // The peers of that time are not known, so the last ones take their place.
+        double[] whole = [.. _whole];
+        for (var value = 0; value < means.Length; value++)
+        {
+            whole[value] = _inputs.IsUsed(value) ? means[value] : 0;
+        }
+
+        _model.Misses(whole, _misses);
+        Far.Allow(_model, means, Array.Exists(whole, double.IsNaN) ? [] : _misses);
     }
 
     /// <summary>Learns the day. If a missing input has returned, the check learns again from the start.</summary>
@@ -113,12 +155,13 @@ internal sealed class Relation
         }
     }
 
-    /// <summary>Lets the values that miss at present raise no alarm until they fit again, or takes that back.</summary>
+    /// <summary>Lets the values that miss at present raise no alarm until they fit again or their miss has doubled, or takes that back.</summary>
     public void Tolerate(bool isTolerated)
     {
         for (var value = 0; value < _sums.Length; value++)
         {
             _isTolerated[value] = isTolerated && _sums[value].Highest > 0;
+            _accepted[value] = Math.Abs(_recent[value] - _sums[value].Mean) + (MissSum.Slack * _sums[value].Deviation / 2);
         }
     }
 
@@ -132,12 +175,14 @@ internal sealed class Relation
     }
 
     /// <summary>Discards all that the check has learned.</summary>
-    [MemberNotNull(nameof(_model), nameof(_limit), nameof(_cover))]
+    [MemberNotNull(nameof(_model), nameof(_limit), nameof(_cover), nameof(Far), nameof(Drift))]
     public void Restart()
     {
         _model = new(_names.Length, _window.Length);
         _limit = new(LimitRule.Relation, _settings);
         _cover = new(_settings.Day);
+        Far = new(_names.Length, _settings);
+        Drift = new(_names.Length, _window.Length, _settings);
         Array.Clear(_sums);
     }
 
@@ -151,11 +196,27 @@ internal sealed class Relation
             select FindingOf(value);
     }
 
+    /// <summary>The values of the last window that are far from their prediction, the furthest first.</summary>
+    public IEnumerable<Finding> FarFindings()
+    {
+        _model.Misses(_whole, _misses);
+        return Far.Found().Select(FarFindingOf);
+    }
+
+    /// <summary>The value that has drifted away from the others, if there is one.</summary>
+    public IEnumerable<Finding> DriftFindings()
+    {
+        if (Drift.Held.Value is >= 0 and var value && Drift.Levels() is var (level, expected))
+        {
+            yield return new(Check.Drift, _names[value], level, expected, expected) { Expected = expected, From = SourcesOf(value) };
+        }
+    }
+
     /// <summary>
     /// Writes or reads the state, like <see cref="DailyChecks.Walk"/>. It must be called last, because a reader stops if the inputs have
     /// changed.
     /// </summary>
-    public void Walk(StateWalk state, int version)
+    public void Walk(StateWalk state)
     {
         if (!state.Values(_names) || state.Count(_rows, int.MaxValue) != _rows)
         {
@@ -169,7 +230,17 @@ internal sealed class Relation
         _model.Walk(state);
         _limit.Walk(state);
         _cover.Walk(state);
-        state.Numbers<bool>(version > 1 ? _isTolerated : []);
+        state.Numbers<bool>(state.Version >= DailyChecks.WithWeeks ? _isTolerated : []);
+        if (state.Version < DailyChecks.WithFar)
+        {
+            Array.Fill(_accepted, double.PositiveInfinity);
+            return;
+        }
+
+        state.Numbers<double>(_recent);
+        state.Numbers<double>(_accepted);
+        Far.Walk(state);
+        Drift.Walk(state);
     }
 
     private void Judge(in Moment moment)
@@ -178,14 +249,21 @@ internal sealed class Relation
         var weight = moment.Passed / (_settings.Hour * Hours);
         for (var value = 0; value < _sums.Length; value++)
         {
-            _sums[value].Add(_misses[value], weight, (MaxOfLimit * _limit.Value) - 1);
-            _isTolerated[value] &= _sums[value].Highest > 0;
+            _sums[value].Add(_misses[value], weight, (MaxOfLimit * Limit) - 1);
+            _recent[value] += Math.Min(1, weight) * (_misses[value] - _recent[value]);
+            if (_isTolerated[value])
+            {
+                _isTolerated[value] =
+                    _sums[value].Highest > 0 && !(Math.Abs(_recent[value] - _sums[value].Mean) > TimesAccepted * _accepted[value]);
+            }
+
             if (moment.IsLearned)
             {
                 _sums[value].Note(_misses[value]);
             }
         }
 
+        Drift.Take(_whole, moment.Passed / _settings.Day);
         if (moment.IsLearned)
         {
             _limit.Count(Score, moment.Age);
@@ -207,6 +285,8 @@ internal sealed class Relation
         }
 
         _model.EndDay();
+        Far.EndDay();
+        Drift.EndDay(_model, _isKnownFault);
         _limit.EndDay();
         _cover.EndDay();
     }
@@ -219,7 +299,21 @@ internal sealed class Relation
         return new(Check.Relation, _names[value], _whole[value], middle - half, middle + half)
         {
             Expected = expected,
-            From = [.. _model.Sources(value).Take(MaxSources).Select(input => (_names[input % _names.Length], input >= _names.Length))],
+            From = SourcesOf(value),
         };
     }
+
+    private Finding FarFindingOf(int value)
+    {
+        var isExplained = _sums[value].Deviation > 0 && _window[value] == _whole[value];
+        var (expected, spread) = isExplained ? (_whole[value] - _misses[value], _model.SpreadOf(value)) : _model.LevelOf(value);
+        return new(Check.Far, _names[value], _window[value], expected - (MissSum.Slack * spread), expected + (MissSum.Slack * spread))
+        {
+            Expected = expected,
+            From = isExplained ? SourcesOf(value) : [],
+        };
+    }
+
+    private (string, bool)[] SourcesOf(int value) =>
+        [.. _model.Sources(value).Take(MaxSources).Select(input => (_names[input % _names.Length], input >= _names.Length))];
 }

@@ -23,7 +23,11 @@ internal sealed class RelationModel(int own, int inputs)
     private readonly double[] _scales = new double[inputs];
     private readonly double[] _weights = new double[own * inputs];
     private readonly double[] _row = new double[inputs];
+    private readonly double[] _spreads = Row.Unknown<double>(own);
     private int _days;
+
+    /// <summary>The number of days that are learned.</summary>
+    public int Days => _days;
 
     /// <summary>True once a day is learned.</summary>
     public bool IsFitted => _days > 0;
@@ -42,8 +46,18 @@ internal sealed class RelationModel(int own, int inputs)
         }
     }
 
+    /// <summary>The usual size of a value's misses; NaN if it is not known.</summary>
+    public double SpreadOf(int value) => _spreads[value];
+
+    /// <summary>The usual level of an input, and its deviation.</summary>
+    public (double Mean, double Deviation) LevelOf(int input) => (_origin[input] + _means[input], _scales[input]);
+
+    /// <summary>The weights of all inputs in the miss of a value. Its own weight is 1.</summary>
+    public ReadOnlySpan<double> WeightsOf(int value) => _weights.AsSpan(value * inputs, inputs);
+
     /// <summary>Notes a window for the end of the day.</summary>
-    public void Note(ReadOnlySpan<double> window)
+    /// <param name="isUsual">True if the window is known not to be a fault, however far it is.</param>
+    public void Note(ReadOnlySpan<double> window, bool isUsual)
     {
         if (_moments.Count == 0)
         {
@@ -52,7 +66,7 @@ internal sealed class RelationModel(int own, int inputs)
         }
 
         TensorPrimitives.Subtract(window, _origin, _row);
-        for (var input = 0; _days >= DaysBeforeCut && input < inputs; input++)
+        for (var input = 0; _days >= DaysBeforeCut && !isUsual && input < inputs; input++)
         {
             var most = MaxDeviations * _scales[input];
             _row[input] = Math.Min(Math.Max(_row[input], _means[input] - most), _means[input] + most);
@@ -78,6 +92,11 @@ internal sealed class RelationModel(int own, int inputs)
         {
             var value = at / inputs;
             _weights[at] = inverse[at] / inverse[(value * inputs) + value] * _scales[value] / _scales[at % inputs];
+        }
+
+        for (var value = 0; value < own; value++)
+        {
+            _spreads[value] = double.IsNaN(least[value]) ? double.NaN : _scales[value] / Math.Sqrt(inverse[(value * inputs) + value]);
         }
     }
 
@@ -112,7 +131,6 @@ internal sealed class RelationModel(int own, int inputs)
         state.Numbers<double>(_means);
         state.Numbers<double>(_scales);
         state.Numbers<double>(_weights);
+        state.Numbers<double>(state.Version >= DailyChecks.WithFar ? _spreads : []);
     }
-
-    private ReadOnlySpan<double> WeightsOf(int value) => _weights.AsSpan(value * inputs, inputs);
 }

@@ -9,6 +9,7 @@ namespace FlameEdge.Live.Detecting.Daily;
 internal sealed class StateWalk
 {
     private readonly List<byte> _written = [];
+    private readonly IReadOnlyCollection<string> _forgotten = [];
     private ReadOnlyMemory<byte> _left;
 
     // For each value its place among the stored ones, or -1.
@@ -19,14 +20,19 @@ internal sealed class StateWalk
     public StateWalk() { }
 
     /// <summary>Makes a reader.</summary>
-    public StateWalk(ReadOnlyMemory<byte> state)
+    /// <param name="forgotten">Values that count as new, although they are stored.</param>
+    public StateWalk(ReadOnlyMemory<byte> state, IReadOnlyCollection<string>? forgotten = null)
     {
         _left = state;
+        _forgotten = forgotten ?? [];
         IsReading = true;
     }
 
     /// <summary>True for a reader.</summary>
     public bool IsReading { get; }
+
+    /// <summary>The version of the state.</summary>
+    public int Version { get; set; }
 
     /// <summary>The bytes written so far.</summary>
     public byte[] Written => [.. _written];
@@ -70,6 +76,28 @@ internal sealed class StateWalk
         items.ForEach(walk);
     }
 
+    /// <summary>Writes or reads a list of numbers. A reader replaces the list's items.</summary>
+    public void List<T>(List<T> items)
+        where T : unmanaged
+    {
+        CollectionsMarshal.SetCount(items, Count(items.Count, IsReading ? _left.Length / Unsafe.SizeOf<T>() : int.MaxValue));
+        Numbers(CollectionsMarshal.AsSpan(items));
+    }
+
+    /// <summary>Writes or reads bytes of any length.</summary>
+    public void Bytes(ref byte[] bytes)
+    {
+        var length = Count(bytes.Length, int.MaxValue);
+        if (IsReading)
+        {
+            bytes = Take(length).ToArray();
+        }
+        else
+        {
+            _written.AddRange(bytes);
+        }
+    }
+
     /// <summary>Names the values for the calls of <see cref="OfValues"/> that follow. True if the stored names are the same.</summary>
     public bool Values(string[] names)
     {
@@ -83,9 +111,9 @@ internal sealed class StateWalk
 
         var stored = Encoding.UTF8.GetString(Take(length)).Split('\0')[..^1];
         var known = stored.Index().DistinctBy(static name => name.Item).ToDictionary(static name => name.Item, static name => name.Index);
-        _places = Array.ConvertAll(names, name => known.GetValueOrDefault(name, -1));
+        _places = Array.ConvertAll(names, name => _forgotten.Contains(name) ? -1 : known.GetValueOrDefault(name, -1));
         _storedValues = stored.Length;
-        return stored.SequenceEqual(names);
+        return stored.SequenceEqual(names) && !_places.Contains(-1);
     }
 
     /// <summary>

@@ -2,26 +2,28 @@ namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The check <c>drift</c>: a value has moved steadily in one direction for nearly four weeks.</summary>
 /// <remarks>
-/// The other checks learn such a change as fast as it comes. This one compares the highest hour of each day with that of a week before.
+/// The other checks learn such a change as fast as it comes. This one compares the levels of four weeks.
 /// </remarks>
 /// <param name="names">The means.</param>
 /// <param name="hours">The mean of each hour.</param>
 internal sealed class SteadyDrift(string[] names, PastHours hours)
 {
     private const int DaysOfWeek = 7;
-    private const int ComparedDays = 2 * DaysOfWeek;
 
-    // The load of a plant often grows for two or three weeks, so the drift must reach further back.
-    private const int AllDays = 26;
+    // The load of a plant often grows for two or three weeks, so a drift must show in four.
+    private const int Weeks = PastHours.Weeks;
 
-    // Two working weeks have ten days, and one may be a holiday.
-    private const int FewestMoved = 9;
+    // The first and the last week differ by this part of the value, and by this many times its change from day to day.
+    private const double LeastPart = 0.09;
+    private const double TimesNoise = 9;
 
-    // A week must move a value by this part of its level, and by this many times the scatter of such changes.
-    private const double LeastPart = 0.03;
-    private const double TimesScatter = 2.5;
+    // Each week adds at least this part of the drift.
+    private const double PartOfWeek = 0.2;
 
     private const int HoursApart = 6;
+
+    // A value is back if it is less than this part of its drift from its old level.
+    private const double Back = 1.0 / 3;
 
     private readonly (double Score, float Level, float Before)[] _found = new (double, float, float)[names.Length];
     private readonly long[] _acceptedUntil = new long[names.Length];
@@ -29,6 +31,12 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     private readonly long[] _rises = new long[names.Length];
     private readonly long[] _falls = new long[names.Length];
     private long _judgedAt;
+
+    // The level of the drifting value before its drift.
+    private float _before;
+
+    /// <summary>The drift that was found.</summary>
+    public HeldDrift Held { get; } = new();
 
     /// <summary>The highest score, whose limit is 1; NaN before three weeks are known.</summary>
     public double OfLimit { get; private set; } = double.NaN;
@@ -45,11 +53,19 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     }
 
     /// <summary>Judges the values at the start of an hour, four times a day.</summary>
-    public void BeginHour()
+    public void BeginHour(in Moment moment)
     {
         if (hours.Present / HoursApart != _judgedAt)
         {
             Judge();
+            if (Held.IsOn)
+            {
+                Hold(moment.IsKnownFault);
+            }
+            else if (!moment.Wanders)
+            {
+                Begin();
+            }
         }
     }
 
@@ -58,7 +74,7 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     {
         for (var value = 0; value < names.Length; value++)
         {
-            if (_found[value].Score > 0.5)
+            if (_found[value].Score > 0.5 || value == Held.Value)
             {
                 _acceptedUntil[value] = hours.Present + (PastHours.Weeks * PastHours.Week);
             }
@@ -67,72 +83,128 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
         Judge();
     }
 
-    /// <summary>The values that drift, the clearest first.</summary>
-    public IEnumerable<Finding> Findings() =>
-        from value in Enumerable.Range(0, names.Length)
-        let found = _found[value]
-        where found.Score > 1
-        orderby found.Score descending
-        select new Finding(Check.Drift, names[value], found.Level, found.Before, found.Before) { Expected = found.Before };
+    /// <summary>The value that drifts, if there is one.</summary>
+    public IEnumerable<Finding> Findings()
+    {
+        if (Held.Value is >= 0 and var value && float.IsFinite(_found[value].Level))
+        {
+            yield return new(Check.Drift, names[value], _found[value].Level, _before, _before) { Expected = _before };
+        }
+    }
 
     /// <inheritdoc cref="PastHours.Walk"/>
-    public void Walk(StateWalk state)
+    /// <param name="hasSameValues">False if the stored values have other places. A drift must be found again then.</param>
+    public void Walk(StateWalk state, bool hasSameValues)
     {
         state.OfValues<long>(_acceptedUntil);
         state.OfValues<long>(_rises);
         state.OfValues<long>(_falls);
+        if (state.Version >= DailyChecks.WithFar)
+        {
+            state.Number(ref _before);
+            Held.Walk(state, hasSameValues ? names.Length : 0);
+        }
+
         if (state.IsReading)
         {
             Judge();
         }
+
+        if (state.Version < DailyChecks.WithFar)
+        {
+            Begin();
+        }
     }
 
-    private static double ScoreOf(ReadOnlySpan<float> days, float level, int direction)
+    private static double ScoreOf(ReadOnlySpan<float> days)
     {
-        Span<float> changes = stackalloc float[AllDays - DaysOfWeek];
+        Span<float> weeks = stackalloc float[Weeks];
+        for (var week = 0; week < Weeks; week++)
+        {
+            weeks[week] = MiddleOf(days.Slice(week * DaysOfWeek, DaysOfWeek));
+        }
+
+        var drift = weeks[0] - weeks[^1];
+        var isSteady = (days[0] - weeks[2]) / drift > 0.5;
+        for (var week = 1; week < Weeks; week++)
+        {
+            isSteady &= (weeks[week - 1] - weeks[week]) / drift > PartOfWeek;
+        }
+
+        var least = Math.Max(LeastPart * Math.Min(Math.Abs(weeks[0]), Math.Abs(weeks[^1])), TimesNoise * NoiseOf(days));
+        return isSteady ? Math.Abs(drift) / least : 0;
+    }
+
+    // The median change from one day to the next, without the drift.
+    private static double NoiseOf(ReadOnlySpan<float> days)
+    {
+        Span<float> changes = stackalloc float[days.Length - 1];
+        var count = 0;
+        var drift = (MiddleOf(days[..DaysOfWeek]) - MiddleOf(days[^DaysOfWeek..])) / (days.Length - DaysOfWeek);
         for (var day = 0; day < changes.Length; day++)
         {
-            var change = direction * (days[day] - days[day + DaysOfWeek]);
-            changes[day] = float.IsNaN(change) ? 0 : change;
+            if (Math.Abs(days[day] - days[day + 1] - drift) is not float.NaN and var change)
+            {
+                changes[count++] = change;
+            }
         }
 
-        var newest = changes[0];
-        var oldest = MiddleOf(changes[^DaysOfWeek..]);
-        changes = changes[..ComparedDays];
-        changes.Sort();
-        var moved = changes[^FewestMoved..];
-
-        // The value is back after a repair. Or it goes up and down, as the weather does; one day may be a holiday.
-        if (moved[0] <= 0 || oldest < moved[0] / 2 || Math.Min(newest, changes[1]) < -moved[0] / 2)
-        {
-            return 0;
-        }
-
-        // The two largest changes may come from a holiday in the week before.
-        var scatter = moved[^3] - moved[0];
-        return moved[0] / Math.Max(LeastPart * Math.Abs(level), TimesScatter * scatter);
+        changes[..count].Sort();
+        return changes[count / 2];
     }
 
     private void Judge()
     {
         _judgedAt = hours.Present / HoursApart;
         OfLimit = double.NaN;
-        Span<float> days = stackalloc float[AllDays];
+        Span<float> days = stackalloc float[Weeks * DaysOfWeek];
         for (var value = 0; value < names.Length; value++)
         {
             for (var day = 0; day < days.Length; day++)
             {
-                days[day] = HighestOf(value, day);
+                days[day] = LevelOf(value, day);
             }
 
             var level = MiddleOf(days[..DaysOfWeek]);
-            var before = MiddleOf(days.Slice(ComparedDays, DaysOfWeek));
+            var before = MiddleOf(days[^DaysOfWeek..]);
             var isJudged =
                 2 * Math.Min(_rises[value], _falls[value]) > Math.Max(_rises[value], _falls[value])
                 && hours.Present >= _acceptedUntil[value];
-            var score = isJudged ? ScoreOf(days, Math.Max(Math.Abs(level), Math.Abs(before)), level > before ? 1 : -1) : 0;
-            _found[value] = (float.IsNaN(level - before) ? double.NaN : score, level, before);
+            _found[value] = (
+                float.IsNaN(level - before) ? double.NaN
+                : isJudged ? ScoreOf(days)
+                : 0,
+                level,
+                before
+            );
             OfLimit = double.MaxNumber(OfLimit, _found[value].Score);
+        }
+    }
+
+    private void Hold(bool isKnownFault)
+    {
+        // A day of rest is far from the old level too, so it does not end the drift.
+        var value = Held.Value;
+        Held.Follow(_found[value].Level - _before, isKnownFault ? 0 : (double)HoursApart / PastHours.Day);
+        if (Held.HasSettled)
+        {
+            Accept();
+        }
+        else if (Held.PartOf(LevelOf(value, 0) - _before) is > -Back and < Back)
+        {
+            Held.Clear();
+        }
+    }
+
+    private void Begin()
+    {
+        for (var value = 0; Held.Value < 0 && value < names.Length; value++)
+        {
+            if (_found[value].Score > 1 && _found[value].Score >= OfLimit)
+            {
+                _before = _found[value].Before;
+                Held.Begin(value, _found[value].Level - _before);
+            }
         }
     }
 
@@ -145,14 +217,26 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
         return sorted[DaysOfWeek / 2];
     }
 
-    private float HighestOf(int value, int day)
+    // The mean of the hours in the upper half of a day's range. A machine that idles shows its wear only in those.
+    private float LevelOf(int value, int day)
     {
-        var highest = float.NaN;
+        var (lowest, highest) = (float.NaN, float.NaN);
         for (var hour = 1; hour <= PastHours.Day; hour++)
         {
+            lowest = float.MinNumber(lowest, hours[(day * PastHours.Day) + hour, value]);
             highest = float.MaxNumber(highest, hours[(day * PastHours.Day) + hour, value]);
         }
 
-        return highest;
+        var (sum, count) = (0.0, 0);
+        for (var hour = 1; hour <= PastHours.Day; hour++)
+        {
+            if (hours[(day * PastHours.Day) + hour, value] is var mean && mean - lowest >= highest - mean)
+            {
+                sum += mean;
+                count++;
+            }
+        }
+
+        return (float)(sum / count);
     }
 }

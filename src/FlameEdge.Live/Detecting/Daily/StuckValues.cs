@@ -18,6 +18,11 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
     // A run is a time in which a value stays the same. This is 1 while a run that people have marked as usual continues.
     private readonly byte[] _accepted = new byte[names.Length];
 
+    // The number of the last run that passed its limit and then ended, and a number at which that has happened twice.
+    // A machine rests at that number, as at 0 on weekends.
+    private readonly float[] _ended = Row.Unknown<float>(names.Length);
+    private readonly float[] _rests = Row.Unknown<float>(names.Length);
+
     // The longest run of each value on each day. It is NaN if the value did not come.
     private readonly List<float[]> _days = [];
     private float[] _today = Row.Unknown<float>(names.Length);
@@ -42,8 +47,14 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
             }
 
             var isSame = means[value] == _last[value];
+            if (!isSame && _runs[value] > _limits[value])
+            {
+                _rests[value] = _last[value] == _ended[value] ? _last[value] : _rests[value];
+                _ended[value] = _last[value];
+            }
+
             _last[value] = means[value];
-            _runs[value] = isSame ? _runs[value] + moment.Passed.TotalSeconds : 0;
+            _runs[value] = isSame && means[value] != _rests[value] ? _runs[value] + moment.Passed.TotalSeconds : 0;
             if (!isSame)
             {
                 _accepted[value] = default;
@@ -94,7 +105,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         NoteLimits();
     }
 
-    /// <summary>Handles an alarm that people marked as usual. Runs beyond their limit are learned for as long as they continue.</summary>
+    /// <summary>Handles an alarm that a person marked as usual. Runs beyond their limit are learned for as long as they continue.</summary>
     public void Accept()
     {
         for (var value = 0; value < names.Length; value++)
@@ -130,6 +141,12 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         state.OfValues<byte>(_accepted);
         state.OfValues<float>(_today);
         state.List(_days, LimitRule.MaxDays, () => Row.Unknown<float>(names.Length), day => state.OfValues<float>(day));
+        if (state.Version >= DailyChecks.WithFar)
+        {
+            state.OfValues<float>(_ended);
+            state.OfValues<float>(_rests);
+        }
+
         NoteLimits();
     }
 

@@ -3,7 +3,7 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>The check <c>week</c>: the last four hours differ from the same hours of the last four weeks.</summary>
+/// <summary>The check <c>week</c>: the last four hours, or the present one by far, differ from the same hours of the last four weeks.</summary>
 /// <remarks>It judges only values that earlier weeks predict clearly better than earlier days do.</remarks>
 /// <param name="names">The means.</param>
 /// <param name="hours">The mean of each hour.</param>
@@ -18,18 +18,86 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
 
     // A difference of this part of a value's span has the score 1.
     private const double PartOfSpan = 0.3;
+
+    // The present hour alone needs this part. It is judged only if its highest score of an ordinary day is below the second number.
+    private const double PartForHour = 0.5;
+    private const double Regular = 0.6;
+
+    // Lower scores count as this. The ratios of tiny scores would otherwise lift the limit above every fault.
+    private const double LeastScore = 0.5;
     private const double OutsideSpan = 0.05;
     private const double Fade = 1 - (1.0 / LimitRule.MaxDays);
 
     private readonly CheckLimit _limit = new(LimitRule.Band, settings with { RaiseAfter = TimeSpan.Zero });
     private readonly float[] _misses = Row.Unknown<float>(JudgedHours * names.Length);
     private readonly Tally[] _values = new Tally[names.Length];
+    private readonly CheckLimit _hourLimit = new(LimitRule.Band, settings with { RaiseAfter = TimeSpan.Zero });
+
+    // What earlier weeks and days expect of the present hour, its mean so far, and its last window.
+    private readonly (float Low, float Usual, float High, float OfDays, float Mean, float Last)[] _hour = new (
+        float,
+        float,
+        float,
+        float,
+        float,
+        float
+    )[names.Length];
+    private double _ofHours = double.NaN;
+    private double _ofHour = double.NaN;
 
     /// <summary>True if a value follows the week.</summary>
     public bool IsReady { get; private set; }
 
-    /// <summary>The score after the last whole hour, as a fraction of its limit; NaN if that is not known.</summary>
-    public double OfLimit { get; private set; } = double.NaN;
+    /// <summary>The higher score, as a fraction of its limit; NaN if that is not known.</summary>
+    public double OfLimit => double.MaxNumber(_ofHours, _ofHour);
+
+    /// <summary>True if this hour differs from that of most days, and the last window is as in earlier weeks.</summary>
+    public bool IsAsOtherWeeks { get; private set; }
+
+    /// <summary>Finds what to expect of the present hour. The hours before and after count too, so a late start is no miss.</summary>
+    public void BeginHour()
+    {
+        for (var value = 0; value < names.Length; value++)
+        {
+            var (low, high) = MiddlesOf(value, PastHours.Week, PastHours.Weeks, 0);
+            var before = MiddlesOf(value, PastHours.Week, PastHours.Weeks, 1);
+            var after = MiddlesOf(value, PastHours.Week, PastHours.Weeks, -1);
+            var days = MiddlesOf(value, PastHours.Day, DaysOfWeek, 0);
+            var lowest = Math.Min(low, Math.Min(before.Low, after.Low));
+            var highest = Math.Max(high, Math.Max(before.High, after.High));
+            _hour[value] = (lowest, (low + high) / 2, highest, (days.Low + days.High) / 2, float.NaN, float.NaN);
+        }
+    }
+
+    /// <summary>Judges a window, and the present hour so far.</summary>
+    /// <param name="sums">The sum of each value in this hour.</param>
+    /// <param name="counts">The number of its windows; empty if it is too early to judge the hour.</param>
+    public void Take(ReadOnlySpan<float> means, ReadOnlySpan<double> sums, ReadOnlySpan<double> counts, TimeSpan age)
+    {
+        var highest = double.NaN;
+        var isSpecial = false;
+        var fits = true;
+        for (var value = 0; IsReady && value < names.Length; value++)
+        {
+            if (_values[value].IsWeekly)
+            {
+                ref var hour = ref _hour[value];
+                var much = PartOfSpan * _values[value].Span;
+                hour.Mean = counts.IsEmpty ? float.NaN : (float)(sums[value] / counts[value]);
+                highest = double.MaxNumber(highest, ScoreOfHour(value));
+                isSpecial |= Math.Max(hour.High - hour.OfDays, hour.OfDays - hour.Low) > much;
+                hour.Last = means[value];
+                fits &= Math.Abs(MissOf(value, hour.Last)) < much / 2;
+            }
+        }
+
+        IsAsOtherWeeks = isSpecial && fits;
+        _ofHour = _hourLimit.Ordinary < Regular ? highest / _hourLimit.Value : double.NaN;
+        if (!double.IsNaN(highest))
+        {
+            _hourLimit.Count(Math.Max(highest, LeastScore), age);
+        }
+    }
 
     /// <summary>Judges the present hour, which is complete.</summary>
     public void EndHour(TimeSpan age)
@@ -44,7 +112,7 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
 
         if (!double.IsNaN(highest))
         {
-            _limit.Count(highest, age);
+            _limit.Count(Math.Max(highest, LeastScore), age);
         }
 
         Judge();
@@ -54,6 +122,7 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
     public void Interrupt()
     {
         Array.Fill(_misses, float.NaN);
+        _ofHour = double.NaN;
         Judge();
     }
 
@@ -70,6 +139,7 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         }
 
         _limit.EndDay();
+        _hourLimit.EndDay();
         Judge();
     }
 
@@ -78,7 +148,7 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
     {
         for (var value = 0; value < names.Length; value++)
         {
-            if (ScoreOf(value) > 1)
+            if (ScoreOf(value) > 1 || Math.Abs(MissOf(value, _hour[value].Last)) > PartOfSpan * _values[value].Span)
             {
                 _values[value] = default;
             }
@@ -92,11 +162,13 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         from value in Enumerable.Range(0, names.Length)
         let tally = _values[value]
         let half = PartOfSpan * tally.Span
-        where tally.IsWeekly && ScoreOf(value) > 1
-        orderby ScoreOf(value) descending
-        select new Finding(Check.Week, names[value], tally.Mean, tally.Usual - half, tally.Usual + half)
+        let isOfHour = ScoreOfHour(value) > 1
+        let usual = isOfHour ? _hour[value].Usual : tally.Usual
+        where tally.IsWeekly && (isOfHour || ScoreOf(value) > 1)
+        orderby double.MaxNumber(ScoreOf(value), ScoreOfHour(value)) descending
+        select new Finding(Check.Week, names[value], isOfHour ? _hour[value].Mean : tally.Mean, usual - half, usual + half)
         {
-            Expected = tally.Usual,
+            Expected = usual,
             Day = day,
         };
 
@@ -106,36 +178,47 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         state.OfValues<float>(_misses, JudgedHours);
         state.OfValues<Tally>(_values);
         _limit.Walk(state);
-        Judge();
+        if (state.Version >= DailyChecks.WithFar)
+        {
+            _hourLimit.Walk(state);
+        }
+
+        if (state.IsReading)
+        {
+            BeginHour();
+            Judge();
+        }
     }
 
     private void Judge()
     {
         IsReady = false;
-        OfLimit = double.NaN;
+        _ofHours = double.NaN;
         for (var value = 0; value < names.Length; value++)
         {
             if (_values[value].IsWeekly)
             {
                 IsReady = true;
-                OfLimit = double.MaxNumber(OfLimit, ScoreOf(value) / _limit.Value);
+                _ofHours = double.MaxNumber(_ofHours, ScoreOf(value) / _limit.Value);
             }
         }
     }
 
-    // The hours before and after count too, so a late start is no miss.
+    private float MissOf(int value, float number) => number - Math.Min(Math.Max(number, _hour[value].Low), _hour[value].High);
+
+    private double ScoreOfHour(int value) =>
+        _values[value] is { IsWeekly: true, Span: > 0 and var span }
+            ? Math.Abs(MissOf(value, _hour[value].Mean)) / (PartForHour * span)
+            : double.NaN;
+
     private void Compare(int value)
     {
         ref var tally = ref _values[value];
         tally.Mean = hours[0, value];
-        tally.Usual = MedianOf(value, PastHours.Week, PastHours.Weeks, 0);
-        var before = MedianOf(value, PastHours.Week, PastHours.Weeks, 1);
-        var after = MedianOf(value, PastHours.Week, PastHours.Weeks, -1);
-        var low = Math.Min(tally.Usual, Math.Min(before, after));
-        var high = Math.Max(tally.Usual, Math.Max(before, after));
-        _misses[value] = tally.Mean - Math.Min(Math.Max(tally.Mean, low), high);
+        tally.Usual = _hour[value].Usual;
+        _misses[value] = MissOf(value, tally.Mean);
         var byWeeks = Math.Abs(tally.Mean - tally.Usual);
-        var byDays = Math.Abs(tally.Mean - MedianOf(value, PastHours.Day, DaysOfWeek, 0));
+        var byDays = Math.Abs(tally.Mean - _hour[value].OfDays);
         if (float.IsFinite(byWeeks + byDays))
         {
             tally.WeekError += byWeeks;
@@ -155,10 +238,11 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         return _values[value].Span > 0 ? Math.Abs(sum / JudgedHours) / (PartOfSpan * _values[value].Span) : double.NaN;
     }
 
-    private float MedianOf(int value, int step, int count, int shift)
+    // The two numbers in the middle. If one of two weeks was odd, their mean would be usual in neither.
+    private (float Low, float High) MiddlesOf(int value, int step, int count, int shift)
     {
         var known = Sorted(stackalloc float[count], value, step, shift);
-        return known.Length < FewestWeeks ? float.NaN : (float)Quantiles.At<float>(known, 0.5);
+        return known.Length < FewestWeeks ? (float.NaN, float.NaN) : (known[(known.Length - 1) / 2], known[known.Length / 2]);
     }
 
     private double SpanOf(int value)

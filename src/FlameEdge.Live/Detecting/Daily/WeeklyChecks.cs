@@ -32,18 +32,21 @@ internal sealed class WeeklyChecks
     {
         if (moment.PlantTicks / _hourTicks is var hour && hour != _hours.Present)
         {
-            Begin(hour, moment.Age);
+            Begin(hour, moment);
         }
 
         Drift.Note(means);
         for (var value = 0; value < means.Length; value++)
         {
-            if (!float.IsNaN(means[value]))
+            if (!moment.IsWithheld && !float.IsNaN(means[value]))
             {
                 _sums[value] += means[value];
                 _counts[value]++;
             }
         }
+
+        // The first minutes say too little about an hour.
+        Week.Take(means, _sums, 2 * ((moment.PlantTicks % _hourTicks) + moment.Step.Ticks) >= _hourTicks ? _counts : [], moment.Age);
     }
 
     /// <summary>Learns the day.</summary>
@@ -57,19 +60,26 @@ internal sealed class WeeklyChecks
     /// <summary>Keeps a fault from becoming a habit. The times are ticks of the <see cref="PlantClock"/>.</summary>
     public void Reject(long from, long to) => Habits.Forget(from / _hourTicks, to / _hourTicks);
 
+    /// <summary>Forgets the means and habits of some hours. The times are ticks of the <see cref="PlantClock"/>.</summary>
+    public void Drop(long from, long to)
+    {
+        _hours.Forget(from / _hourTicks, to / _hourTicks);
+        Reject(from, to);
+    }
+
     /// <inheritdoc cref="DailyChecks.Walk"/>
     public void Walk(StateWalk state)
     {
-        state.Values(_names);
+        var isSame = state.Values(_names);
         state.OfValues<double>(_sums);
         state.OfValues<double>(_counts);
         _hours.Walk(state);
         Week.Walk(state);
-        Drift.Walk(state);
+        Drift.Walk(state, isSame);
         Habits.Walk(state);
     }
 
-    private void Begin(long hour, TimeSpan age)
+    private void Begin(long hour, in Moment moment)
     {
         for (var value = 0; value < _names.Length; value++)
         {
@@ -78,7 +88,7 @@ internal sealed class WeeklyChecks
 
         Array.Clear(_sums);
         Array.Clear(_counts);
-        Week.EndHour(age);
+        Week.EndHour(moment.Age);
 
         // Summer time skips one hour.
         if (hour - _hours.Present is not (1 or 2))
@@ -87,7 +97,8 @@ internal sealed class WeeklyChecks
         }
 
         _hours.MoveTo(hour);
+        Week.BeginHour();
         Habits.MoveTo(hour);
-        Drift.BeginHour();
+        Drift.BeginHour(moment);
     }
 }

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Incidents;
 
 namespace FlameEdge.Live.Devices.Alarms;
@@ -11,6 +12,11 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
     // A further check publishes the alarm again only if the last message is at least this old.
     private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);
 
+    // A field that the alarm has named is news again after this time, if it is far.
+    private static readonly TimeSpan s_farApart = TimeSpan.FromHours(12);
+
+    // When the present alarm has last named each field.
+    private readonly Dictionary<string, DateTimeOffset> _named = new(StringComparer.Ordinal);
     private string? _hinted;
     private TimeSpan? _rested;
 
@@ -57,7 +63,10 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
     /// <inheritdoc/>
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
     {
-        var next = cause is null || (!mode.IsResting && HasNews(cause, time)) ? Found(cause, time) : WithHint(cause, time);
+        var next =
+            cause is null || (!mode.IsResting && HasNews(cause, time)) ? Found(cause, time)
+            : usual.IsOnlyDrifting && cause.Because is [{ Check: not "drift" }, ..] ? Found(cause, time) with { Renewed = cause.Renewed }
+            : WithHint(cause, time);
         if (cause is null || _rested is not null)
         {
             acceptance.Begin(next, time);
@@ -77,6 +86,16 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
         var hint = classes.Hints.Hint;
         _hinted = hint?.Class;
         var because = usual.Reasons(isBegunFirst: _rested is null);
+        if (cause is null)
+        {
+            _named.Clear();
+        }
+
+        if (because is [var first, ..])
+        {
+            _named[KeyOf(first)] = time.Utc;
+        }
+
         var text = AlarmWords.Unusual(cause is null ? usual.Lasted(time.Seen) : LastedOf(cause, time), because, hint);
         return LiveAlarm.Of(CauseKind.Behaviour, shown.Text, text, AlarmWords.Warning, cause?.Time ?? time.Utc) with
         {
@@ -121,9 +140,25 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
     private bool HasNews(LiveAlarm cause, AlarmTime time) =>
         usual.Begun.Bits != 0
         && (
-            ((time.Utc - (cause.Renewed ?? cause.Time)).Duration() >= s_postsApart && !(_rested < s_postsApart && IsAsBefore(cause)))
-            || (cause.Because is [var first, ..] && usual.ValueOf(first.Value) is null)
+            (
+                (time.Utc - (cause.Renewed ?? cause.Time)).Duration() >= s_postsApart
+                && !(_rested < s_postsApart && IsAsBefore(cause))
+                && !IsNamed(time)
+            ) || (cause.Because is [var first, ..] && usual.ValueOf(first.Value) is null)
         );
+
+    // A further check that finds the same field is no news. On a spiky device it is, because one field may be in alarm for days there.
+    private bool IsNamed(AlarmTime time) =>
+        _rested is null
+        && !mode.IsAway
+        && !usual.IsSpiky
+        && usual.Reasons() is [var found, ..]
+        && _named.TryGetValue(KeyOf(found), out var at)
+        && !(usual.Begun.Has(Check.Far) && time.Utc - at >= s_farApart);
+
+    // A field that is stuck or drifts is news, even if it was named for another reason.
+    private static string KeyOf(LiveReason reason) =>
+        reason.Check is "stuck" or "drift" ? $"{reason.Check} {reason.Value}" : reason.Value[..Math.Max(0, reason.Value.LastIndexOf(' '))];
 
     private bool IsAsBefore(LiveAlarm cause) =>
         !mode.IsAway

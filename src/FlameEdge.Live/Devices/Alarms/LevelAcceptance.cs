@@ -1,4 +1,3 @@
-using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Live.History;
 using FlameEdge.Telemetry;
@@ -24,6 +23,8 @@ internal sealed class LevelAcceptance(
     // Alarms belong together across a weekend.
     private static readonly TimeSpan s_longestBreak = TimeSpan.FromDays(3);
 
+    private static readonly TimeSpan s_sameTime = TimeSpan.FromHours(2);
+
     private TimeSpan? _countedAt;
     private TimeSpan _lookAt;
 
@@ -34,7 +35,11 @@ internal sealed class LevelAcceptance(
     public AcceptedLevel? Last { get; private set; } = memory?.Accepted;
 
     /// <summary>True if the present series can become usual without an answer.</summary>
-    public bool IsPossible => terms.AcceptAfter != TimeSpan.MaxValue && Series is { IsFault: false } && !isBarred() && !usual.IsDrifting;
+    public bool IsPossible =>
+        terms.AcceptAfter != TimeSpan.MaxValue
+        && Series is { IsFault: false }
+        && !isBarred()
+        && usual is { IsDrifting: false, IsStuck: false };
 
     /// <summary>The words that announce the acceptance.</summary>
     public string Notice => CauseText.NoticeOf(terms.AcceptAfter);
@@ -49,6 +54,11 @@ internal sealed class LevelAcceptance(
             && time.Utc - last.To <= s_longestBreak
             && (last.IsFault || time.Utc - last.From < LiveHistory.Remembered)
             && values.Take(1).Any(last.Values.Contains);
+        if (goesOn && Series is { IsFault: false } before && usual.IsGross && !IsDaily(before, time.Utc - lasted))
+        {
+            goesOn = false;
+        }
+
         Series = goesOn ? Series : new(values, time.Utc - lasted - usual.Step, time.Utc, lasted.TotalSeconds, isFault);
         if (Series is { IsFault: true })
         {
@@ -68,7 +78,7 @@ internal sealed class LevelAcceptance(
         }
 
         var isOn = alarm.IsFound(CauseKind.Behaviour);
-        if (Series is { } series && isBarred())
+        if (Series is { } series && (isBarred() || usual.IsStuck))
         {
             Series = series with { From = time.Utc, To = isOn ? time.Utc : series.To, Seconds = 0 };
         }
@@ -122,9 +132,10 @@ internal sealed class LevelAcceptance(
 
     /// <summary>The end of an alarm whose value has stayed while the checks have learned it; null if the value is back.</summary>
     public LiveAlarmEnd? OfLearned(LiveAlarm cause, DateTimeOffset utc) =>
-        HasStayed(cause) && utc - cause.Time > terms.Detector.Hour * 2
+        usual.Settled is { } drift ? Accept(cause, drift, drift.Is, utc)
+        : HasStayed(cause) && utc - cause.Time > terms.Detector.Hour * 2
             ? Accept(cause, cause.Because[0], usual.ValueOf(cause.Because[0].Value), utc)
-            : null;
+        : null;
 
     /// <summary>True if the value that raised an alarm is still at that level.</summary>
     public bool HasStayed(LiveAlarm cause) =>
@@ -165,21 +176,29 @@ internal sealed class LevelAcceptance(
 
     private static bool Overlaps(UnusualSeries series, GivenAnswer answer) => answer.From <= series.To && answer.To >= series.From;
 
-    private static bool IsStuck(LiveReason reason) => reason.Check == CheckSet.NameOf(Check.Stuck);
+    // Gross alarms are one change only if they follow each other closely, or come at the same time of each working day.
+    private bool IsDaily(UnusualSeries series, DateTimeOffset begin)
+    {
+        var pause = begin - series.To;
+        var days = (begin - series.From).TotalDays;
+        var isNextDay = pause.TotalDays < 1 || TimeZoneInfo.ConvertTime(begin, terms.Zone).DayOfWeek == DayOfWeek.Monday;
+        return pause < s_sameTime || (isNextDay && Math.Abs(days - Math.Round(days)) <= s_sameTime.TotalDays);
+    }
 
-    private static bool IsOutside(LiveReason reason) => IsStuck(reason) || reason.Is < reason.Usual[0] || reason.Is > reason.Usual[1];
+    private static bool IsOutside(LiveReason reason) => reason.Is < reason.Usual[0] || reason.Is > reason.Usual[1];
 
     private static double OldLevelOf(LiveReason reason) => reason.Expected ?? reason.Usual.Average();
 
     private string ChangeOf(LiveReason reason, double? level)
     {
-        if (IsStuck(reason) || level is not { } after)
+        if (level is not { } after)
         {
             return $"{AlarmWords.Reason(reason)}, and that now counts as usual";
         }
 
         var digits = NumberWords.DigitsFor(FewestDigits, OldLevelOf(reason), after);
-        var numbers = $"from {NumberWords.Of(OldLevelOf(reason), digits)} to {NumberWords.Of(after, digits)}";
+        var numbers =
+            $"from {NumberWords.Of(OldLevelOf(reason), digits)} to {NumberWords.Of(after, digits)}{(reason.Value == ValueChoice.FieldOf(reason.Value) ? null : UnitChange.WordsOf(OldLevelOf(reason), after))}";
         return $"{ValueChoice.FieldOf(terms.ShownName(reason.Value))} went {numbers}, and the new level now counts as usual";
     }
 

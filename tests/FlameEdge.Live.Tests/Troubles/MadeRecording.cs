@@ -1,0 +1,52 @@
+using System.Text;
+using FlameEdge.Live.Playing;
+using FlameEdge.Live.Settings;
+using FlameEdge.Models.Telemetry;
+
+namespace FlameEdge.Tests.Live.Troubles;
+
+/// <summary>Plays made rows of one machine with the defaults of <c>flame-edge watch --file</c>. Times are days since a Monday.</summary>
+internal static class MadeRecording
+{
+    private static readonly DateTimeOffset s_start = new(2026, 1, 5, 0, 0, 0, TimeSpan.Zero);
+
+    /// <summary>Returns the alarms.</summary>
+    /// <param name="valuesAt">Gives the row of a time.</param>
+    public static async Task<IReadOnlyList<PlayedAlarm>> PlayAsync(
+        string[] fields,
+        double days,
+        TimeSpan step,
+        Func<double, double[]> valuesAt
+    )
+    {
+        var dataset = new TelemetrySettings
+        {
+            Name = "d",
+            Fields = [.. fields],
+            Features = ["mean"],
+            Window = new() { Samples = 1 },
+        };
+        var monitor = MonitorReading.Read(Encoding.UTF8.GetBytes("""[{"dataset":"d","alarm":{"acceptAfter":"24h"}}]""")).Monitors[0];
+        var rows = Enumerable
+            .Range(0, (int)(days / step.TotalDays))
+            .Select(row => new RecordedRow(s_start + (step * row), 0, valuesAt((step * row).TotalDays)));
+        return await new Replay(new(dataset, monitor, ["a"]), s_start, static _ => { }, static _ => { }).PlayAsync(
+            rows,
+            CancellationToken.None
+        );
+    }
+
+    /// <summary>When an alarm was published.</summary>
+    public static double Began(this PlayedAlarm alarm) => (alarm.From - s_start).TotalDays;
+
+    /// <summary>When an alarm ended.</summary>
+    public static double Ended(this PlayedAlarm alarm) => (alarm.To - s_start).TotalDays;
+
+    /// <summary>A line for each alarm.</summary>
+    public static string Lines(this IEnumerable<PlayedAlarm> alarms) =>
+        string.Concat(
+            alarms.Select(static alarm =>
+                FormattableString.Invariant($"\n{alarm.Began():0.00} to {alarm.Ended():0.00}: {alarm.Why} {alarm.End?.Text}")
+            )
+        );
+}
