@@ -3,10 +3,12 @@
 # shellcheck source=tests/long/common.sh
 . tests/long/common.sh
 
-# ./test long detector-figures [--data FOLDER] [SET…]
-# Plays recordings with known faults as `flame-edge watch --file` does, and writes artifacts/reports/detector.md. Takes three minutes.
+# ./test long detector-figures [--data FOLDER] [--checks] [SET…]
+# Plays recordings with known faults as `flame-edge watch --file` does, and writes artifacts/reports/detector.md. Takes six minutes.
 # With names of sets, such as made-step or nab, it prints only their figures.
-# FOLDER has skab/ and nab/ as they are published, and machines/ as the report describes it. The default is data in the reference data.
+# --checks prints what each check adds instead. That takes a quarter of an hour.
+# FOLDER has skab/ and nab/ as they are published, and machines/ and real-faults/ as the report describes them.
+# The default is data in the reference data.
 detector_figures() {
   local data=$shared/data
   if [ "${1:-}" = --data ]; then
@@ -14,6 +16,10 @@ detector_figures() {
     shift 2
   fi
   build tests/FlameEdge.Benchmarks
+  if [ "${1:-}" = --checks ]; then
+    run_benchmark detector-checks "$data" "${@:2}"
+    return
+  fi
   run_benchmark detector "$data" "$@" | tee "$work/table"
   [ "${PIPESTATUS[0]}" = 0 ] || exit 1
   [ $# = 0 ] || return 0

@@ -32,11 +32,16 @@ internal static class RealFaultFigures
             var score = new ReplayScore(scores);
             var alarms = all.Where(static alarm => alarm.IsUnusual).ToList();
             var incidents = alarms.DistinctBy(static alarm => (alarm.Device, alarm.IncidentId)).Count();
-            await output.WriteLineAsync($"| `{set.Name}` | {score.Faults.Count} {CellsOf("**FlameEdge**", score, incidents, alarms.Count)}");
+            await output.WriteLineAsync(
+                $"| `{set.Name}` | {score.Faults.Count} {CellsOf("**FlameEdge**", score, incidents, alarms.Count)}"
+            );
             var (z, mahalanobis) = SimpleDistances.Of(fleet);
             foreach (var (name, distances) in new[] { ("z-score", z), ("Mahalanobis distance", mahalanobis) })
             {
-                var best = new SimpleRule(fleet, distances).Best(score.FalseAlarmsPerWeek ?? 0, Math.Max(score.SoundInAlarm ?? 0, LeastInAlarm));
+                var best = new SimpleRule(fleet, distances).Best(
+                    score.FalseAlarmsPerWeek ?? 0,
+                    Math.Max(score.SoundInAlarm ?? 0, LeastInAlarm)
+                );
                 await output.WriteLineAsync($"| | {CellsOf(name, best.Score, best.Alarms, best.Alarms)}");
             }
 
@@ -61,10 +66,17 @@ internal static class RealFaultFigures
         }
 
         IEnumerable<PlayedAlarm> NamedIn(KnownFault fault) =>
-            alarms.Where(alarm => alarm.Device == fault.Device && alarm.From <= fault.To && alarm.Alarm.Because is [var first, ..] && first.Value == $"{fault.What} mean");
+            alarms.Where(alarm =>
+                alarm.Device == fault.Device
+                && alarm.From <= fault.To
+                && alarm
+                    .Alarm.Because.Where(static (reason, place) => place == 0 || reason.Check == "drift")
+                    .Any(reason => reason.Value == $"{fault.What} mean")
+            );
     }
 
     private static string CellsOf(string detector, ReplayScore score, int incidents, int messages) =>
-        Invariant($"| {detector} | {score.Found} | {score.Chance:0.0} | {score.FalseAlarmsPerWeek:0.00} | {score.FalseIncidentsPerWeek:0.00} ")
-        + Invariant($"| {score.SoundInAlarm:0.0 %} | {incidents} | {messages} |");
+        Invariant(
+            $"| {detector} | {score.Found} | {score.Chance:0.0} | {score.FalseAlarmsPerWeek:0.00} | {score.FalseIncidentsPerWeek:0.00} "
+        ) + Invariant($"| {score.SoundInAlarm:0.0 %} | {incidents} | {messages} |");
 }

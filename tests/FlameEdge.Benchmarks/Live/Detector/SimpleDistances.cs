@@ -44,7 +44,9 @@ internal static class SimpleDistances
     private static double[][] InputsOf(RecordedRow[] rows, int ofHour)
     {
         double[] last = [.. rows[0].Values.Select((_, field) => rows.Select(row => row.Values[field]).FirstOrDefault(double.IsFinite))];
-        var whole = Array.ConvertAll(rows, row => last = [.. row.Values.Zip(last, static (now, before) => double.IsNaN(now) ? before : now)]);
+        var whole = Array.ConvertAll(rows, row =>
+            last = [.. row.Values.Zip(last, static (now, before) => double.IsNaN(now) ? before : now)]
+        );
         return last.Length > 1 ? whole : [.. whole.Select((_, at) => WithPast(at))];
 
         double[] WithPast(int at)

@@ -20,7 +20,10 @@ internal static class SlowFaults
     {
         RecordedRow[] rows =
         [
-            .. turbines.Rows.GroupBy(static row => (row.Time.UtcTicks / s_hour.Ticks, row.Device)).OrderBy(static hour => hour.Key).Select(MeanOf),
+            .. turbines
+                .Rows.GroupBy(static row => (row.Time.UtcTicks / s_hour.Ticks, row.Device))
+                .OrderBy(static hour => hour.Key)
+                .Select(MeanOf),
         ];
         var faults = new List<KnownFault>();
         foreach (var (place, device) in turbines.Devices.Index())
@@ -48,7 +51,9 @@ internal static class SlowFaults
     {
         var start = new DateTimeOffset(2025, 1, 6, 0, 0, 0, TimeSpan.Zero);
         var random = new PortableRandom(1);
-        var pumps = s_percents.SelectMany(static percent => new[] { (Percent: percent, HasShifts: false), (Percent: percent, HasShifts: true) }).ToList();
+        var pumps = s_percents
+            .SelectMany(static percent => new[] { (Percent: percent, HasShifts: false), (Percent: percent, HasShifts: true) })
+            .ToList();
         var rows = new List<RecordedRow>();
         for (var time = start; time < start.AddDays(3 * Days); time += s_hour)
         {
