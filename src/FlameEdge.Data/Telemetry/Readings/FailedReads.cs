@@ -66,7 +66,7 @@ internal struct FailedReads
             }
         }
 
-        return Math.Abs(Math.Abs(number) - float.MaxValue) <= 10 * Tolerance * float.MaxValue;
+        return false;
     }
 
     // A field that has only been 0 has no size. It may be a switch whose other value is full scale.

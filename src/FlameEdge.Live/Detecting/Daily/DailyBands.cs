@@ -192,6 +192,12 @@ internal sealed class DailyBands
         _today.Walk(state, isSame);
         state.List(_days, LimitRule.MaxDays, NewDay, day => day.Walk(state, isSame));
         Array.ForEach(_bands, band => band.Limit.Walk(state));
+        if (state.Version >= DailyChecks.WithFar)
+        {
+            state.Time(ref _grossToday);
+            state.Numbers<double>(_ofLimit);
+        }
+
         if (state.IsReading)
         {
             Fit();

@@ -125,6 +125,8 @@ internal sealed class FarMisses(int count, DetectorSettings settings)
     {
         Allowed.Walk(state);
         state.Numbers<int>(_daysLeft);
+        state.Number(ref _today.Value);
+        state.Number(ref _today.Size);
         _limit.Walk(state);
         _farValues = _daysLeft.Count(static left => left > 0);
     }

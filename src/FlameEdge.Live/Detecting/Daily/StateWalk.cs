@@ -41,6 +41,13 @@ internal sealed class StateWalk
     public void Number<T>(ref T number)
         where T : unmanaged => Numbers(new Span<T>(ref number));
 
+    /// <summary>Writes or reads a length of time. A reader limits it, so that a damaged one cannot overflow later.</summary>
+    public void Time(ref TimeSpan time)
+    {
+        Number(ref time);
+        time = new(Math.Clamp(time.Ticks, 0, long.MaxValue / 2));
+    }
+
     /// <summary>Writes or reads numbers whose count both the writer and the reader know.</summary>
     public void Numbers<T>(Span<T> numbers)
         where T : unmanaged

@@ -208,8 +208,8 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
         {
             state.Bytes(ref _copy);
             state.Number(ref _isByTime);
-            state.Number(ref _remembered);
-            state.Number(ref _away);
+            state.Time(ref _remembered);
+            state.Time(ref _away);
             _level = Walk(state, _level);
             _earlier = Walk(state, _earlier);
         }
