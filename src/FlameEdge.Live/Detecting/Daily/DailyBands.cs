@@ -80,6 +80,7 @@ internal sealed class DailyBands
     public void Take(ReadOnlySpan<float> window, in Moment moment)
     {
         var values = _values.Pick(window);
+        var wasBeyond = _ofLimit[(int)BandSignal.Record] > 1;
         KnowsWeek = moment.Age >= _hour * PastHours.Week;
         _signals.Take(values, moment, !IsSpiky && _ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits);
         for (var signal = 0; signal < Signals; signal++)
@@ -99,6 +100,9 @@ internal sealed class DailyBands
         if (moment.IsLearned)
         {
             _grossToday += isBeyond ? moment.Passed : default;
+
+            // On a device that wanders, each stretch adds an hour. A value that flickers all day is then learned too.
+            _grossToday += isBeyond && !wasBeyond && moment.Wanders ? _hour : default;
             if (!IsWithheld)
             {
                 _signals.Note(values, moment);
