@@ -12,6 +12,9 @@ internal sealed record AlarmSource(string Agent, string? Dataset = null, string?
     /// <summary>The device's own name.</summary>
     public string? Device { get; init; }
 
+    /// <summary>Where the device is; null if that is not known.</summary>
+    public string? Place { get; init; }
+
     /// <summary>True for all devices of a dataset together.</summary>
     public bool IsShared { get; init; }
 

@@ -9,6 +9,15 @@ public sealed record LiveState
     /// <summary>Name of the device; <c>all</c> for all devices of a dataset.</summary>
     public required string Device { get; init; }
 
+    /// <summary>Where the device is. Missing if that is not known.</summary>
+    public string? Place { get; init; }
+
+    /// <summary>Names and units of the fields in <c>values</c> and <c>states</c>, by field. Missing without any.</summary>
+    public IReadOnlyDictionary<string, LiveField>? Shown { get; init; }
+
+    /// <summary>A new device that may be sending in place of this silent one. Missing without one.</summary>
+    public string? Successor { get; init; }
+
     /// <summary>Class that the model names. Missing while the model is not sure.</summary>
     public string? Class { get; init; }
 
@@ -212,7 +221,10 @@ public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> 
     /// <summary>What the other values, the last hour or the time of day predict. Missing for other checks.</summary>
     public double? Expected { get; init; }
 
-    /// <summary>The finding in words. Missing for <c>range</c>, unless it names a band in hertz.</summary>
+    /// <summary>Unit of the value. Missing if it is not known.</summary>
+    public string? Unit { get; init; }
+
+    /// <summary>The finding in words. Missing for <c>range</c>, unless the value has a unit or another name for people.</summary>
     public string? Text { get; init; }
 
     /// <summary>A higher value raises an alarm.</summary>

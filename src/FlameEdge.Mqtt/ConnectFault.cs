@@ -92,7 +92,7 @@ internal static class ConnectFault
                 ? cause.Message
                 : $"the broker at {options.Host}:{options.Port} refuses client {clientId} ({cause.Message}); "
                     + (
-                        cause is MqttRefusedException refusal && (refusal.IsTemporary || refusal.IsTooLarge)
+                        cause is MqttRefusedException refusal && (refusal.IsTemporary || refusal.IsTooLarge || refusal.LacksRetain)
                             ? refusal.Remedy
                             : "check user, password and access rights"
                     ),

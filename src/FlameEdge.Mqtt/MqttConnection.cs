@@ -153,6 +153,7 @@ internal sealed class MqttConnection : IAsyncDisposable
             )
             {
                 IsOfVersion = isOfVersion,
+                LacksRetain = answer.ResultCode == MqttClientConnectResultCode.RetainNotSupported,
                 IsTemporary = IsTemporary(answer.ResultCode),
             };
         }

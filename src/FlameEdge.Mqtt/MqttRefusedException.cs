@@ -19,9 +19,13 @@ internal sealed class MqttRefusedException(string message) : Exception(message)
     /// <summary>True if the refused filter has a dot.</summary>
     public bool HasDot { get; init; }
 
+    /// <summary>True if the broker keeps no retained messages.</summary>
+    public bool LacksRetain { get; init; }
+
     /// <summary>What a person can do about a refused request.</summary>
     public string Remedy =>
-        IsTooLarge ? "raise the broker's limit for the size of a message"
+        LacksRetain ? "FlameEdge needs retained messages: allow them, or use a local broker with a bridge to this one"
+        : IsTooLarge ? "raise the broker's limit for the size of a message"
         : HasNoReason && HasDot ? "check its access rights; NATS needs 2.10 for a dot"
         : HasNoReason ? "check its access rights, and the broker's log"
         : IsTemporary ? "check the broker's log and its quotas, and try again"

@@ -77,15 +77,25 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
                 ],
                 Names = [.. existing.Select(static item => $"{(item as JsonObject)?["name"]}")],
                 Others = _others,
+                Descriptions = _survey.Descriptions,
             }
         );
         List<string> notes = [.. found.Notes, .. limits, .. LimitModels(found.Datasets, settings)];
         return new(
             topics.Count + skipped.Count,
-            [.. found.Datasets.Select(static one => new ProposedDataset(one.Name, one.Telemetry, one.Monitor, one.Devices, one.Pause))],
+            [
+                .. found.Datasets.Select(static one => new ProposedDataset(one.Name, one.Telemetry, one.Monitor, one.Devices, one.Pause)
+                {
+                    Described = one.Described,
+                }),
+            ],
             [.. found.LeftOut.Concat(skipped).Select(static one => (one.What, one.Why))],
             notes
-        );
+        )
+        {
+            Described = found.Described,
+            Doubts = found.Doubts,
+        };
     }
 
     private static byte[] BytesOf(JsonNode? node) => Encoding.UTF8.GetBytes(node?.ToJsonString() ?? "[]");

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using FlameEdge.Telemetry.Finding.Describing;
 
 namespace FlameEdge.Cli.Searching;
 
@@ -14,6 +15,12 @@ internal sealed record Proposal(
     IReadOnlyList<string> Notes
 )
 {
+    /// <summary>What the senders declare about the datasets that the agent has already. It is computed when it is read.</summary>
+    public IEnumerable<(string Dataset, DescribedKeys Keys)> Described { get; init; } = [];
+
+    /// <summary>The notes about values that are not read, or perhaps misread.</summary>
+    public IReadOnlyList<string> Doubts { get; init; } = [];
+
     /// <summary>The lists <c>telemetry</c> and <c>monitors</c>, as a copy.</summary>
     public JsonObject ToSettings() =>
         new()

@@ -16,6 +16,7 @@ internal static class ProposalText
     private const int ValuesWidth = 64;
     private const int LongestName = 60;
     private const int MinuteSeconds = 60;
+    private const int MaxDeviceRules = 8;
 
     // Filters keep their plus signs. Control characters are still escaped.
     private static readonly JsonSerializerOptions s_json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
@@ -61,12 +62,17 @@ internal static class ProposalText
         }
     }
 
-    /// <summary>A line for each rule of a dataset's <c>alarm.when</c>.</summary>
+    /// <summary>A line for each rule of a dataset's <c>alarm.when</c>, and for the first rules of single devices.</summary>
     public static IEnumerable<string> RulesOf(ProposedDataset dataset) =>
         MonitorReading
             .Read(Encoding.UTF8.GetBytes($"[{dataset.Monitor}]"))
-            .Monitors.SelectMany(FixedRules.StatesOf)
-            .Select(rule => PlainText.Of($"{dataset.Name} raises an alarm when {rule.Text}."));
+            .Monitors.SelectMany(monitor =>
+                FixedRules
+                    .StatesOf(monitor)
+                    .Select(rule => $"{dataset.Name} raises an alarm when {rule.Text}.")
+                    .Concat(RulesOfDevices(monitor).Take(MaxDeviceRules))
+            )
+            .Select(PlainText.Of);
 
     /// <summary>Writes the settings as JSON, with a line for each item.</summary>
     public static void WriteSettings(Proposal proposal, TextWriter output)
@@ -76,6 +82,12 @@ internal static class ProposalText
         WriteList("monitors", [.. proposal.Datasets.Select(static dataset => dataset.Monitor)], string.Empty, output);
         output.WriteLine("}");
     }
+
+    private static IEnumerable<string> RulesOfDevices(MonitorSettings monitor) =>
+        from device in monitor.Devices ?? []
+        from rule in FixedRules.RulesIn(device.Value.When)
+        let name = device.Value.Shown?.GetValueOrDefault(rule.Field)?.Name ?? monitor.Shown?.GetValueOrDefault(rule.Field)?.Name
+        select $"{device.Value.Name ?? device.Key} raises an alarm when {(rule with { Field = name ?? rule.Field }).Text}.";
 
     private static void WriteList(string key, List<JsonObject> items, string end, TextWriter output)
     {

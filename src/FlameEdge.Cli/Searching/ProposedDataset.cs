@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using FlameEdge.Telemetry.Finding.Describing;
 
 namespace FlameEdge.Cli.Searching;
 
@@ -8,4 +9,8 @@ namespace FlameEdge.Cli.Searching;
 /// <param name="Monitor">The item of <c>monitors</c>.</param>
 /// <param name="Devices">The devices that sent messages, with the names that these messages use.</param>
 /// <param name="Pause">The usual seconds between two readings of a device; null if too few have come.</param>
-internal sealed record ProposedDataset(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> Devices, double? Pause);
+internal sealed record ProposedDataset(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> Devices, double? Pause)
+{
+    /// <summary>The keys in its settings that come from what its senders declare.</summary>
+    public DescribedKeys? Described { get; init; }
+}

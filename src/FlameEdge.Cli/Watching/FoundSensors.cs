@@ -50,6 +50,7 @@ internal sealed class FoundSensors(
             file.Create(agent);
         }
 
+        Describe(proposal).ForEach(screen.Line);
         Add(proposal.Datasets);
         screen.Line("Devices that first send later are added while watch runs.");
     }
@@ -131,7 +132,9 @@ internal sealed class FoundSensors(
 
     private void AddNew(Proposal proposal, Action<AgentConfiguration> changed)
     {
-        if (proposal.Datasets.Count > 0)
+        var described = Describe(proposal);
+        described.ForEach(screen.News);
+        if (proposal.Datasets.Count + described.Count > 0)
         {
             Add(proposal.Datasets);
             changed(file.Read());
@@ -144,6 +147,21 @@ internal sealed class FoundSensors(
         if (proposal.LeftOut.Any(static one => one.Why == DatasetList.Full))
         {
             Warn($"new devices are not added, because {DatasetList.Full}; remove some from {file.Path}");
+        }
+    }
+
+    private List<string> Describe(Proposal proposal)
+    {
+        try
+        {
+            return LaterDescriptions
+                .Add(proposal, kept, file)
+                .ConvertAll(static dataset => $"{dataset} has new names, units, places or rules from its senders.");
+        }
+        catch (TopologyException error)
+        {
+            Warn($"the descriptions of senders are not used: {error.Message}");
+            return [];
         }
     }
 
@@ -166,6 +184,11 @@ internal sealed class FoundSensors(
         }
 
         kept.Added.AddRange(datasets.Select(static dataset => dataset.Telemetry));
+        foreach (var dataset in datasets)
+        {
+            kept.Described?[dataset.Name] = dataset.Described ?? new([], []);
+        }
+
         kept.Write(request.Folder.SearchFile, file.Files);
     }
 }

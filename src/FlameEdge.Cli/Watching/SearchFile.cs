@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Cli.Watching.Fields;
 using FlameEdge.Diagnostics;
+using FlameEdge.Telemetry.Finding.Describing;
 
 namespace FlameEdge.Cli.Watching;
 
@@ -13,6 +14,11 @@ internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject
 {
     /// <summary>The fields that people have left out on the page.</summary>
     public List<UnreadField> LeftOut { get; init; } = [];
+
+    /// <summary>
+    /// The keys that descriptions have added, by dataset. Null in the file of an older search, whose settings stay until <c>--again</c>.
+    /// </summary>
+    public Dictionary<string, DescribedKeys>? Described { get; init; } = [];
 
     /// <summary>The datasets whose fields the search must not add again.</summary>
     public IEnumerable<JsonObject> Earlier => Added.Concat(LeftOut.Select(static one => one.Source.Telemetry));
@@ -30,6 +36,9 @@ internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject
                 )
                 {
                     LeftOut = [.. (json["leftOut"]?.AsArray() ?? []).Select(FieldOf)],
+                    Described = json["described"]
+                        ?.AsObject()
+                        .ToDictionary(static one => one.Key, static one => KeysOf(one.Value), StringComparer.Ordinal),
                 }
                 : null;
         }
@@ -44,7 +53,7 @@ internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject
     {
         try
         {
-            return Read(path) is { } kept ? kept with { Added = [] } : new([], []);
+            return Read(path) is { } kept ? kept with { Added = [], Described = kept.Described ?? [] } : new([], []);
         }
         catch (TopologyException)
         {
@@ -70,8 +79,18 @@ internal sealed record SearchFile(IReadOnlyList<string> Filters, List<JsonObject
             ["added"] = new JsonArray([.. Added.Select(static dataset => dataset.DeepClone())]),
             ["leftOut"] = new JsonArray([.. LeftOut.Select(JsonOf)]),
         };
+        if (Described is not null)
+        {
+            json["described"] = new JsonObject(Described.Select(static one => KeyValuePair.Create(one.Key, (JsonNode?)JsonOf(one.Value))));
+        }
+
         files.Write(path, Encoding.UTF8.GetBytes($"{json}\n"));
     }
+
+    private static DescribedKeys KeysOf(JsonNode? json) => new(json?["telemetry"]?.AsObject() ?? [], json?["monitor"]?.AsObject() ?? []);
+
+    private static JsonObject JsonOf(DescribedKeys keys) =>
+        new() { ["telemetry"] = keys.Telemetry.DeepClone(), ["monitor"] = keys.Monitor.DeepClone() };
 
     private static UnreadField FieldOf(JsonNode? json) =>
         new($"{json?["field"]}", new(json?["telemetry"]?.AsObject() ?? [], json?["monitor"]?.AsObject()));

@@ -6,6 +6,9 @@ internal enum Availability
     /// <summary>The device is connected.</summary>
     Online,
 
+    /// <summary>The device's gateway no longer reports it as offline. That does not show that the device works.</summary>
+    Reachable,
+
     /// <summary>The device has gone offline within a minute of waking up.</summary>
     Asleep,
 

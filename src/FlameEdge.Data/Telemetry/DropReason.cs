@@ -59,7 +59,7 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
         new(
             "failed read",
             DropKind.Harmless,
-            "a full-scale number, such as 65535, counted as a missing value; check the probe and its cable"
+            "a full-scale number or a bad quality, counted as a missing value; check the probe and its cable"
         );
 
     public static DropReason OtherDevice { get; } =

@@ -4,8 +4,8 @@ namespace FlameEdge.Telemetry;
 
 /// <summary>A value that a JSON path has found.</summary>
 /// <param name="Element">The value.</param>
-/// <param name="IsBad">True if its item marks it as bad.</param>
-internal readonly record struct JsonHit(JsonElement Element, bool IsBad = false)
+/// <param name="Quality">The mark that its item gives it.</param>
+internal readonly record struct JsonHit(JsonElement Element, Quality Quality = Quality.Good)
 {
     /// <summary>The named item that the path found by its list index; null for none.</summary>
     public Place? Placed { get; init; }
@@ -13,15 +13,19 @@ internal readonly record struct JsonHit(JsonElement Element, bool IsBad = false)
     /// <summary>For a list whose items are samples: where the path within each item begins. 0 for any other value.</summary>
     public int SamplePathStart { get; init; }
 
-    /// <summary>The inner value of an object such as <c>{"value":52.1}</c>; otherwise this hit.</summary>
+    /// <summary>The inner value of an object such as <c>{"value":52.1}</c>, or of a list of one value; otherwise this hit.</summary>
     public JsonHit Unwrapped =>
-        Element.ValueKind == JsonValueKind.Object && JsonItem.ValueOf(Element) is { } value
-            ? this with
-            {
-                Element = value,
-                IsBad = IsBad || JsonItem.IsBad(Element),
-            }
-            : this;
+        Element.ValueKind switch
+        {
+            JsonValueKind.Object when JsonItem.InnerOf(Element) is { } value => Marked(Element) with { Element = JsonItem.Single(value) },
+            JsonValueKind.Object when QualityMarks.IsError(Element) => this with { Quality = Quality.Bad },
+            JsonValueKind.String or JsonValueKind.Array when SamplePathStart == 0 => this with { Element = JsonItem.Single(Element) },
+            _ => this,
+        };
+
+    /// <summary>A copy that has the marks of an object around the value too.</summary>
+    public JsonHit Marked(JsonElement holder) =>
+        QualityMarks.In(holder) is var quality && quality > Quality ? this with { Quality = quality } : this;
 
     /// <summary>The position of a list index in the path, and the name of the item at that index.</summary>
     public sealed record Place(int Start, int End, string Name);

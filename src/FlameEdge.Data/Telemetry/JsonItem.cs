@@ -73,15 +73,36 @@ internal static class JsonItem
         return null;
     }
 
-    /// <summary>True for an object whose sender marks its value as bad.</summary>
-    public static bool IsBad(JsonElement item) =>
-        (item.TryGetProperty("q"u8, out var quality) || item.TryGetProperty("quality"u8, out quality))
-        && quality.ValueKind switch
+    /// <summary>The value at which a path through an object goes on. Modbus gateways and IO-Link masters call it <c>data</c>.</summary>
+    public static JsonElement? InnerOf(JsonElement item) =>
+        ValueOf(item) ?? (item.TryGetProperty("data"u8, out var data) && data.ValueKind != JsonValueKind.Object ? data : null);
+
+    /// <summary>The list in a text such as <c>"[11.8,12.1]"</c>; any other element as it is.</summary>
+    public static JsonElement Opened(JsonElement element)
+    {
+        if (element.ValueKind != JsonValueKind.String || JsonMarshal.GetRawUtf8Value(element) is not [_, (byte)'[', .., (byte)']', _] text)
         {
-            JsonValueKind.False => true,
-            JsonValueKind.String => quality.ValueEquals("false"u8) || $"{quality}".StartsWith("bad", StringComparison.OrdinalIgnoreCase),
-            _ => false,
-        };
+            return element;
+        }
+
+        try
+        {
+            return text.ContainsAny("{\\"u8) ? element : JsonElement.Parse(text[1..^1], new() { MaxDepth = 1 });
+        }
+        catch (JsonException)
+        {
+            return element;
+        }
+    }
+
+    /// <summary>Like <see cref="Opened"/>, but a list of one value is that value.</summary>
+    public static JsonElement Single(JsonElement element) =>
+        Opened(element) is var list && list.ValueKind == JsonValueKind.Array && list.GetArrayLength() == 1 && IsPlain(list[0])
+            ? list[0]
+            : list;
+
+    /// <summary>True for anything but an object or a list.</summary>
+    public static bool IsPlain(JsonElement element) => element.ValueKind is not (JsonValueKind.Object or JsonValueKind.Array);
 
     /// <summary>A text without its quotes, or anything else as it was written; null for null.</summary>
     public static string? TextOf(JsonElement element) =>

@@ -25,7 +25,7 @@ internal sealed class JsonPath
         var last = Text[(Text.LastIndexOf('.') + 1)..];
         _ascii = Ascii.IsValid(Text) ? Encoding.ASCII.GetBytes(Text) : null;
         _endsWithValue = JsonItem.IsValueKey(last);
-        _endsWithQuality = last is "q" or "quality";
+        _endsWithQuality = QualityMarks.IsKey(last);
     }
 
     /// <summary>The path in its composed form.</summary>
@@ -61,7 +61,9 @@ internal sealed class JsonPath
         element.ValueKind switch
         {
             _ when at > Text.Length => new JsonHit(element),
-            JsonValueKind.Object => _ascii is null ? InAnyForm(element, at, isItem) : InObject(element, at, isItem),
+            JsonValueKind.Object => (_ascii is null ? InAnyForm(element, at, isItem) : InObject(element, at, isItem))
+                ?? InValue(element, at),
+            JsonValueKind.String when JsonItem.Opened(element) is { ValueKind: JsonValueKind.Array } list => ByPlace(list, at),
             JsonValueKind.Array => ByPlace(element, at) ?? ByName(element, at) ?? InEvery(element, at),
             _ => null,
         };
@@ -79,6 +81,15 @@ internal sealed class JsonPath
 
         return null;
     }
+
+    // In currents.0, the index belongs to the list in {"name":"currents","data":[4.1,4.0]}.
+    private JsonHit? InValue(JsonElement holder, int at) =>
+        at > 0
+        && at < Text.Length
+        && char.IsAsciiDigit(Text[at])
+        && JsonItem.InnerOf(holder) is { ValueKind: not JsonValueKind.Object } inner
+            ? Below(inner, at, isItem: false)?.Marked(holder)
+            : null;
 
     // A key with accents may be written in another Unicode form than the path.
     private JsonHit? InAnyForm(JsonElement holder, int at, bool isItem)
@@ -98,7 +109,7 @@ internal sealed class JsonPath
     private JsonHit? Behind(JsonElement holder, JsonElement inner, int end, bool isItem) =>
         end < Text.Length
             ? Below(inner, end + 1, isItem: false)
-            : new JsonHit(inner, (isItem || _endsWithValue) && !_endsWithQuality && JsonItem.IsBad(holder));
+            : new JsonHit(inner, (isItem || _endsWithValue) && !_endsWithQuality ? QualityMarks.In(holder) : Quality.Good);
 
     private JsonHit? ByPlace(JsonElement list, int at)
     {

@@ -22,7 +22,12 @@ internal static class TelemetryChecks
         var labels = settings.LearnsNumbers
             ? NumberLabelChecks.Of(settings)
             : Labels(settings).Concat(NumberLabelChecks.OfClasses(settings));
-        var messages = General(settings).Concat(States(settings)).Concat(Topics(settings)).Concat(Devices(settings));
+        var messages = General(settings)
+            .Concat(States(settings))
+            .Concat(Topics(settings))
+            .Concat(Devices(settings))
+            .Concat(DecodingKeys.Checks(settings))
+            .Concat(ReportKeys.Checks(settings));
         foreach (var (key, isSound, why) in messages.Concat(WindowChecks.Of(settings)).Concat(labels).Concat(Bounds(settings)))
         {
             if (!isSound)
@@ -131,6 +136,16 @@ internal static class TelemetryChecks
             settings.DevicesIn is null || (IsName(settings.DevicesIn) && settings.Format == "json" && fields.Count == 1),
             "name an object of JSON messages, and one 'deviceField'"
         );
+        yield return (
+            "readingsIn",
+            settings.ReadingsIn is null || (IsName(settings.ReadingsIn) && settings is { Format: "json", DevicesIn: null }),
+            "name a list of JSON messages, and no 'devicesIn'"
+        );
+        yield return (
+            "qualityField",
+            settings.QualityField is null || (IsName(settings.QualityField) && settings.Format == "json"),
+            "name a key of JSON messages"
+        );
         yield return ("deviceLevel", AreFew(levels), $"name at most {MaxNameParts} different levels");
         yield return ("deviceField", AreFew(fields) && fields.TrueForAll(IsName), $"name at most {MaxNameParts} different fields");
         yield return ("deviceField", settings.Format != "csv" || fields.TrueForAll(settings.Columns.Contains), "name one of the columns");
@@ -209,7 +224,7 @@ internal static class TelemetryChecks
     /// <summary>All fields that are read from the messages on the filter's topics.</summary>
     private static IEnumerable<string> Read(TelemetrySettings settings) =>
         settings
-            .ReadFields.Where(field => !settings.Topics.ContainsKey(field))
+            .ReadFields.Where(field => !settings.Topics.ContainsKey(field) && (settings.AlarmTopic is null || field != OpenAlarms.State))
             .Concat(new[] { settings.TimeField, settings.ClassField }.OfType<string>());
 
     /// <summary>The number of rows whose values fit a reservoir's 64 MB.</summary>

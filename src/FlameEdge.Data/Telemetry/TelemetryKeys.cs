@@ -50,6 +50,9 @@ internal static class TelemetryKeys
             DeviceLevels = [.. OneOrList(fields.Value("deviceLevel")).Select(static level => level.Whole(0, int.MaxValue)).OfType<int>()],
             DeviceFields = [.. OneOrList(fields.Value("deviceField")).Select(static field => field.Quoted()).OfType<string>()],
             DevicesIn = fields.Value("devicesIn")?.Quoted(),
+            ReadingsIn = fields.Value("readingsIn")?.Quoted(),
+            QualityField = fields.Value("qualityField")?.Quoted(),
+            Decode = DecodingKeys.Read(fields.Value("decode")),
             Window = WindowOf(fields.Given("window")),
             Features = FeaturesOf(fields.Given("features")) ?? usual.Features,
             Bands =
@@ -63,6 +66,8 @@ internal static class TelemetryKeys
             Hold = TimeOf(fields.Value("hold")),
             Counters = fields.Given("counters")?.Texts("""["energy"]""") ?? [],
             OfflineTopic = fields.Value("offlineTopic")?.Quoted("a topic filter such as +/status"),
+            OfflineWhen = ReportKeys.Read(fields.Value("offlineWhen")),
+            AlarmTopic = fields.Value("alarmTopic")?.Quoted("a topic filter such as plant/+/alarms/+"),
             Rebirth = fields.Given("rebirth")?.Flag() ?? false,
             MaximumRate = fields
                 .Given("maximumRate")
@@ -83,7 +88,8 @@ internal static class TelemetryKeys
     private static string? TimeOf(FieldValue? value) =>
         value?.Node is SpecScalar { Text: var text } && NumberLabelRules.TimeOf(text) is not null ? text : value?.DurationText();
 
-    private static IReadOnlyList<FieldValue> OneOrList(FieldValue? value) =>
+    /// <summary>The items of a list, or a single value as the only item.</summary>
+    public static IReadOnlyList<FieldValue> OneOrList(FieldValue? value) =>
         value is not { } one ? []
         : one.Node is SpecSequence ? one.Items("a list") ?? []
         : [one];

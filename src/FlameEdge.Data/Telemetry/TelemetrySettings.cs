@@ -32,8 +32,8 @@ public sealed class TelemetrySettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public List<string>? Only { get; set; }
 
-    /// <summary>Form of the messages: <c>json</c>, <c>csv</c> with one sample a line, <c>influx</c> for Influx line protocol,
-    /// or <c>sparkplug</c> for Sparkplug B.</summary>
+    /// <summary>Form of the messages: <c>json</c>, which also reads CBOR, <c>csv</c> with one sample a line,
+    /// <c>influx</c> for Influx line protocol, or <c>sparkplug</c> for Sparkplug B.</summary>
     public string Format { get; set; } = "json";
 
     /// <summary>
@@ -59,7 +59,9 @@ public sealed class TelemetrySettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Mixed { get; set; }
 
-    /// <summary>True if a message has only what has changed. One without the fields is then a sign of life, and their values hold.</summary>
+    /// <summary>
+    /// True if a message has only what has changed. One without the fields is then a sign of life, and their values hold.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool OnlyChanges { get; set; }
 
@@ -113,10 +115,27 @@ public sealed class TelemetrySettings
 
     /// <summary>
     /// Object of a JSON message whose members are devices, such as <c>ZbReceived</c>. All paths then begin in a member. A member without
-    /// the <c>deviceField</c> is named by its key.
+    /// the <c>deviceField</c> is named by its key. <c>$</c> is the message itself. A member may be a list of readings.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DevicesIn { get; set; }
+
+    /// <summary>
+    /// List of a JSON message whose items are readings, such as <c>Messages</c>. Paths begin in an item, or else in the message.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ReadingsIn { get; set; }
+
+    /// <summary>
+    /// Key of a JSON reading that holds its quality, such as <c>q</c>. A bad one makes all its values missing. With this key, numbers
+    /// other than 192 to 255 are bad from the first message on.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? QualityField { get; set; }
+
+    /// <summary>How fields and states are made of registers or hexadecimal text, by their names.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Dictionary<string, TelemetryDecoding>? Decode { get; set; }
 
     /// <summary>How many samples make a row.</summary>
     public TelemetryWindow Window { get; set; } = new();
@@ -159,6 +178,17 @@ public sealed class TelemetrySettings
 
     /// <summary>Topics on which devices report <c>offline</c>, such as <c>+/status</c>. A monitor then raises its alarm at once.</summary>
     public string? OfflineTopic { get; set; }
+
+    /// <summary>For devices whose reports do not fit <c>offlineTopic</c>: the message that means offline, by the device's name.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Dictionary<string, TelemetryOfflineRule>? OfflineWhen { get; set; }
+
+    /// <summary>
+    /// Topics whose last level names an alarm of a device, such as <c>te/device/+///a/+</c>. An empty message ends it. The state
+    /// <c>alarms</c> lists the open ones, or is <c>none</c>.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? AlarmTopic { get; set; }
 
     /// <summary>
     /// <c>true</c> lets the agent send the command <c>Node Control/Rebirth</c> to a Sparkplug node whose birth it may have missed, at

@@ -9,12 +9,16 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
     // Comparing a topic with every filter takes longer than reading a small message.
     private readonly Dictionary<string, TopicRoute> _known = new(StringComparer.Ordinal);
 
+    private readonly string[] _ruleTopics = RuleTopics(settings);
+
     /// <summary>The filters to subscribe to. Labels arrive in the same stream, and each applies to the readings after it.</summary>
     public IReadOnlyList<string> Filters { get; } =
     [
         .. new TopicScope(settings)
             .Filters.Append(settings.Label.Topic)
             .Append(settings.OfflineTopic)
+            .Append(settings.AlarmTopic)
+            .Concat(RuleTopics(settings))
             .OfType<string>()
             .Where(static filter => filter.Length > 0)
             .Distinct(),
@@ -33,7 +37,11 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
                     settings.Filter.Length > 0 && TopicFilter.Matches(settings.Filter, topic),
                     PlacesOf(fields, topic),
                     PlacesOf(settings.States ?? [], topic)
-                );
+                )
+                {
+                    IsAlarm = settings.AlarmTopic is { } alarm && TopicFilter.Matches(alarm, topic),
+                    HasOfflineRules = Array.Exists(_ruleTopics, filter => TopicFilter.Matches(filter, topic)),
+                };
             if (_known.Count == settings.MostNames)
             {
                 _known.Clear();
@@ -44,6 +52,9 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
 
         return route;
     }
+
+    private static string[] RuleTopics(TelemetrySettings settings) =>
+        [.. (settings.OfflineWhen ?? []).Select(static rule => rule.Value.Topic).Distinct(StringComparer.Ordinal)];
 
     private bool IsExcepted(string topic) => settings.Except?.Exists(filter => TopicFilter.Matches(filter, topic)) == true;
 
@@ -65,6 +76,12 @@ internal sealed record TopicRoute(bool IsLabel, bool IsOffline, bool IsShared, i
 {
     /// <summary>The route of a topic that <c>except</c> names.</summary>
     public static TopicRoute Excepted { get; } = new(false, false, false, [], []);
+
+    /// <summary>True for a topic of <c>alarmTopic</c>.</summary>
+    public bool IsAlarm { get; init; }
+
+    /// <summary>True for a topic of <c>offlineWhen</c>.</summary>
+    public bool HasOfflineRules { get; init; }
 
     /// <summary>True if the topic carries values of any field.</summary>
     public bool HasReadings => IsShared || Own.Length + OwnStates.Length > 0;

@@ -67,16 +67,15 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
     public LiveReason ReasonOf(Finding finding)
     {
         var digits = NumberWords.DigitsFor(FewestDigits, finding.Is, finding.Low, finding.High);
-        var name = terms.ShownName(finding.Value);
         var reason = new LiveReason(finding.Value, Shown(finding.Is), [Shown(finding.Low) ?? 0, Shown(finding.High) ?? 0])
         {
             Check = CheckSet.NameOf(finding.Check),
             Expected = Shown(finding.Expected),
-            Text = FindingWords.Of(finding with { Value = name }),
+            Text = FindingWords.Of(finding, terms),
             AlarmAbove = Shown(finding.AlarmAbove),
             AlarmBelow = Shown(finding.AlarmBelow),
         };
-        reason = AlarmWords.Named(reason, name);
+        reason = AlarmWords.Named(reason, terms);
         return UnitOf(finding) is [_, ..] unit ? reason with { Text = AlarmWords.Reason(reason) + unit } : reason;
 
         double? Shown(double? value) => NumberWords.Round(value, digits);

@@ -22,7 +22,8 @@ internal static class AlarmWords
     private const int LongestPart = 160;
 
     /// <summary>The text for a device that sends nothing.</summary>
-    public static CauseText Silent(TimeSpan lasted) => new("silent", lasted);
+    public static CauseText Silent(TimeSpan lasted, string? successor = null) =>
+        new("silent", lasted, successor is null ? string.Empty : $"; {successor} may be its successor");
 
     /// <summary>The text for a device whose messages contain no values. It names the fields that they contained before.</summary>
     public static CauseText NoValues(TimeSpan lasted, IReadOnlyList<string> fields) =>
@@ -60,13 +61,19 @@ internal static class AlarmWords
         }
 
         var digits = NumberWords.DigitsFor(FewestDigits, reason.Is, reason.Usual[0], reason.Usual[1]);
-        var value = reason.Is is { } number ? NumberWords.Of(number, digits) : "missing";
-        return $"{reason.Value} is {value}, usually {NumberWords.Of(reason.Usual[0], digits)} to {NumberWords.Of(reason.Usual[1], digits)}";
+        var unit = reason.Unit is null ? string.Empty : $" {reason.Unit}";
+        var value = reason.Is is { } number ? NumberWords.Of(number, digits) + unit : "missing";
+        var range = $"{NumberWords.Of(reason.Usual[0], digits)} to {NumberWords.Of(reason.Usual[1], digits)}";
+        return $"{reason.Value} is {value}, usually {range}{unit}";
     }
 
-    /// <summary>Gives a reason a text if people know its value by another name. Programs still get the stored name.</summary>
-    public static LiveReason Named(LiveReason reason, string name) =>
-        name == reason.Value ? reason : reason with { Text = Reason(reason with { Value = name }) };
+    /// <summary>Gives a reason its unit, and a text if people know its value by another name. Programs still get the stored name.</summary>
+    public static LiveReason Named(LiveReason reason, MonitorRules terms)
+    {
+        var name = terms.ShownName(reason.Value);
+        reason = reason with { Unit = terms.Captions.UnitOf(reason.Value) };
+        return name == reason.Value && reason.Unit is null ? reason : reason with { Text = Reason(reason with { Value = name }) };
+    }
 
     /// <summary>The first few of some texts, and how many more there are.</summary>
     public static string Some(IReadOnlyList<string> texts, int most = MaxFields, string between = ", ")

@@ -1,4 +1,5 @@
 using System.Globalization;
+using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Live.Questions;
 
 namespace FlameEdge.Live.Devices;
@@ -8,17 +9,16 @@ internal static class ChangeQuestion
 {
     private const int DigitsOfText = 2;
     private const int DigitsOfReason = 4;
-    private const string Mean = " mean";
 
     /// <summary>Builds the question. It has a guess, because clients of the released versions drop a question without one.</summary>
     public static LiveQuestion Of(string id, string value, ValueChange change, MonitorRules terms)
     {
-        var name = value.EndsWith(Mean, StringComparison.Ordinal) ? value[..^Mean.Length] : terms.ShownName(value);
+        var name = ValueChoice.FieldOf(terms.ShownName(value));
         var digits = NumberWords.DigitsFor(DigitsOfText, change.Before, change.After);
         var before = NumberWords.Of(change.Before, digits);
-        var after = NumberWords.Of(change.After, digits);
+        var after = terms.Captions.WithUnit(NumberWords.Of(change.After, digits), value);
         var reason = new LiveReason(value, Shown(change.After), [Shown(change.Low), Shown(change.High)]);
-        return new(id, change.From, "unusual", 0, terms.AllClasses, [AlarmWords.Named(reason, terms.ShownName(value))])
+        return new(id, change.From, "unusual", 0, terms.AllClasses, [AlarmWords.Named(reason, terms)])
         {
             Text = $"{name} went from {before} to {after} at {Clock(change.From, terms.Zone)}",
         };

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
+using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
@@ -29,9 +30,13 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly Questioner _questions;
 
     /// <param name="announcement">
-    /// Builds a device's discovery message from its level, its name and the model's outputs; null for no discovery.
+    /// Builds a device's discovery message from its level, its name, the model's outputs and its captions; null for no discovery.
     /// </param>
-    public DatasetMonitor(MonitorRules terms, TimeProvider time, Func<string, string, ModelOutputs, byte[]>? announcement = null)
+    public DatasetMonitor(
+        MonitorRules terms,
+        TimeProvider time,
+        Func<string, string, ModelOutputs, DeviceCaptions?, byte[]>? announcement = null
+    )
     {
         _terms = terms;
         _time = time;
@@ -186,7 +191,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         {
             var sender = _devices.Named(device);
             sender?.NoteAvailability(state, Now);
-            if (sender is null || state == Availability.Online)
+            if (sender is null || state is Availability.Online or Availability.Reachable)
             {
                 return;
             }

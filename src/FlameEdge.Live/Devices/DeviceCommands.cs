@@ -1,7 +1,9 @@
 using FlameEdge.Channels;
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
+using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
@@ -15,8 +17,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private const int MaxHistoryRequests = 16;
     private const string Usage =
-        "write pause 8h, resume, acknowledge, repaired, note TEXT, name TEXT, undo, test, forget, "
-        + "limit FIELD above 80, history 8h a1 or journal 7d a1";
+        "write pause 8h, resume, acknowledge, repaired, note TEXT, name TEXT, place TEXT, undo, test, forget, "
+        + "limit FIELD above 80, field FIELD unit TEXT, field FIELD name TEXT, successor DEVICE, history 8h a1 or journal 7d a1";
 
     /// <summary>The pending requests for a device's history.</summary>
     public RequestQueue<HistoryRequest> HistoryRequests { get; } = new(MaxHistoryRequests);
@@ -52,6 +54,9 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             ["test"] => ForEach(meant, device => device.Test(now)),
             ["limit", .. var limit] => Limit(level, meant, limit),
             ["name", ..] => Rename(level, meant[0], CommandText.RestOf(text)),
+            ["place", ..] => Describe(meant, CaptionCommand.Place(CommandText.RestOf(text), CaptionsOf(meant))),
+            ["field", .. var field] => Describe(meant, CaptionCommand.Field(field, terms.Described.Names, CaptionsOf(meant))),
+            ["successor", _, ..] => HandOver(level, meant[0], CommandText.RestOf(text), now, utc),
             ["forget"] => Forget(meant),
             _ => Usage,
         };
@@ -139,20 +144,44 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
         var why = name switch
         {
             _ when level == LiveTopic.All && terms.HasDevices => "give a name to one device, not to all",
-            _ when name.Length > ShownName.Longest || name.Any(char.IsControl) =>
-                $"write one line of at most {ShownName.Longest} characters",
+            _ when CaptionCommand.Problem(name, CaptionText.LongestName) is { } problem => problem,
             _ when name == LiveTopic.All || devices.All.Any(other => other != device && (other.Shown == name || other.Name == name)) =>
                 "this name is in use; choose another one",
             _ => null,
         };
         if (why is null)
         {
-            device.Causes.Rename(name.Length == 0 ? null : name);
-            device.Journal.Rename(device.Shown);
+            device.Rename(shown => shown.Given = name.Length == 0 ? null : name);
             posts.Announce(device);
         }
 
         return why;
+    }
+
+    private static List<DeviceCaptions> CaptionsOf(List<WatchedDevice> meant) => meant.ConvertAll(static device => device.Captions);
+
+    private string? Describe(List<WatchedDevice> meant, string? why) => why ?? ForEach(meant, posts.Announce);
+
+    private string? HandOver(string level, WatchedDevice old, string name, TimeSpan now, DateTimeOffset utc)
+    {
+        if (level == LiveTopic.All)
+        {
+            return "send this to the device that was replaced, not to all";
+        }
+
+        if ((devices.Named(name) ?? devices.At(name) ?? devices.All.FirstOrDefault(other => other.Shown == name)) is not { } successor)
+        {
+            return devices.Unknown(name);
+        }
+
+        // The successor loses its own history, so a mix-up of the two must not pass.
+        if (successor == old || successor.Age(now) >= old.Age(now) || successor.SilentFor(now) >= old.SilentFor(now))
+        {
+            return $"{successor.Shown} must be newer than {old.Shown}, and must have sent after it; send this to the replaced device";
+        }
+
+        devices.HandOver(old, successor, now, utc);
+        return null;
     }
 
     private string? Forget(List<WatchedDevice> meant)

@@ -24,6 +24,15 @@ internal sealed record DeviceMemory
     /// <summary>The name that people have given the device; null for none.</summary>
     public string? GivenName { get; init; }
 
+    /// <summary>The name that the settings gave it, with which the texts of its alarms may begin; null for none.</summary>
+    public string? DescribedName { get; init; }
+
+    /// <inheritdoc cref="Captions.DeviceCaptions.GivenPlace"/>
+    public string? GivenPlace { get; init; }
+
+    /// <inheritdoc cref="Captions.DeviceCaptions.GivenFields"/>
+    public IReadOnlyDictionary<string, LiveField>? GivenFields { get; init; }
+
     /// <summary>The filters that its dataset was limited to; null without a limit.</summary>
     public IReadOnlyList<string>? Scope { get; init; }
 

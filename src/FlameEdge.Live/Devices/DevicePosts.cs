@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.Questions;
 
 namespace FlameEdge.Live.Devices;
@@ -27,8 +28,10 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
             ? [LiveKind.Discovery, LiveKind.State, LiveKind.Alarm, LiveKind.Question]
             : [LiveKind.State, LiveKind.Alarm, LiveKind.Question];
 
-    /// <summary>Builds a device's discovery message from its level, its name and the model's outputs; null for no discovery.</summary>
-    public Func<string, string, ModelOutputs, byte[]>? Announcement { get; init; }
+    /// <summary>
+    /// Builds a device's discovery message from its level, its name, the model's outputs and its captions; null for no discovery.
+    /// </summary>
+    public Func<string, string, ModelOutputs, DeviceCaptions?, byte[]>? Announcement { get; init; }
 
     /// <summary>Why the monitor cannot see the dataset as a whole; null while it can.</summary>
     public string? Impairment { get; set; }
@@ -66,7 +69,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     {
         if (Announcement is not null)
         {
-            _due.Posts.Add(new(device.Level, LiveKind.Discovery, Announcement(device.Level, device.Shown, _outputs)));
+            _due.Posts.Add(new(device.Level, LiveKind.Discovery, Announcement(device.Level, device.Shown, _outputs, device.Captions)));
         }
     }
 
@@ -190,7 +193,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         if (Announcement is not null && !_isSharedAnnounced)
         {
             _isSharedAnnounced = true;
-            _due.Posts.Add(new(LiveTopic.All, LiveKind.Discovery, Announcement(LiveTopic.All, LiveTopic.All, _outputs)));
+            _due.Posts.Add(new(LiveTopic.All, LiveKind.Discovery, Announcement(LiveTopic.All, LiveTopic.All, _outputs, null)));
         }
 
         var alarm = impaired.AddTo(_shared.Present);
@@ -253,7 +256,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         }
 
         _reported[level] = now;
-        var source = _due.SourceOf(level, state?.Device ?? (now.Alarm is null ? null : level));
+        var source = _due.SourceOf(level, state?.Device ?? (now.Alarm is null ? null : level), state?.Place);
         _due.AddChange(
             level,
             new(source, now.Alarm is null ? null : WithAnswers(now.Alarm))
@@ -288,7 +291,11 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
         if (_questions.GetValueOrDefault(device.Level) != shown || (_hasNewClasses && shown is not null))
         {
             _questions[device.Level] = shown;
-            _due.AddQuestion(device.Level, name, shown is null ? null : WithAnswers(shown.Text));
+            _due.AddQuestion(
+                _due.SourceOf(device.Level, name, device.Captions.Place),
+                device.Level,
+                shown is null ? null : WithAnswers(shown.Text)
+            );
         }
     }
 
@@ -305,7 +312,9 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     {
         if (_posted.IsDue(level, state, device?.ShowsValues == true, now))
         {
-            var json = LivePost.Of(state with { Time = utc, Values = device?.Values, Cluster = terms.IsCluster ? true : null });
+            var values = device?.Values;
+            var shown = device?.Captions.Of([.. values?.Keys ?? [], .. state.States?.Keys ?? []]);
+            var json = LivePost.Of(state with { Time = utc, Values = values, Shown = shown, Cluster = terms.IsCluster ? true : null });
             _due.Posts.Add(
                 new(level, LiveKind.State, json) { Shown = device is null ? null : EarlierOf(state, kind ?? string.Empty, utc) }
             );

@@ -179,6 +179,7 @@ internal sealed class DeviceTurns(
     {
         var silence = device.Causes[CauseKind.Silence];
         var before = device.Causes[CauseKind.Class];
+        device.Successor = device.IsSilent || device.UntilSilent(now) < TimeSpan.Zero ? devices.SuccessorOf(device, now)?.Shown : null;
         if (device.Tick(now, utc))
         {
             devices.Note(device);

@@ -35,13 +35,12 @@ internal sealed class DueMessages(MonitorRules terms)
     }
 
     /// <summary>Queues a device's question, or its deletion.</summary>
-    /// <param name="name">The device's name in its state.</param>
-    public void AddQuestion(string level, string name, LiveQuestion? question)
+    public void AddQuestion(AlarmSource source, string level, LiveQuestion? question)
     {
         Posts.Add(new(level, LiveKind.Question, question is null ? null : LivePost.Of(question)));
         if (question is not null)
         {
-            _asked.Add((SourceOf(level, name), question));
+            _asked.Add((source, question));
         }
     }
 
@@ -57,6 +56,11 @@ internal sealed class DueMessages(MonitorRules terms)
 
     /// <summary>The source of a device's messages, without its agent.</summary>
     /// <param name="name">The device's name in its state; null if it has none at present.</param>
-    public AlarmSource SourceOf(string level, string? name) =>
-        new(string.Empty, terms.Dataset, level) { Device = name, IsShared = level == LiveTopic.All && terms.HasDevices };
+    public AlarmSource SourceOf(string level, string? name, string? place = null) =>
+        new(string.Empty, terms.Dataset, level)
+        {
+            Device = name,
+            Place = place,
+            IsShared = level == LiveTopic.All && terms.HasDevices,
+        };
 }

@@ -96,6 +96,7 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
             _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
             { Note: { Text.Length: > ShortText } note } => Of(state with { Note = note with { Text = Shorter(note.Text) } }),
             { Unchecked: [var first, _, ..] } => Of(state with { Unchecked = [first] }),
+            { Shown: { Count: > 0 } shown } => Of(state with { Shown = Fewer(shown) }),
             { Values: { Count: > 0 } values } => Of(state with { Values = Fewer(values) }),
             { Numbers: { Count: > 0 } numbers } => Of(state with { Numbers = Fewer(numbers) }),
             { Limits: [_, ..] limits } => Of(state with { Limits = [.. limits.Take(limits.Count / 2)] }),

@@ -1,5 +1,6 @@
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.Settings;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
@@ -57,6 +58,12 @@ internal sealed record MonitorRules
 
     /// <summary>The values of states that are faults.</summary>
     public IReadOnlyList<StateRule> When { get; init; } = [];
+
+    /// <summary>The names, units, places and rules that the settings give to fields and to single devices.</summary>
+    public DatasetCaptions Described { get; init; } = DatasetCaptions.None;
+
+    /// <summary>The names and units of one device, in the rules that <see cref="For"/> returns.</summary>
+    public DeviceCaptions Captions { get; init; } = DeviceCaptions.None;
 
     /// <summary>The fixed limits of all devices.</summary>
     public IReadOnlyList<FieldLimit> Limits { get; init; } = [];
@@ -144,6 +151,7 @@ internal sealed record MonitorRules
             Scope = dataset.Only is null ? null : new(dataset),
             States = [.. dataset.States ?? []],
             When = [.. FixedRules.StatesOf(settings)],
+            Described = new(settings, [.. dataset.ReadFields]),
             Limits = [.. (settings.Limits ?? []).Select(FieldLimit.Of)],
             FirstSilentAfter = settings.FirstSilentAfter is { } first ? TimeOf(first) : null,
             Model = settings.Model,
@@ -174,8 +182,19 @@ internal sealed record MonitorRules
         };
     }
 
+    /// <summary>The rules of one device, with its own captions and its own rules for states.</summary>
+    public MonitorRules For(string device, DeviceMemory? memory)
+    {
+        var own = Described.Of(device);
+        return this with
+        {
+            Captions = new(Described, own) { GivenPlace = memory?.GivenPlace, GivenFields = memory?.GivenFields },
+            When = own?.When is null ? When : [.. FixedRules.RulesIn(own.When), .. When],
+        };
+    }
+
     /// <summary>A value's name in texts for people. A band is in hertz if the dataset has a rate.</summary>
-    public string ShownName(string value) => WindowNames.InHertz(value, Sampling?.RateHz);
+    public string ShownName(string value) => Captions.NameOf(WindowNames.InHertz(value, Sampling?.RateHz));
 
     /// <summary>Joins a window's features and measured labels into one array.</summary>
     /// <param name="measured">The measured values of the dataset's labels; empty if unknown.</param>
@@ -208,6 +227,7 @@ internal sealed record MonitorRules
         && (Scope?.Filters ?? []).SequenceEqual(other.Scope?.Filters ?? [])
         && States.SequenceEqual(other.States)
         && Limits.SequenceEqual(other.Limits)
+        && Described.IsSame(other.Described)
         && When.Select(static rule => rule.Text).SequenceEqual(other.When.Select(static rule => rule.Text))
         && Classes.SequenceEqual(other.Classes)
         && (ChosenClasses is { } chosen ? other.ChosenClasses?.SequenceEqual(chosen) == true : other.ChosenClasses is null);
@@ -222,6 +242,7 @@ internal sealed record MonitorRules
             Scope = null,
             States = [],
             When = [],
+            Described = DatasetCaptions.None,
             Limits = [],
             Features = [],
             Labels = [],

@@ -4,11 +4,11 @@ namespace FlameEdge.Live.Devices;
 /// <param name="own">The name that the device has without a given one.</param>
 internal sealed class ShownName(string own)
 {
-    /// <summary>The maximum length of a given name, in characters.</summary>
-    public const int Longest = 60;
-
     /// <summary>The name that people have given; null for none.</summary>
     public string? Given { get; set; }
 
-    public string Text => Given ?? own;
+    /// <summary>The name in the settings; null for none.</summary>
+    public string? Described { get; set; }
+
+    public string Text => Given ?? Described ?? own;
 }

@@ -65,6 +65,9 @@ internal sealed class SilenceWatch
     /// <summary>True from the time when the silence passes its limit, or the device is reported offline, until the next value.</summary>
     public bool IsSilent { get; private set; }
 
+    /// <summary>The device that may be sending in place of this silent one; null for none.</summary>
+    public string? Successor { get; set; }
+
     /// <summary>The fields that have come without a value for too long, as bits.</summary>
     public ulong BlindFields => _fields.Blind;
 
@@ -109,12 +112,9 @@ internal sealed class SilenceWatch
         Cause switch
         {
             { Kind: BlindnessKind.Offline } => new(AlarmWords.Offline),
-            { Kind: BlindnessKind.NoValues, Fields: var fields } => AlarmWords.NoValues(Lasted(now), _fields.NamesOf(fields)),
-            { Kind: BlindnessKind.Fields, Fields: var fields } => AlarmWords.NoFields(
-                _fields.Longest(fields, now),
-                _fields.NamesOf(fields)
-            ),
-            _ => AlarmWords.Silent(Lasted(now)),
+            { Kind: BlindnessKind.NoValues, Fields: var fields } => AlarmWords.NoValues(Lasted(now), ShownNames(fields)),
+            { Kind: BlindnessKind.Fields, Fields: var fields } => AlarmWords.NoFields(_fields.Longest(fields, now), ShownNames(fields)),
+            _ => AlarmWords.Silent(Lasted(now), Successor),
         };
 
     /// <summary>Records a message.</summary>
@@ -146,6 +146,16 @@ internal sealed class SilenceWatch
     /// <summary>Records a report of the device, or of the broker on its behalf. Of a device that sleeps, only its silence counts.</summary>
     public void NoteAvailability(Availability state, TimeSpan now)
     {
+        if (state == Availability.Reachable)
+        {
+            if (_isOffline && HasOnlyStates)
+            {
+                NoteState(now);
+            }
+
+            return;
+        }
+
         var sleeps = state == Availability.Asleep || (_sleeps && state != Availability.Lost);
         _isStoredOutdated |= sleeps != _sleeps;
         _sleeps = sleeps;
@@ -174,6 +184,15 @@ internal sealed class SilenceWatch
         _pause = null;
         _valueAt = null;
         IsSilent = false;
+    }
+
+    /// <summary>Ends the silence, because a successor sends. The break is not learned as a usual pause.</summary>
+    public void Succeed(TimeSpan now)
+    {
+        Resume(now);
+        _isOffline = false;
+        _held.Update(false, now);
+        ClearIfOver();
     }
 
     /// <summary>Ends the reason for an alarm at once, if values are coming again.</summary>
@@ -263,6 +282,8 @@ internal sealed class SilenceWatch
             Valued = [.. terms.Fields.Where((_, field) => modes.Exists(mode => !float.IsNaN(mode.Lows[field * terms.ValuesOfField])))],
         };
     }
+
+    private string[] ShownNames(ulong fields) => Array.ConvertAll(_fields.NamesOf(fields), _terms.Captions.NameOf);
 
     private void NoteValue(TimeSpan now)
     {

@@ -1,5 +1,6 @@
 using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Alarms;
+using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Numbers;
@@ -55,8 +56,12 @@ internal sealed class WatchedDevice
     {
         Name = name;
         Level = level;
-        _terms = terms;
-        _shown = new(ShownOf(name, terms.Dataset)) { Given = memory?.GivenName };
+        _terms = terms = terms.For(name, memory);
+        _shown = new(ShownOf(name, terms.Dataset))
+        {
+            Given = memory?.GivenName,
+            Described = memory is null ? Captions.Name : memory.DescribedName,
+        };
         Journal = journal.Of(level, Shown);
         Journal.LastNote = memory?.Note;
         _clock = new(now, TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0));
@@ -88,6 +93,11 @@ internal sealed class WatchedDevice
         _since = memory?.Since ?? utc;
         _pausedUntil = now + memory?.PauseLeft(utc);
         _shownClass = _classes.Class;
+        if (_shown.Described != Captions.Name)
+        {
+            Rename(shown => shown.Described = Captions.Name);
+        }
+
         _ticked = Essence;
         _savedVersion = Causes.Version;
     }
@@ -112,6 +122,19 @@ internal sealed class WatchedDevice
 
     /// <summary>Its states.</summary>
     public StateWatch States => _sources.States;
+
+    /// <summary>Its place, and the names and units of its fields.</summary>
+    public DeviceCaptions Captions => _terms.Captions;
+
+    /// <summary>The fields that have ever had a value, as bits.</summary>
+    public ulong ValuedFields => _silence.Fields.Valued;
+
+    /// <inheritdoc cref="SilenceWatch.Successor"/>
+    public string? Successor
+    {
+        get => _silence.Successor;
+        set => _silence.Successor = value;
+    }
 
     /// <summary>Its fixed limits.</summary>
     public LimitWatch Limits => _sources.Limits;
@@ -149,6 +172,23 @@ internal sealed class WatchedDevice
 
     /// <summary>How long the agent has listened since the device's last value, earlier runs included.</summary>
     public TimeSpan SilentFor(TimeSpan now) => _silence.Lasted(now);
+
+    /// <inheritdoc cref="DeviceClock.Age"/>
+    public TimeSpan Age(TimeSpan now) => _clock.Age(now);
+
+    /// <summary>Changes the name that it is shown with.</summary>
+    public void Rename(Action<ShownName> change)
+    {
+        Causes.Rename(change);
+        Journal.Rename(Shown);
+    }
+
+    /// <summary>Ends its silence at once, because it has taken over a device that sends.</summary>
+    public void Succeed(TimeSpan now)
+    {
+        _silence.Succeed(now);
+        Causes.End(CauseKind.Silence, LiveAlarmEnd.Removed($"{ShownOf(Name, _terms.Dataset)} is its successor"));
+    }
 
     /// <inheritdoc cref="SilenceWatch.Left"/>
     public TimeSpan UntilSilent(TimeSpan now) => _silence.Left(now);
@@ -489,7 +529,10 @@ internal sealed class WatchedDevice
     public LiveState State(TimeSpan now, DateTimeOffset utc) =>
         new()
         {
-            Device = Name.Length == 0 && _shown.Given is null ? Channels.LiveTopic.All : Shown,
+            Device = Name.Length == 0 && (_shown.Given ?? _shown.Described) is null ? Channels.LiveTopic.All : Shown,
+            Place = Captions.Place,
+            Shown = Captions.Fields,
+            Successor = Successor,
             Class = _classes.Class,
             Confidence = _classes.Confidence is { } sure ? Math.Round(sure, 2) : null,
             From = _classes.From,
@@ -525,6 +568,9 @@ internal sealed class WatchedDevice
         {
             Name = Name,
             GivenName = _shown.Given,
+            DescribedName = _shown.Described,
+            GivenPlace = Captions.GivenPlace,
+            GivenFields = Captions.GivenFields,
             Scope = _terms.Scope?.Only,
             OwnLevel = Level == DeviceName.LevelOf(Name) ? null : Level,
             Dataset = _terms.Dataset,

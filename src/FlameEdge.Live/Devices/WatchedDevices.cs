@@ -1,5 +1,6 @@
 using System.Text;
 using FlameEdge.Channels;
+using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
@@ -18,6 +19,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
     private readonly HashSet<string> _forgotten = new(StringComparer.Ordinal);
     private readonly HashSet<string> _known = new(StringComparer.Ordinal);
     private readonly FreedDevices _freed = new(terms, posts, journal);
+    private readonly Successors _successors = new();
     private readonly PeerMeans? _peers = terms.Detector.HasPeers ? new(terms.Values) : null;
 
     /// <summary>True once any device has had a fixed limit. It may be read without the monitor's lock.</summary>
@@ -82,6 +84,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
                         Known = _known,
                     }
                 );
+                _successors.Add(device, now);
                 posts.Restore(device, memory.IsAnnounced);
                 if (memory.Paused is { } until && !device.IsPaused)
                 {
@@ -112,6 +115,7 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
             device = Add(
                 new(composed, FreeLevel(composed), terms, journal, now, utc, _freed.Take(composed)) { Peers = _peers, Known = _known }
             );
+            _successors.Add(device, now);
             Note(device);
             posts.Announce(device);
         }
@@ -126,7 +130,32 @@ internal sealed class WatchedDevices(MonitorRules terms, DevicePosts posts, Rece
         device.Journal.Remove(device.Causes.Causes, why, device.Causes.Incident);
         _byName.Remove(device.Name);
         _byLevel.Remove(device.Level);
+        _successors.Remove(device);
         TakeDown(device.Level);
+    }
+
+    /// <inheritdoc cref="Successors.Of"/>
+    public WatchedDevice? SuccessorOf(WatchedDevice silent, TimeSpan now) => _successors.Of(silent, now);
+
+    /// <summary>Lets a new device continue an old one.</summary>
+    /// <remarks>It takes over the old topic level, under which the history, the journal and Home Assistant's entities stay.</remarks>
+    public void HandOver(WatchedDevice old, WatchedDevice successor, TimeSpan now, DateTimeOffset utc)
+    {
+        var memory = old.Save(now, utc, isLast: true);
+        memory = memory with
+        {
+            GivenName = memory.GivenName ?? memory.DescribedName ?? old.Shown,
+            GivenPlace = old.Captions.Place,
+            GivenFields = DatasetCaptions.Join(memory.GivenFields, DatasetCaptions.FieldsOf(terms.Described.Of(old.Name)?.Shown)),
+        };
+        Forget(successor, $"it continues {old.Shown}");
+        _byName.Remove(old.Name);
+        _successors.Remove(old);
+        var device = Add(new(successor.Name, old.Level, terms, journal, now, utc, memory) { Peers = _peers, Known = _known });
+        device.Succeed(now);
+        device.Journal.Note(new($"it now sends as {WatchedDevice.ShownOf(successor.Name, terms.Dataset)}", utc));
+        Note(device);
+        posts.Announce(device);
     }
 
     /// <summary>Marks a device's windows in memory as unusual or usual for a period.</summary>

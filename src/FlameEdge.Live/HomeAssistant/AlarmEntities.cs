@@ -51,12 +51,12 @@ internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
 
     /// <summary>The last value of one of the dataset's states.</summary>
     /// <param name="key">The entity's key.</param>
-    public JsonObject State(string key, string name) =>
+    public JsonObject State(string key, string name, string shown) =>
         new()
         {
             ["p"] = "sensor",
             ["uniq_id"] = $"{id}_{key}",
-            ["name"] = name,
+            ["name"] = shown,
 
             // Escaping keeps a name from ending the quoted text around it.
             ["val_tpl"] = $$$"""{{ value_json.get('states', {}).get('{{{JsonEncodedText.Encode(name)}}}', 'None') }}""",

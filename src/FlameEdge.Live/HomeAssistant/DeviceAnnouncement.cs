@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology;
 
@@ -31,14 +32,16 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
     /// <param name="level">The device as a topic level.</param>
     /// <param name="name">The device's own name; <c>all</c> for all devices together, which have no values.</param>
     /// <param name="outputs">The model's outputs. People answer with the classes of the dataset, if it names any.</param>
-    public byte[] Of(string level, string name, ModelOutputs outputs)
+    /// <param name="captions">The device's place, names and units; null for none.</param>
+    public byte[] Of(string level, string name, ModelOutputs outputs, DeviceCaptions? captions = null)
     {
+        captions ??= DeviceCaptions.None;
         var shown = outputs;
         var areChoices = true;
         while (true)
         {
-            var components = Components(level, name, shown, areChoices);
-            var message = Message(level, name, components);
+            var components = Components(level, name, shown, areChoices, captions);
+            var message = Message(level, name, captions.Place, components);
             if (message.Length <= LiveTopic.LongestListBytes || !areChoices)
             {
                 Entities.Note(components);
@@ -63,17 +66,11 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         return $"{state[..state.IndexOf('/', StringComparison.Ordinal)]}_{Id ?? agent.Value}_{terms.Dataset}_{level}";
     }
 
-    private byte[] Message(string level, string name, JsonObject components) =>
+    private byte[] Message(string level, string name, string? place, JsonObject components) =>
         Encoding.UTF8.GetBytes(
             new JsonObject
             {
-                ["dev"] = new JsonObject
-                {
-                    ["ids"] = new JsonArray(IdOf(level)),
-                    ["name"] = IsShared(level, name) ? terms.Dataset : name,
-                    ["mf"] = "FlameEdge",
-                    ["mdl"] = terms.Dataset,
-                },
+                ["dev"] = DeviceOf(level, name, place),
                 ["o"] = new JsonObject { ["name"] = "FlameEdge", ["sw"] = s_version },
                 ["avty_t"] = board.AliveTextOf(agent),
                 ["avty_tpl"] = "{{ value_json.state }}",
@@ -85,7 +82,24 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
             }.ToJsonString()
         );
 
-    private JsonObject Components(string level, string name, ModelOutputs outputs, bool areChoices)
+    private JsonObject DeviceOf(string level, string name, string? place)
+    {
+        var device = new JsonObject
+        {
+            ["ids"] = new JsonArray(IdOf(level)),
+            ["name"] = IsShared(level, name) ? terms.Dataset : name,
+            ["mf"] = "FlameEdge",
+            ["mdl"] = terms.Dataset,
+        };
+        if (place is not null)
+        {
+            device["sa"] = place;
+        }
+
+        return device;
+    }
+
+    private JsonObject Components(string level, string name, ModelOutputs outputs, bool areChoices, DeviceCaptions captions)
     {
         var id = IdOf(level);
         var entities = new AlarmEntities(id, kind => TextOf(level, kind));
@@ -112,10 +126,10 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         foreach (var state in areChoices ? terms.States : [])
         {
             var key = DeviceName.LevelsOf(state).Select(static one => $"{one}_state").First(one => !components.ContainsKey(one));
-            components[key] = entities.State(key, state);
+            components[key] = entities.State(key, state, captions.NameOf(state));
         }
 
-        AddValues(components, id, level, outputs, areChoices);
+        AddValues(components, id, level, outputs, areChoices, captions);
 
         // Until the model is open, it is not known which entities it has.
         if (terms.Model is null || (!outputs.IsAssumed && outputs.Classes.Count + outputs.Numbers.Count > 0))
@@ -126,7 +140,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         return components;
     }
 
-    private void AddValues(JsonObject components, string id, string level, ModelOutputs outputs, bool areChoices)
+    private void AddValues(JsonObject components, string id, string level, ModelOutputs outputs, bool areChoices, DeviceCaptions captions)
     {
         var classes = outputs.Classes;
         components["unusual"] = new JsonObject
@@ -141,7 +155,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         {
             // This removes a class sensor that was announced before the model was open.
             components["class"] = new JsonObject { ["p"] = "sensor" };
-            NumberSensors.Add(components, id, outputs);
+            NumberSensors.Add(components, id, outputs, captions);
         }
         else if (terms.Model is not null)
         {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Live.Devices;
+using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
 
@@ -14,17 +15,18 @@ internal static class NumberSensors
     /// </summary>
     /// <param name="components">The device's entities.</param>
     /// <param name="id">The device's id in Home Assistant.</param>
-    public static void Add(JsonObject components, string id, ModelOutputs outputs)
+    public static void Add(JsonObject components, string id, ModelOutputs outputs, DeviceCaptions captions)
     {
         foreach (var label in outputs.Numbers)
         {
             // Two long names may have the same level.
             var level = DeviceName.LevelsOf(label.Column).First(one => !components.ContainsKey($"{one}_value"));
-            Add("value", label.Column);
-            Add("expected", $"{label.Column} expected");
+            var (shown, unit) = (captions.NameOf(label.Column), label.Unit ?? captions.UnitOf(label.Column));
+            Add("value", shown);
+            Add("expected", $"{shown} expected");
             if (outputs.Ahead is { } ahead)
             {
-                Add("forecast", $"{label.Column} in {Durations.Text(ahead)}");
+                Add("forecast", $"{shown} in {Durations.Text(ahead)}");
             }
 
             void Add(string key, string name)
@@ -37,12 +39,12 @@ internal static class NumberSensors
                     ["name"] = name,
                     ["stat_cla"] = "measurement",
                 };
-                if (label.Unit is { } unit)
+                if (unit is not null)
                 {
                     sensor["unit_of_meas"] = unit;
                 }
 
-                if (DeviceClassOf(label.Unit) is { } deviceClass)
+                if (DeviceClassOf(unit) is { } deviceClass)
                 {
                     sensor["dev_cla"] = deviceClass;
                 }

@@ -26,6 +26,7 @@ internal static class NotificationText
         var happened = isNew ? message.Alarm.Causes.Max(static cause => cause.Renewed ?? cause.Time) : message.Time;
         string?[] notes =
         [
+            message.Source.Place is { } place ? $"Place: {Plain(place)}." : null,
             message.Source.Dataset is null ? null : $"Agent {message.Source.Agent}.",
             now - happened >= s_lateAfter ? $"This was {TimeWords.Of(now - happened)} ago." : null,
             message.Reason == "accepted" ? "Answer 'unusual' to take this back." : null,

@@ -62,6 +62,11 @@ internal static class WebhookBody
             json.WriteString("device", message.Source.Device);
         }
 
+        if (message.Source.Place is { } place)
+        {
+            json.WriteString("place", place);
+        }
+
         json.WriteString("state", message.State);
         using var alarm = JsonSerializer.SerializeToDocument(message.Alarm, LiveJson.Default.LiveAlarm);
         foreach (var member in alarm.RootElement.EnumerateObject())

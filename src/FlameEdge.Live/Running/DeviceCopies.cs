@@ -22,7 +22,8 @@ internal static class DeviceCopies
         EssenceOf(copy) != EssenceOf(memory)
         || copy.Alarm?.Acknowledged != memory.Alarm?.Acknowledged
         || (copy.IncidentLimit is null) != (memory.IncidentLimit is null)
-        || copy.GivenName != memory.GivenName
+        || (copy.GivenName, copy.GivenPlace) != (memory.GivenName, memory.GivenPlace)
+        || !(copy.GivenFields?.AsEnumerable() ?? []).SequenceEqual(memory.GivenFields?.AsEnumerable() ?? [])
         || copy.Causes?.Length != memory.Causes?.Length
         || !(copy.Limits ?? []).SequenceEqual(memory.Limits ?? [])
         || (copy.Paused - memory.Paused)?.Duration() > s_samePause;

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Topology.Reading;
@@ -8,16 +9,19 @@ namespace FlameEdge.Live.Settings;
 internal static class FixedRules
 {
     /// <summary>The valid rules of <c>alarm.when</c>.</summary>
-    public static IEnumerable<StateRule> StatesOf(MonitorSettings settings) =>
-        (settings.Alarm.When ?? []).Select(static rule => StateRule.Read(rule.Key, rule.Value)).OfType<StateRule>();
+    public static IEnumerable<StateRule> StatesOf(MonitorSettings settings) => RulesIn(settings.Alarm.When);
+
+    /// <summary>The valid rules of a key <c>when</c>.</summary>
+    public static IEnumerable<StateRule> RulesIn(Dictionary<string, JsonElement>? when) =>
+        (when ?? []).Select(static rule => StateRule.Read(rule.Key, rule.Value)).OfType<StateRule>();
 
     /// <summary>The mistakes in the form of both keys.</summary>
     public static IEnumerable<(string Key, string Why)> Problems(MonitorSettings settings)
     {
-        foreach (var (field, _) in (settings.Alarm.When ?? []).Where(static rule => StateRule.Read(rule.Key, rule.Value) is null))
+        foreach (var (key, _, _) in AllRules(settings).Where(static rule => StateRule.Read(rule.Field, rule.Json) is null))
         {
             yield return (
-                $"alarm.when.{field}",
+                key,
                 $"list 1 to {StateRule.MaxValues} values that raise an alarm, such as [true] or [\"FAULT\"], "
                     + "or the normal ones as {\"not\": [0]}"
             );
@@ -36,8 +40,7 @@ internal static class FixedRules
     /// <summary>The states and fields that a monitor names and its dataset lacks.</summary>
     public static IEnumerable<(string Key, string Why)> Misfits(MonitorSettings settings, TelemetrySettings dataset)
     {
-        var states = StatesOf(settings)
-            .Select(rule => (Key: $"alarm.when.{rule.Field}", Why: Missing(rule.Field, dataset.States ?? [], "states")));
+        var states = AllRules(settings).Select(rule => (rule.Key, Why: Missing(rule.Field, dataset.States ?? [], "states")));
         var limits = (settings.Limits ?? []).Select(
             (limit, at) => (Key: $"limits[{at}].field", Why: Missing(limit.Field, dataset.Fields, "fields"))
         );
@@ -55,6 +58,13 @@ internal static class FixedRules
         var advice = NearestName.Of(name, names) is { } near ? $"did you mean '{near}'?" : "add it there, or name another one";
         return $"{ReceivedText.Quote(name)} is not in the dataset's '{key}'; {advice}";
     }
+
+    private static IEnumerable<(string Key, string Field, JsonElement Json)> AllRules(MonitorSettings settings) =>
+        from rules in (settings.Devices ?? [])
+            .Select(static device => (Owner: $"devices.{device.Key}", device.Value.When))
+            .Prepend((Owner: "alarm", settings.Alarm.When))
+        from rule in rules.When ?? []
+        select ($"{rules.Owner}.when.{rule.Key}", rule.Key, rule.Value);
 
     private static string? ProblemOf(LimitSettings limit, HashSet<string> earlier) =>
         limit switch

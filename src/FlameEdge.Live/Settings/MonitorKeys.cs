@@ -19,7 +19,20 @@ internal static class MonitorKeys
 
     /// <summary>The keys of a monitor.</summary>
     public static string[] All { get; } =
-    ["dataset", "model", "silentAfter", "firstSilentAfter", "limits", "alarm", "peers", "questionsPerDay", "discovery", "discoveryId"];
+    [
+        "dataset",
+        "model",
+        "silentAfter",
+        "firstSilentAfter",
+        "limits",
+        "shown",
+        "devices",
+        "alarm",
+        "peers",
+        "questionsPerDay",
+        "discovery",
+        "discoveryId",
+    ];
 
     /// <summary>Reads an item of <c>monitors</c>; null if it is no mapping. A key with a wrong value gets its default.</summary>
     public static MonitorSettings? Read(SettingsItem item)
@@ -38,6 +51,8 @@ internal static class MonitorKeys
             SilentAfter = fields.Value("silentAfter")?.DurationText(or: MonitorSettings.Never),
             FirstSilentAfter = fields.Value("firstSilentAfter")?.DurationText(),
             Limits = fields.Value("limits")?.Items($"a list such as [{Limit}]")?.Select(LimitOf).ToList(),
+            Shown = CaptionKeys.FieldsOf(fields.Value("shown")),
+            Devices = CaptionKeys.DevicesOf(fields.Value("devices")),
             Alarm = AlarmOf(fields.Given("alarm")),
             Peers = fields.Given("peers")?.Flag() ?? usual.Peers,
             QuestionsPerDay = fields.Given("questionsPerDay")?.Whole(0, 24) ?? usual.QuestionsPerDay,
@@ -52,6 +67,12 @@ internal static class MonitorKeys
 
     /// <summary>True if a monitor's model is a file, not that of a job.</summary>
     public static bool IsFile(string model) => model.EndsWith(".onnx", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Reads the rules of a key <c>when</c>; null if it is absent.</summary>
+    public static Dictionary<string, JsonElement>? RulesOf(FieldValue? value) =>
+        value
+            ?.Mapping(null, """a mapping such as { "water_leak": [true] }""")
+            ?.Values.ToDictionary(static rule => rule.Key, JsonOf, StringComparer.Ordinal);
 
     private static LimitSettings LimitOf(FieldValue value) =>
         value.Mapping(["field", "above", "below"], $"a limit such as {Limit}") is not { } fields
@@ -75,10 +96,7 @@ internal static class MonitorKeys
         alarm.Classes = fields
             .Value("classes")
             ?.Texts("""["worn"]""", static one => one.Quoted("a class of the model", static name => name.Length > 0));
-        alarm.When = fields
-            .Value("when")
-            ?.Mapping(null, """a mapping such as { "water_leak": [true] }""")
-            ?.Values.ToDictionary(static rule => rule.Key, JsonOf, StringComparer.Ordinal);
+        alarm.When = RulesOf(fields.Value("when"));
         alarm.Checks = fields.Value("checks")?.Texts("""["range", "stuck"]""", static check => check.OneOf(CheckSet.Names));
         alarm.FalseAlarmsPerWeek = fields.Given("falseAlarmsPerWeek")?.Number(0.05, 5) ?? alarm.FalseAlarmsPerWeek;
         alarm.RaiseAfter = fields.Given("raiseAfter")?.DurationText() ?? alarm.RaiseAfter;

@@ -36,6 +36,14 @@ public sealed class MonitorSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public List<LimitSettings>? Limits { get; set; }
 
+    /// <summary>The names and units that people see, by field or state: <c>{ "t1": { "name": "Oil", "unit": "°C" } }</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Dictionary<string, ShownFieldSettings>? Shown { get; set; }
+
+    /// <summary>The name, the place, the units and the rules of single devices, by their own names.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Dictionary<string, DeviceSettings>? Devices { get; set; }
+
     /// <summary>The causes and timing of alarms.</summary>
     public AlarmSettings Alarm { get; set; } = new();
 

@@ -13,6 +13,14 @@ internal sealed record DeviceRow
 
     public required string Name { get; init; }
 
+    public string? Place { get; init; }
+
+    /// <summary>The names and units of its fields, by field.</summary>
+    public IReadOnlyDictionary<string, LiveField>? Shown { get; init; }
+
+    /// <summary>A new device that may be sending in its place.</summary>
+    public string? Successor { get; init; }
+
     public string? Class { get; init; }
 
     public double? Confidence { get; init; }
@@ -77,6 +85,9 @@ internal sealed record DeviceRow
             Agent = device.Agent,
             Dataset = device.Dataset,
             Name = device.Name,
+            Place = device.State.Place,
+            Shown = device.State.Shown,
+            Successor = device.State.Successor,
             Class = device.State.Class,
             Confidence = device.State.Confidence,
             From = device.State.From,

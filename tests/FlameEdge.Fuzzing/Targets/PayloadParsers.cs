@@ -74,6 +74,33 @@ internal static class PayloadParsers
             Each(second => $"air,host=a\\ b x={second},y=2i,on=true,note='a b' {Start + second}000000000\n# a comment")
         );
 
+    private static PlayedSensors Gateway =>
+        new(
+            Plain
+                + "'fields':['x','r.1'],'states':['alarms'],'readingsIn':'m','qualityField':'q','window':{'samples':2},"
+                + "'alarmTopic':'a/+/+',"
+                + "'decode':{'x':{'hex':true,'bits':[2,15],'type':'signed'}},"
+                + "'offlineWhen':{'a':{'topic':'g','field':'c.a.s','is':['bad']}}",
+            ["s/a", "s/a", "a/a/hot", "g"],
+            Parts.Join([
+                """{"q":192,"m":[{"name":"x","data":"01E9"},{"name":"r","data":"[1,2]","qc":3}],"errors":{"x":1}}"""u8.ToArray(),
+                Convert.FromHexString("A1616D82A161786430314539A1617282F93C00C11A00010000"),
+                "{}"u8.ToArray(),
+                """{"c":[{"name":"a","s":"bad"}]}"""u8.ToArray(),
+            ])
+        );
+
+    private static byte[] Descriptions =>
+        Parts.Of(
+            "{'~':'s','stat_t':'~/press-1','dev_cla':'smoke','val_tpl':'{{ value_json.x | int }}',"
+                + "'avty':[{'t':'~/up'}],'dev':{'name':'A','sa':'B'}}",
+            "{'connections':[{'dataPoints':[{'topic':'s/press-1','dataPointDefinitions':[{'id':'1','name':'Fault','dataType':'Bool'}]}]}]}",
+            "{'MessageType':'ua-metadata','DataSetWriterName':'a',"
+                + "'MetaData':{'Fields':[{'Name':'x','Properties':[{'Key':'EngineeringUnits'}]}]}}",
+            "{'name':'A','nodes':{'n':{'properties':{'x':{'name':'X','unit':'V'}}}}}",
+            "{'x':true,'y':2.5,'vals':[{'id':'1','val':true}]}"
+        );
+
     public static Parser[] All() =>
         [
             Of("JSON payload", "JsonPayload JsonFields JsonNames SampleMaker", Timed) with
@@ -92,6 +119,13 @@ internal static class PayloadParsers
             Of("CSV payload", "CsvPayload", Csv),
             Of("Influx line protocol", "InfluxPayload InfluxLine", Influx),
             Of("Sparkplug B", "Sparkplug", Sparkplug),
+            new(
+                "gateways and CBOR",
+                "Telemetry.Decoding Telemetry.Collecting.OfflineRules Telemetry.Payloads.Json",
+                () => [Gateway.Seed],
+                input => Gateway.Play(input, new())
+            ),
+            new("descriptions of senders", "Telemetry.Finding.Describing", () => [Descriptions], Describe) { Editor = JsonEditor.Apply },
             new("finding sensors", "Telemetry.Finding", () => [Timed.Seed, Lists.Seed], Find) { Editor = JsonEditor.Apply },
             new("finding sensors without JSON", "Telemetry.Finding", () => [Values.Seed, Csv.Seed, Influx.Seed, Sparkplug.Seed], Find),
         ];
@@ -108,6 +142,27 @@ internal static class PayloadParsers
         }
 
         _ = new DatasetProposal(survey.Read().Topics, new(["#"], messages.Count));
+    }
+
+    // Each message is each kind of description, and a reading.
+    private static void Describe(byte[] input)
+    {
+        var survey = new TopicSurvey("flameedge");
+        foreach (var (at, message) in Parts.Split(input).Index())
+        {
+            string[] topics =
+            [
+                $"ha/binary_sensor/{at}/config",
+                $"ha/device/d{at}/config",
+                $"ie/m/{at}",
+                "s/$description",
+                "s/n/x/$unit",
+                "s/press-1",
+            ];
+            Array.ForEach(topics, topic => survey.Add(new(topic, message), at));
+        }
+
+        _ = new DatasetProposal(survey.Read().Topics, new(["#"], Messages) { Descriptions = survey.Descriptions });
     }
 
     private static Parser Of(string name, string types, PlayedSensors sensors) =>

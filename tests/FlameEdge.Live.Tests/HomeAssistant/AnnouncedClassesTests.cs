@@ -21,7 +21,7 @@ public sealed class AnnouncedClassesTests
             ClearAfter = default,
             Model = "machines.onnx",
         };
-        var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), (level, _, outputs) =>
+        var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), (level, _, outputs, _) =>
             Encoding.UTF8.GetBytes($"{level}: {string.Join(", ", outputs.Classes)}")
         );
         monitor.NoteMessage("press-1");

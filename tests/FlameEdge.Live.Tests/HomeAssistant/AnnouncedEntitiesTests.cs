@@ -74,7 +74,7 @@ public sealed class AnnouncedEntitiesTests
     [Fact]
     public void A_forgotten_device_loses_its_announcement_before_its_state()
     {
-        var monitor = new DatasetMonitor(s_terms, new FakeTimeProvider(), static (_, _, _) => [1]);
+        var monitor = new DatasetMonitor(s_terms, new FakeTimeProvider(), static (_, _, _, _) => [1]);
         monitor.NoteMessage("oven-1");
         monitor.TakeDue();
 

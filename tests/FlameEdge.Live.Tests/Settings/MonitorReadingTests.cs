@@ -81,7 +81,13 @@ public sealed class MonitorReadingTests
     public void The_reader_knows_each_key_of_the_public_settings_of_a_monitor()
     {
         var written = JsonSerializer.SerializeToElement(
-            new MonitorSettings { FirstSilentAfter = "1m", Limits = [] },
+            new MonitorSettings
+            {
+                FirstSilentAfter = "1m",
+                Limits = [],
+                Shown = [],
+                Devices = [],
+            },
             JsonSerializerOptions.Web
         );
 

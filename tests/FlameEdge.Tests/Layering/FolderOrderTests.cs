@@ -18,7 +18,7 @@ public partial class FolderOrderTests
             + "| Devices | HomeAssistant, Notifying | Running | Playing",
         ["Models"] = "Description | . | Declared",
         ["Parameters"] = ". | Codecs",
-        ["Telemetry"] = ". | Modes, Payloads, Readings | Collecting | Finding",
+        ["Telemetry"] = ". | Decoding | Modes, Payloads, Readings | Collecting | Finding",
         ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] =
             "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance | Drift | . | "

@@ -62,6 +62,8 @@ public partial class LayeringTests
         ["Telemetry/Collecting/TelemetryCollector.cs"] = "Hosting.Telemetry",
         ["Telemetry/Collecting/TelemetryDatasets.cs"] = "Hosting.Telemetry",
         ["Telemetry/Collecting/TelemetryStatus.cs"] = "Hosting.Telemetry",
+        ["Telemetry/TelemetryDecoding.cs"] = "Models.Telemetry",
+        ["Telemetry/TelemetryOfflineRule.cs"] = "Models.Telemetry",
         ["Telemetry/TelemetryReading.cs"] = "Models.Telemetry",
         ["Telemetry/TelemetrySettings.cs"] = "Models.Telemetry",
         ["Telemetry/WindowFeatures.cs"] = "Models.Telemetry",

@@ -1,6 +1,8 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Finding;
+using FlameEdge.Telemetry.Finding.Describing;
 
 namespace FlameEdge.Cli.Watching.Fields;
 
@@ -40,7 +42,10 @@ internal sealed record DatasetItem(JsonObject Telemetry, JsonObject? Monitor)
         }
 
         Detach(Telemetry["topics"]?[name]);
+        Detach(Telemetry["decode"]?[name]);
+        Detach(name == OpenAlarms.State ? Telemetry["alarmTopic"] : null);
         Detach(RuleOf(name));
+        DeviceRulesOf(name).ForEach(static rule => Detach(rule.Json));
         LimitsOf(name).ForEach(Detach);
         if (NamesIn("fields").Count == 0)
         {
@@ -62,12 +67,15 @@ internal sealed record DatasetItem(JsonObject Telemetry, JsonObject? Monitor)
             (Telemetry["topics"] ??= new JsonObject())[name] = topic.DeepClone();
         }
 
+        DescribedKeys.Set(Telemetry, source.Telemetry["decode"]?[name]?.DeepClone(), "decode", name);
+        DescribedKeys.Set(Telemetry, name == OpenAlarms.State ? source.Telemetry["alarmTopic"]?.DeepClone() : null, "alarmTopic");
         if (Monitor is not { } monitor)
         {
             return;
         }
 
         source.LimitsOf(name).ForEach(limit => (monitor["limits"] ??= new JsonArray()).AsArray().Add(limit.DeepClone()));
+        source.DeviceRulesOf(name).ForEach(own => DescribedKeys.Set(monitor, own.Json?.DeepClone(), "devices", own.Device, "when", name));
         if (source.RuleOf(name) is { } rule)
         {
             ((monitor["alarm"] ??= new JsonObject())["when"] ??= new JsonObject())[name] = rule.DeepClone();
@@ -100,6 +108,9 @@ internal sealed record DatasetItem(JsonObject Telemetry, JsonObject? Monitor)
     private List<string> NamesIn(string key) => [.. (Telemetry[key] as JsonArray ?? []).Select(static name => $"{name}")];
 
     private JsonNode? RuleOf(string name) => Monitor?["alarm"]?["when"]?[name];
+
+    private List<(string Device, JsonNode? Json)> DeviceRulesOf(string name) =>
+        [.. (Monitor?["devices"] as JsonObject ?? []).Select(device => (device.Key, device.Value?["when"]?[name]))];
 
     private List<JsonObject> LimitsOf(string name) => ItemsOf(Monitor?["limits"]).FindAll(limit => $"{limit["field"]}" == name);
 }

@@ -42,7 +42,12 @@ internal sealed class FieldChoice
             agent,
             [.. datasets],
             [.. others.Select(static one => new FieldRow(one.What, one.Why))],
-            [.. _sensors.Survey.Read().Limits, .. cut, .. _sensors.WatchedTwice(present.Select(static one => one.Settings))]
+            [
+                .. _sensors.Survey.Read().Limits,
+                .. cut,
+                .. _whole.Doubts,
+                .. _sensors.WatchedTwice(present.Select(static one => one.Settings)),
+            ]
         );
     }
 

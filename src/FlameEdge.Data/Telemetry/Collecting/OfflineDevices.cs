@@ -42,6 +42,20 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
         Announce(name, state);
     }
 
+    /// <summary>Takes a report of <c>offlineWhen</c>.</summary>
+    public void TakeOfGateway(string name, bool isOffline, ArrivedMessage message)
+    {
+        if (isOffline)
+        {
+            Take(name, isOffline, message, maySleep: false);
+        }
+        else if (_reported.GetValueOrDefault(name).State != Availability.Online)
+        {
+            _reported.Remove(name);
+            Announce(name, Availability.Reachable);
+        }
+    }
+
     /// <summary>
     /// Records a device's message. A retained message may be older than the offline report, so it does not end the report.
     /// </summary>

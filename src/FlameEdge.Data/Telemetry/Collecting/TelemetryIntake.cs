@@ -2,7 +2,6 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry.Payloads;
-using FlameEdge.Telemetry.Readings;
 
 namespace FlameEdge.Telemetry.Collecting;
 
@@ -27,6 +26,7 @@ internal sealed class TelemetryIntake
     private readonly SensorMessages _messages;
     private readonly MessageSigns _signs;
     private readonly DeviceStates _states;
+    private readonly SenderReports _reports;
 
     public TelemetryIntake(TelemetrySettings settings, TimeProvider time, Action<string> report)
     {
@@ -45,6 +45,7 @@ internal sealed class TelemetryIntake
         _readings = new(settings, _reader.Fields, _rows, Drops, Health.Recent);
         _offline = new(_places, settings.MostNames);
         _states = new(_reader, _places, _offline, settings.MostNames);
+        _reports = new(settings, _reader, _states, _offline, Drops);
         _messages = new(settings, _places, _readings, _offline, Drops, Health);
         Devices = new(_places, NewDevice, _rows.Labels);
     }
@@ -148,7 +149,9 @@ internal sealed class TelemetryIntake
         found
             .Index()
             .Reverse()
-            .Where(one => _routes.Of(one.Item.Topic) is { HasReadings: true } or { IsOffline: true })
+            .Where(one =>
+                _routes.Of(one.Item.Topic) is { HasReadings: true } or { IsOffline: true } or { IsAlarm: true } or { HasOfflineRules: true }
+            )
             .DistinctBy(one => (one.Item.Topic, _routes.Of(one.Item.Topic).HasReadings ? 0 : one.Index))
             .Reverse()
             .Select(static one => one.Item);
@@ -193,17 +196,16 @@ internal sealed class TelemetryIntake
         {
             TakeLabel(arrived, payload);
         }
-        else if (route.IsOffline && OfflineText.IsOffline(payload) is var isOffline && (isOffline is not null || !route.HasReadings))
+        else if (!_reports.TryTake(arrived, route, payload) && route.HasReadings)
         {
-            TakeReport(arrived, isOffline, payload);
-        }
-        else if (route.HasReadings && Taken.IsRepeated(message))
-        {
-            TakeRepeated(arrived, route, payload);
-        }
-        else if (route.HasReadings)
-        {
-            TakeReadings(arrived, route, payload);
+            if (Taken.IsRepeated(message))
+            {
+                TakeRepeated(arrived, route, payload);
+            }
+            else
+            {
+                TakeReadings(arrived, route, payload);
+            }
         }
     }
 
@@ -220,21 +222,6 @@ internal sealed class TelemetryIntake
                 _readings.Cut(device);
             }
         }
-    }
-
-    private void TakeReport(ArrivedMessage message, bool? isOffline, ReadOnlySpan<byte> payload)
-    {
-        if (isOffline is not null || payload.IsEmpty)
-        {
-            _offline.Take(message.Name, isOffline == true, message);
-            return;
-        }
-
-        Drops.Add(
-            DropReason.Malformed,
-            "offlineTopic",
-            $"{ReceivedText.Quote(payload)} on {ReceivedText.Quote(message.Topic)} means neither offline nor online; check 'offlineTopic'"
-        );
     }
 
     // A repeated message is not a new measurement. It still supplies the last value of a field that has its own topic.
@@ -299,6 +286,11 @@ internal sealed class TelemetryIntake
         {
             NotePhases(samples, message.Topic);
             _messages.Take(message, samples);
+        }
+
+        if (isUsed)
+        {
+            _reports.NoteReading(message);
         }
 
         foreach (var (kind, text) in faults.Warnings)

@@ -77,6 +77,14 @@ internal sealed class DatasetDraft(JsonObject json)
     public DatasetDraft WithFields(IReadOnlyList<string> fields)
     {
         var draft = With(("fields", ListOf(fields)), ("counters", Settings.Counters.Count == 0 ? null : ListOf(fields)));
+        if (json["decode"] is JsonObject decode)
+        {
+            var kept = decode
+                .Where(one => fields.Contains(one.Key))
+                .Select(static one => KeyValuePair.Create(one.Key, one.Value?.DeepClone()));
+            draft = draft.With(("decode", new JsonObject(kept) is { Count: > 0 } left ? left : null));
+        }
+
         if (json["topics"] is not JsonObject topics)
         {
             return draft;

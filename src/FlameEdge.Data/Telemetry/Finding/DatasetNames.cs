@@ -42,6 +42,7 @@ internal static class DatasetNames
                 ]
             : [];
         var alone = devices.Count == 1 ? devices : [];
+        ofProfile = draft.Product?.Rule.Alone == true ? [.. alone, .. ofProfile] : ofProfile;
         if (TopicWords.StemOf(devices) is { } stem && SafeName.From(stem) is not null)
         {
             var longer = ofProfile.TakeLast(1).Concat(fixedLevels).Select(name => $"{stem}-{name}");

@@ -1,3 +1,6 @@
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Finding.Describing;
+
 namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>Proposes datasets for the values of a survey that the agent does not read yet.</summary>
@@ -6,9 +9,13 @@ internal sealed class DatasetProposal
     // Samples match a profile's rate if their rate differs from it by less than this share.
     private const double RateTolerance = 0.1;
 
+    private const int MaxDoubts = 8;
+
     private readonly SurveyContext _context;
     private readonly ReadTopics _read;
     private readonly DatasetList _list;
+    private readonly DatasetDescriber _describer;
+    private readonly List<(TelemetrySettings Settings, List<TopicTrial> Topics)> _existing;
 
     // The topics that the agent reads already.
     private readonly HashSet<string> _old;
@@ -16,24 +23,38 @@ internal sealed class DatasetProposal
     /// <summary>Computes the proposal from the surveyed topics.</summary>
     public DatasetProposal(List<SurveyedTopic> topics, SurveyContext context)
     {
-        var sources = new SensorSources(topics);
+        var sources = new SensorSources(topics, context.Descriptions);
         _context = context;
         _read = new(topics, sources.Unwanted, context);
         _list = _read.List;
-        _read.Note(context.Existing.SelectMany(settings => _read.Try(settings).Topics));
+        var existing = context.Existing.Select(settings => (Settings: settings, _read.Try(settings).Topics)).ToList();
+        _read.Note(existing.SelectMany(static dataset => dataset.Topics));
+        ReopenFaults(existing, sources.All);
         _old = [.. _read.Measured];
         AddProfiles();
         AddMeasurements(sources.All);
         new StateProposal(_read, sources.All, topics).Add();
         _read.LeftOut.AddRange(sources.All.Where(source => !IsIn(_old, source) && !IsIn(_read.Closed, source)).SelectMany(JunkOf));
         _read.LeftOut.AddRange(sources.LeftOut.Where(topic => !_read.Measured.Contains(topic.What)));
+        _describer = new(topics, sources.All, context.Descriptions, _read.Filters);
+        _existing = existing;
+        existing.ForEach(dataset => _describer.Note(dataset.Settings));
+        Describe();
+        Doubts = [.. sources.Doubts.Select(static doubt => doubt.Text).Take(MaxDoubts), .. UnreadFaults().Take(MaxDoubts)];
     }
 
     /// <summary>The new datasets.</summary>
     public IReadOnlyList<FoundDataset> Datasets => _list.All;
 
     /// <summary>Notes about the new datasets, to be shown to the user.</summary>
-    public IEnumerable<string> Notes => _list.Notes.Distinct(StringComparer.Ordinal);
+    public IEnumerable<string> Notes => _list.Notes.Concat(Doubts).Distinct(StringComparer.Ordinal);
+
+    /// <summary>The notes about values that are not read, or perhaps misread.</summary>
+    public IReadOnlyList<string> Doubts { get; }
+
+    /// <summary>What the senders declare about each dataset that the agent has already.</summary>
+    public IEnumerable<(string Dataset, DescribedKeys Keys)> Described =>
+        _existing.Select(dataset => (dataset.Settings.Name, _describer.Of(dataset.Settings, dataset.Topics)));
 
     /// <summary>
     /// The topics, devices and fields that the datasets do not read. Texts in messages that are read are not listed.
@@ -41,6 +62,37 @@ internal sealed class DatasetProposal
     public IEnumerable<LeftOut> LeftOut => _read.LeftOut.Distinct();
 
     private static bool IsIn(HashSet<string> topics, SensorSource source) => source.Topics.Exists(topic => topics.Contains(topic.Name));
+
+    private void ReopenFaults(List<(TelemetrySettings Settings, List<TopicTrial> Topics)> existing, List<SensorSource> sources)
+    {
+        var states = existing
+            .SelectMany(static dataset =>
+                dataset.Topics.SelectMany(topic => (dataset.Settings.States ?? []).Select(name => (topic.Topic.Name, name)))
+            )
+            .ToHashSet();
+        var declared =
+            from source in sources
+            from state in source.States
+            where state.Description is { Subject.Length: > 0, Faults: [_, ..] }
+            from topic in source.Topics
+            select (topic.Name, state.Name);
+        declared.Where(one => !states.Contains(one)).ToList().ForEach(one => _read.Reopen(one.Item1, one.Item2));
+    }
+
+    private void Describe()
+    {
+        foreach (var dataset in _list.All)
+        {
+            var settings = new DatasetDraft(dataset.Telemetry).Settings;
+            dataset.Described = _describer.Of(settings, _read.Try(settings).Topics);
+            dataset.Described.AddTo(dataset.Telemetry, dataset.Monitor, earlier: null);
+        }
+    }
+
+    private IEnumerable<string> UnreadFaults() =>
+        from fault in _context.Descriptions.UnreadFaults
+        select $"{fault.Name ?? fault.Path} on {fault.Subject} is declared as a fault, but its template is not understood. "
+            + "Give it a rule in 'alarm.when'.";
 
     private void AddProfiles()
     {
@@ -104,6 +156,13 @@ internal sealed class DatasetProposal
             _ when IsIn(_read.Measured, source) || source is { Fields: [], States: [_, ..] } => source.Others.Where(static other =>
                 other.Why != FieldKinds.Text
             ),
+            { Fields: [] } when source.Others.Find(static other => other.Why is FieldKinds.Hex or FieldKinds.Unread) is { } unread =>
+            [
+                unread with
+                {
+                    What = source.Name,
+                },
+            ],
             { Fields: [] } => [new(source.Name, "measures nothing")],
             { IsLive: false } => [new(source.Name, "only a retained message")],
             _ => [],

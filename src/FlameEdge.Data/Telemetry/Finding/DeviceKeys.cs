@@ -1,4 +1,5 @@
 using FlameEdge.Telemetry.Finding.Products;
+using FlameEdge.Telemetry.Payloads;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -7,7 +8,8 @@ internal static class DeviceKeys
 {
     private const int MaxKeys = 3;
     private static readonly HashSet<string> s_plain = Words.Set(
-        "device deviceid devicename devid deveui sensor sensorid machine machineid node nodeid host mac serial bn entityid asset assetid"
+        "device deviceid devicename devid deveui sensor sensorid machine machineid node nodeid host mac serial bn entityid asset assetid "
+            + "servername"
     );
 
     // These fields may identify a message instead of a device.
@@ -18,12 +20,13 @@ internal static class DeviceKeys
     public static List<string> Of(SeenMessage seen, string[] levels, ProductTopic? product)
     {
         var (form, readings) = seen;
-        if (
-            product?.Rule is { DevicesIn: null, DeviceField: { } named }
-            && readings.TrueForAll(reading => TextIn(reading, named).Length > 0)
-        )
+        var choices = product?.Rule is { DevicesIn: null or JsonBatch.Whole, DeviceField: { } named } ? named.Split('|') : [];
+        foreach (var choice in choices.Select(static choice => choice.Split(',')))
         {
-            return [named];
+            if (readings.TrueForAll(reading => Array.TrueForAll(choice, key => TextIn(reading, key).Length > 0)))
+            {
+                return [.. choice];
+            }
         }
 
         // A field can identify the device only if every reading has it.
@@ -65,7 +68,8 @@ internal static class DeviceKeys
     public static bool IsKey(string name) => s_plain.Contains(WordOf(name));
 
     /// <summary>True for a field that holds a whole name which a person has chosen.</summary>
-    public static bool IsOwnersName(string name) => WordOf(name).ToLowerInvariant() is "name" or "devicename" or "machine" or "asset";
+    public static bool IsOwnersName(string name) =>
+        WordOf(name).ToLowerInvariant() is "name" or "devicename" or "servername" or "machine" or "asset";
 
     /// <summary>Removes the values under <paramref name="holder"/>, and returns a reading for each of its members.</summary>
     /// <param name="key">The field with a member's name. A member without it gets its own key.</param>

@@ -33,8 +33,15 @@ internal static class DeviceLevels
 
         if (first.DeviceFields.Count > 0)
         {
+            if (first.HasNumberedDevices && varying.Count == 0)
+            {
+                return Best(first, first.OpenLevels);
+            }
+
             var devices = sources.SelectMany(static source => source.Devices).ToList();
-            return devices.Distinct(StringComparer.Ordinal).Count() == devices.Count ? [] : [.. varying.TakeLast(MaxLevels)];
+            return !first.HasNumberedDevices && devices.Distinct(StringComparer.Ordinal).Count() == devices.Count
+                ? []
+                : [.. varying.TakeLast(MaxLevels)];
         }
 
         if (first.Form == "sparkplug" && varying.Count == 0)

@@ -1,3 +1,4 @@
+using FlameEdge.Telemetry.Finding.Describing;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -20,11 +21,23 @@ internal static class FieldKinds
     /// <summary>The reason for leaving out a value that people choose.</summary>
     public const string Settings = "settings";
 
+    /// <summary>The reason for leaving out a mark of quality.</summary>
+    public const string Marks = "quality marks";
+
+    /// <summary>The reason for leaving out a field whose text would be misread.</summary>
+    public const string Hex = "hexadecimal; 'decode' can read it";
+
+    /// <summary>The reason for leaving out a text that may hold a changing value.</summary>
+    public const string Unread = "changing text that is not read";
+
     // Five values of a noisy quantity rise in a row once in 120 tries.
     private const int MinRises = 4;
 
     // A slow part counter rises only once or twice during the survey.
     private const int MinWholeValues = 10;
+
+    // This is more than a search keeps of a topic, so only a file shows a contact without a telling name.
+    private const int MinContactValues = 100;
 
     private static readonly HashSet<string> s_quantities = Words.Set(
         "temp temperature heat humidity hum pressure bar power apower watts voltage volts current amps frequency freq load speed rpm "
@@ -39,7 +52,7 @@ internal static class FieldKinds
     private static readonly HashSet<string> s_meters = Words.Set("energy aenergy kwh wh");
     private static readonly HashSet<string> s_radio = Words.Set("linkquality lqi rssi snr wifi rsrp rsrq rx tx dr airtime lora cnt");
     private static readonly HashSet<string> s_events = Words.Set("count counter restarts reboots outages reconnects");
-    private static readonly HashSet<string> s_names = Words.Set("order batch recipe operator pid datecode");
+    private static readonly HashSet<string> s_names = Words.Set("order batch recipe operator pid datecode code cid eventno");
     private static readonly HashSet<string> s_lastWords = Words.Set("no nr rev");
     private static readonly string[] s_radioParts = ["txinfo", "rxinfo", "spreading", "linkquality"];
     private static readonly HashSet<string> s_uptime = Words.Set("uptime heap millis boot boots elapsed");
@@ -58,6 +71,13 @@ internal static class FieldKinds
         "state status online connected available availability lwt power relay switch output light on enabled lock confirmed adr"
     );
 
+    private static readonly HashSet<string> s_contacts = Words.Set(
+        "di din contact valve running run open closed active ready busy flag bit"
+    );
+    private static readonly HashSet<string> s_labels = Words.Set(
+        "crc checksum hash token mic key signature message msg text topic url color"
+    );
+
     /// <summary>True if the name has a word such as <c>temperature</c>.</summary>
     public static bool IsQuantity(string name) => Words.Of(name).Exists(s_quantities.Contains);
 
@@ -68,15 +88,18 @@ internal static class FieldKinds
     /// <param name="isOfBattery">True if the field describes the sender's own battery.</param>
     public static string? WhyNot(FieldTrace field, bool isOfBattery)
     {
-        var words = Words.Of(field.Name);
+        var name = field.Meaning;
+        var words = Words.Of(name);
 
         // In values.id=7, the word id only names the item.
-        var last = Words.Of(field.Name[(field.Name.AsSpan().LastIndexOfAny('.', '=', '/') + 1)..]);
+        var last = Words.Of(name[(name.AsSpan().LastIndexOfAny('.', '=', '/') + 1)..]);
         return field switch
         {
             _ when IsTime(field) || (last is [var only] && s_clocks.Contains(only)) => "times",
+            _ when IsMark(field, last) => Marks,
             _ when IsState(field, words) => State,
-            { HasNumbers: false } => Text,
+            { IsHex: true } => (field.HasChangingText || field.HasNumbers) && !IsLabel(last) ? Hex : Text,
+            { HasNumbers: false } => MayHoldValues(field) && !IsLabel(last) ? Unread : Text,
             _ when !TelemetryChecks.IsName(field.Name) => "no usable name",
             // A single channel number is an id, but the array channel1 holds samples.
             { Samples: >= WindowSpec.MinForSpectra } when last is ["channel" or "Channel"] => null,
@@ -86,7 +109,7 @@ internal static class FieldKinds
             _ when words.Exists(s_uptime.Contains) || EndsWith(field, "uptime", "heap") => "uptime",
             _ when IsId(field, last) && !words.Contains("air", StringComparer.OrdinalIgnoreCase) => Ids,
             _ when words.Exists(s_settings.Contains) || (field.IsYesNo && last.Exists(s_switches.Contains)) => Settings,
-            { IsYesNo: true } => State,
+            _ when field.IsYesNo || IsContact(field, last) || IsCode(field, last) => State,
             _ => null,
         };
     }
@@ -95,6 +118,12 @@ internal static class FieldKinds
     /// <remarks>A measurement may also rise during the whole survey, such as the temperature of a machine after its start.</remarks>
     public static bool IsCounter(string name, IReadOnlyList<FieldTrace> devices)
     {
+        if (devices.Max(static field => field.Description?.Role) is (FieldRole.Counter or FieldRole.Measurement) and var role)
+        {
+            return role == FieldRole.Counter;
+        }
+
+        name = devices is [var first, ..] ? first.Meaning : name;
         var countsEvents = Words.Of(name) is [.., var last] && s_events.Contains(last) && devices.All(static field => field.IsWhole);
         var isMeasured = IsQuantity(name[(name.LastIndexOf('.') + 1)..]) || name.Contains('%', StringComparison.Ordinal);
         if ((isMeasured && !countsEvents) || devices.Any(static field => field.Falls > 0 || field.IsYesNo))
@@ -106,7 +135,9 @@ internal static class FieldKinds
             || Words.Of(name).Exists(s_counters.Contains)
             || (
                 !IsQuantity(name)
-                && devices.Any(static field => field.Rises >= MinRises || field is { IsWhole: true, Rises: > 0, Count: >= MinWholeValues })
+                && devices.Any(static field =>
+                    field.MostRises >= MinRises || field is { IsWhole: true, Rises: > 0, Count: >= MinWholeValues }
+                )
             );
     }
 
@@ -117,6 +148,44 @@ internal static class FieldKinds
     /// <summary>True if a counter measures a quantity, as an energy meter does. Other counters count messages or parts.</summary>
     public static bool IsMeter(string name, IReadOnlyList<FieldTrace> devices) =>
         Words.Of(name).Exists(s_meters.Contains) || devices.Any(static field => !field.IsWhole);
+
+    /// <summary>The reason that follows from a field's description; <paramref name="guess"/> if that leaves it open.</summary>
+    public static string? Declared(FieldTrace field, string? guess) =>
+        field.Description?.Role switch
+        {
+            _ when !TelemetryChecks.IsName(field.Name) || guess == Hex => guess,
+            FieldRole.State when field.Samples == 0 => State,
+            FieldRole.Setting => Settings,
+            FieldRole.Diagnostic => "diagnostic",
+            FieldRole.Measurement or FieldRole.Counter when field is { HasNumbers: true, IsYesNo: false } => null,
+            _ => guess,
+        };
+
+    private static bool IsMark(FieldTrace field, List<string> last) =>
+        string.Concat(last).ToLowerInvariant() is var key
+        && (key is "qc" or "dataintegrity" || (QualityMarks.IsKeyOfCodes(key) && field.HasQualityCodes));
+
+    private static bool IsLabel(List<string> last) =>
+        last.Exists(word => s_labels.Contains(word) || s_ids.Contains(word) || s_times.Contains(word));
+
+    private static bool MayHoldValues(FieldTrace field) =>
+        field.Texts.Count > 1
+        && field.Texts.All(static text => 2 * text.Count(char.IsAsciiDigit) >= text.Count(char.IsLetter) && text.Any(char.IsAsciiDigit));
+
+    // A quantity may be 0 or 1 for a while. A contact has a telling name, or has switched many times and shown nothing else.
+    private static bool IsContact(FieldTrace field, List<string> last) =>
+        field is { IsZeroOrOne: true, Samples: 0 }
+        && !IsQuantity(field.Meaning)
+        && (
+            last.Exists(s_contacts.Contains)
+            || (last.Exists(s_switches.Contains) && field.Name != "state")
+            || field is { Count: >= MinContactValues, Rises: > 0, Falls: > 0 }
+        );
+
+    // Home Assistant calls every measurement "state".
+    private static bool IsCode(FieldTrace field, List<string> last) =>
+        field is { IsWhole: true, Samples: 0, Name: not "state" }
+        && (StateNames.IsCondition(field.Meaning) || (last is [_, .., var end] && end.Equals("code", StringComparison.OrdinalIgnoreCase)));
 
     // NO is a gas, but ORDER_NO and orderNo are numbers.
     private static bool IsId(FieldTrace field, List<string> last) =>
@@ -133,7 +202,7 @@ internal static class FieldKinds
         };
 
     private static bool EndsWith(FieldTrace field, params string[] ends) =>
-        Array.Exists(ends, end => field.Name.EndsWith(end, StringComparison.OrdinalIgnoreCase));
+        Array.Exists(ends, end => field.Meaning.EndsWith(end, StringComparison.OrdinalIgnoreCase));
 
     private static bool IsState(FieldTrace field, List<string> words) =>
         TelemetryChecks.IsName(field.Name)

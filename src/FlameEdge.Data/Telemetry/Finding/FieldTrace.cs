@@ -1,3 +1,6 @@
+using FlameEdge.Telemetry.Decoding;
+using FlameEdge.Telemetry.Finding.Describing;
+
 namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>Statistics of the values of one field on one topic.</summary>
@@ -8,23 +11,54 @@ internal sealed class FieldTrace(string name)
     private const double MaxSeconds = 2.6e9;
     private const double MinMilliseconds = 9e11;
 
-    private readonly Dictionary<string, double> _last = new(StringComparer.Ordinal);
+    // So many different texts are enough to tell whether they are hexadecimal.
+    private const int MaxWritten = 64;
+
+    private readonly HashSet<string> _written = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (double Value, int Rises)> _last = new(StringComparer.Ordinal);
     private int _texts;
     private int _dates;
     private int _since1970;
     private int _words;
     private int _flags;
+    private int _goodCodes;
+    private bool _hasUnquoted;
 
     public string Name => name;
 
     /// <summary>True if its product reports a fault with every value but 0.</summary>
     public bool IsErrorCode { get; set; }
 
+    /// <summary>What its sender or its profile declares; null for nothing.</summary>
+    public FieldDescription? Description { get; init; }
+
+    /// <summary>The name by which its kind is guessed. A declared one comes first, if its own is only a number.</summary>
+    public string Meaning =>
+        Description?.Name is { } declared && (name.Contains('=', StringComparison.Ordinal) || !name.Any(char.IsLetter)) ? declared : name;
+
+    /// <summary>The unit that the messages give it; null for none.</summary>
+    public string? Unit { get; private set; }
+
+    /// <inheritdoc cref="SeenValue.MarkKey"/>
+    public string? MarkKey { get; private set; }
+
+    /// <summary>True if its values were texts that can only be hexadecimal.</summary>
+    public bool IsHex => !_hasUnquoted && HexText.AreHex(_written);
+
+    /// <summary>True if its texts differed.</summary>
+    public bool HasChangingText => _written.Count > 1;
+
+    /// <summary>True if it holds the codes of OPC: mostly 192, and nothing but whole numbers.</summary>
+    public bool HasQualityCodes => IsWhole && _goodCodes > 0 && 2 * _goodCodes >= Count;
+
     /// <summary>The count of numbers and dates received, without missing values.</summary>
     public int Count { get; private set; }
 
     /// <summary>How often a device's value was above its previous one.</summary>
     public int Rises { get; private set; }
+
+    /// <summary>The most rises of one device.</summary>
+    public int MostRises { get; private set; }
 
     /// <summary>How often a device's value was below its previous one.</summary>
     public int Falls { get; private set; }
@@ -72,6 +106,14 @@ internal sealed class FieldTrace(string name)
     /// <summary>Adds the next value of a device.</summary>
     public void Add(string device, SeenValue seen)
     {
+        Unit ??= seen.Unit;
+        MarkKey ??= seen.MarkKey;
+        if (!StateText.IsMissing(seen.Text))
+        {
+            _hasUnquoted |= !seen.IsQuoted;
+            _written.UnionWith(seen.IsQuoted && _written.Count < MaxWritten ? [seen.Text] : []);
+        }
+
         if ((seen.Number ?? ReadingValue.TimeOf(seen.Text)?.Value) is not { } value)
         {
             _texts++;
@@ -85,6 +127,7 @@ internal sealed class FieldTrace(string name)
         }
 
         Count++;
+        _goodCodes += value == QualityMarks.GoodCode ? 1 : 0;
         _flags += value is 0 or 1 ? 1 : 0;
         Constant = Count == 1 || Constant == value ? value : null;
         IsUneven |= Count > 1 && Samples != seen.Samples;
@@ -96,12 +139,14 @@ internal sealed class FieldTrace(string name)
         _words += seen.Text is [var first, ..] && char.IsLetter(first) ? 1 : 0;
         if (_last.TryGetValue(device, out var last))
         {
-            Rises += value > last ? 1 : 0;
-            Falls += value < last ? 1 : 0;
-            Stays += value == last ? 1 : 0;
+            Rises += value > last.Value ? 1 : 0;
+            Falls += value < last.Value ? 1 : 0;
+            Stays += value == last.Value ? 1 : 0;
+            last.Rises += value > last.Value ? 1 : 0;
         }
 
-        _last[device] = value;
+        _last[device] = (value, last.Rises);
+        MostRises = Math.Max(MostRises, last.Rises);
     }
 
     private static bool HasSizeOfTime(double value) => value is (>= MinSeconds and < MaxSeconds) or >= MinMilliseconds;

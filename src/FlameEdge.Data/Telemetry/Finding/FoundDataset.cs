@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using FlameEdge.Telemetry.Finding.Describing;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -12,6 +13,9 @@ internal sealed record FoundDataset(string Name, JsonObject Telemetry, JsonObjec
 {
     /// <summary>The topics that gave values.</summary>
     public HashSet<string> Topics { get; init; } = [];
+
+    /// <summary>The keys that come from what its senders declare.</summary>
+    public DescribedKeys? Described { get; set; }
 
     /// <summary>True if it holds all kinds of devices of a product.</summary>
     public bool IsOfProduct { get; init; }

@@ -23,7 +23,7 @@ internal static class GroupSettings
         var (names, areCounters) = FieldsOf(traces, leftOut);
         var product = group.Sources[0].Product;
         var most = TelemetryChecks.MaximumFields;
-        var parts = names.Chunk(most).Take(product is null ? 1 : names.Count).ToList();
+        var parts = names.Chunk(most).Take(product is null && !names.TrueForAll(IsRegister) ? 1 : names.Count).ToList();
         leftOut.AddRange(names.Skip(most * parts.Count).Select(name => new LeftOut(name, $"a dataset has at most {most} fields")));
         drafts.AddRange(parts.Select(fields => new DatasetDraft(MeasurementsOf(group, [.. fields], areCounters)) { Product = product }));
         return drafts;
@@ -69,6 +69,19 @@ internal static class GroupSettings
         Put(json, "deviceLevel", [.. DeviceLevels.Of(group.Sources)], isList: false);
         Put(json, "onlyChanges", first.Product?.Rule.OnlyChanges == true ? [true] : [], isList: false);
         Put(json, "devicesIn", first.DevicesIn is { } holder ? [holder] : [], isList: false);
+        Put(json, "readingsIn", first.ReadingsIn is { } list ? [list] : [], isList: false);
+        Put(json, "qualityField", first.QualityField is { } mark ? [mark] : [], isList: false);
+        var decodings = fields
+            .Select(name => (Name: name, Json: first.Product?.Rule.DecodingOf(name)))
+            .Where(static one => one.Json is not null);
+        if (
+            new JsonObject(decodings.Select(static one => KeyValuePair.Create(one.Name, JsonNode.Parse($"{one.Json}")))) is
+            { Count: > 0 } decode
+        )
+        {
+            json["decode"] = decode;
+        }
+
         Put(json, "deviceField", [.. first.DeviceFields], isList: false);
         if (first.Product is { DeviceLevels.Count: > 1 } product)
         {
@@ -81,6 +94,8 @@ internal static class GroupSettings
 
         return json;
     }
+
+    private static bool IsRegister(string name) => name[(name.LastIndexOf('.') + 1)..].All(char.IsAsciiDigit);
 
     private static void Put(JsonObject json, string key, JsonNode?[] items, bool isList)
     {

@@ -1,3 +1,4 @@
+using FlameEdge.Telemetry.Finding.Describing;
 using FlameEdge.Telemetry.Finding.Products;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -5,7 +6,7 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Joins topics with one value each, such as <c>attic/heat</c> and <c>attic/rh</c>, to the fields of their devices.</summary>
 /// <param name="leftOut">Receives the topics that are not read.</param>
 /// <param name="unwanted">See <see cref="SensorSources.Unwanted"/>.</param>
-internal sealed class PlainSources(List<LeftOut> leftOut, HashSet<string> unwanted)
+internal sealed class PlainSources(List<LeftOut> leftOut, HashSet<string> unwanted, Descriptions descriptions)
 {
     private readonly List<SensorSource> _values = [];
 
@@ -62,10 +63,18 @@ internal sealed class PlainSources(List<LeftOut> leftOut, HashSet<string> unwant
         return hasWords && !isComponent && StateNames.IsCondition(levels[^1]) ? levels.Length - 1 : TopicWords.FieldLevel(levels);
     }
 
-    private static SensorSource ValueOf(SensorSource topic, SeenMessage seen, int level)
+    private SensorSource ValueOf(SensorSource topic, SeenMessage seen, int level)
     {
         var end = topic.Product?.Meanings[level] == TopicPattern.Fields ? topic.Levels.Length : level + 1;
-        var trace = new FieldTrace(string.Join('/', topic.Levels[level..end]));
+        var name = string.Join('/', topic.Levels[level..end]);
+        var trace = new FieldTrace(name)
+        {
+            Description = descriptions.Of(topic.Topics[0].Name)?.GetValueOrDefault(string.Empty) is { } own
+                ? own.Role == FieldRole.Unknown
+                    ? topic.Product?.Rule.DescriptionOf(name)?.Or(own) ?? own
+                    : own
+                : topic.Product?.Rule.DescriptionOf(name),
+        };
         foreach (var value in seen.Readings.SelectMany(static reading => reading).Where(static value => JsonItem.IsValueKey(value.Name)))
         {
             trace.Add(string.Empty, value);
@@ -77,13 +86,14 @@ internal sealed class PlainSources(List<LeftOut> leftOut, HashSet<string> unwant
             Levels = [.. topic.Levels[..level], SensorSource.FieldPlace, .. topic.Levels[end..]],
             Topics = topic.Topics,
             Product = topic.Product,
+            QualityField = topic.QualityField,
             Fields = [trace],
         };
     }
 
     private static bool IsSwitch(FieldTrace trace, string[] levels) =>
         levels is [.., "status" or "state"] and not [.., "binary_sensor", _, _]
-        && trace.IsYesNo
+        && trace is { IsYesNo: true, Description: not { Role: FieldRole.State } }
         && StateNames.RuleOf(trace) is null
         && !StateNames.IsEvent(trace.Name);
 

@@ -24,7 +24,9 @@ internal sealed class ReadTopics(List<SurveyedTopic> topics, HashSet<string> unw
 
     public DatasetTrial Try(DatasetDraft draft) => Try(draft.Without(unwanted).Settings);
 
-    public bool IsRead(string topic, string field) => _fields.GetValueOrDefault(topic)?.Contains(field) == true;
+    /// <summary>True if a dataset reads a field, also as the first place of a list of one value.</summary>
+    public bool IsRead(string topic, string field) =>
+        _fields.GetValueOrDefault(topic) is { } read && (read.Contains(field) || read.Contains($"{field}.0"));
 
     public List<FieldTrace> Unread(SensorSource source, List<FieldTrace> fields) =>
         fields.FindAll(field => !source.Topics.Exists(topic => IsRead(topic.Name, field.Name)));
@@ -92,6 +94,9 @@ internal sealed class ReadTopics(List<SurveyedTopic> topics, HashSet<string> unw
             (_fields.GetValueOrDefault(topic.Topic.Name) ?? (_fields[topic.Topic.Name] = [])).UnionWith(topic.Fields);
         }
     }
+
+    /// <summary>Lets a field that is read as a number be read as a state too, because a later description calls it a fault.</summary>
+    public void Reopen(string topic, string field) => _fields.GetValueOrDefault(topic)?.Remove(field);
 
     private bool IsMixed(DatasetDraft draft, List<TopicTrial> read) =>
         draft.Product is not null

@@ -22,7 +22,7 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
 
     /// <summary>Reads a payload in any format except Sparkplug B.</summary>
     /// <param name="levels">The levels of its topic.</param>
-    public static SeenMessage Of(string[] levels, ReadOnlySpan<byte> payload)
+    public static SeenMessage Of(string[] levels, ReadOnlySpan<byte> payload, MessageShape? shape = null)
     {
         if (!PayloadReader.TryFit(ref payload, new()))
         {
@@ -36,7 +36,7 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
 
         if (payload[0] is (byte)'{' or (byte)'[')
         {
-            return JsonValues.Of(levels, payload);
+            return JsonValues.Of(levels, payload, shape ?? MessageShape.Usual);
         }
 
         var text = Encoding.UTF8.GetString(payload);

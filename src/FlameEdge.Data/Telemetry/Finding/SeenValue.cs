@@ -12,9 +12,18 @@ internal readonly record struct SeenValue(string Name, string Text, double? Numb
     /// <summary>The length of an array of samples, whose last one is <see cref="Number"/>; 0 for a single value.</summary>
     public int Samples { get; init; }
 
+    /// <summary>The unit that the message gives the value; null for none.</summary>
+    public string? Unit { get; init; }
+
+    /// <summary>True if the value came as a text, which may be hexadecimal.</summary>
+    public bool IsQuoted { get; init; }
+
+    /// <summary>The key of the mark beside the value, if that is 192; otherwise null.</summary>
+    public string? MarkKey { get; init; }
+
     /// <summary>True for an array with samples on both sides of zero.</summary>
     public bool CrossesZero { get; init; }
 
     /// <summary>Creates a value from its text.</summary>
-    public static SeenValue Of(string name, string text) => new(name, text, ReadingValue.Of(text));
+    public static SeenValue Of(string name, string text) => new(name, text, ReadingValue.Of(text)) { IsQuoted = true };
 }

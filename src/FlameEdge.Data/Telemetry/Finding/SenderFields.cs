@@ -20,9 +20,9 @@ internal sealed class SenderFields(HashSet<string> names, ProductRule? rule = nu
     {
         field.IsErrorCode = field.HasNumbers && TelemetryChecks.IsName(field.Name) && TopicPattern.Fits(rule?.Alarms ?? [], field.Name);
         var isOfBattery = Words.Of(field.Name).Exists(s_battery.Contains) || (field.Name == "voltage" && names.Contains("battery"));
-        var why = FieldKinds.WhyNot(field, isOfBattery && !_isStorage);
-        return field.IsErrorCode ? FieldKinds.State
-            : why is null or FieldKinds.State ? rule?.WhyNot(field.Name, names) ?? why
+        var why = FieldKinds.Declared(field, FieldKinds.WhyNot(field, isOfBattery && !_isStorage));
+        return field.IsErrorCode || (why == FieldKinds.State && field.Description?.Faults is [_, ..]) ? FieldKinds.State
+            : why is null or FieldKinds.State or FieldKinds.Hex or FieldKinds.Unread ? rule?.WhyNot(field.Name, names) ?? why
             : why;
     }
 }

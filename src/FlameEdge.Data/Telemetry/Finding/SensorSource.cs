@@ -22,6 +22,18 @@ internal sealed record SensorSource
     /// <summary>The value of <c>devicesIn</c>; null for none.</summary>
     public string? DevicesIn { get; init; }
 
+    /// <summary>The value of <c>readingsIn</c>; null for none.</summary>
+    public string? ReadingsIn { get; init; }
+
+    /// <summary>The value of <c>qualityField</c>; null for none.</summary>
+    public string? QualityField { get; init; }
+
+    /// <summary>True if its devices have only numbers, which need the topic's name before them.</summary>
+    public bool HasNumberedDevices { get; init; }
+
+    /// <summary>The place that its messages name for each device.</summary>
+    public Dictionary<string, string> Places { get; init; } = [];
+
     /// <summary>The levels in which all topics of this shape differ, whatever their fields.</summary>
     public List<int> ShapeLevels { get; init; } = [];
 
@@ -58,13 +70,19 @@ internal sealed record SensorSource
     /// <summary>A key that is equal for all sources that one dataset can read.</summary>
     public string Kind =>
         $"{Form} {Levels.Length} {Array.IndexOf(Levels, FieldPlace)} "
-        + $"{string.Join(',', DeviceFields)} {string.Join(',', Columns)} {DevicesIn}";
+        + $"{string.Join(',', DeviceFields)} {string.Join(',', Columns)} {DevicesIn} {ReadingsIn} {QualityField}";
 
     /// <summary>The levels of a filter for all such devices of its product; null if no rule names the device.</summary>
     public string[]? ProductFilter =>
-        Product?.DeviceLevels is [_, ..] named
-            ? [.. Levels.Select((text, level) => named.Contains(level) && text != FieldPlace ? "+" : text)]
-            : null;
+        Product switch
+        {
+            { Rule.Alone: true } => Levels,
+            { DeviceLevels: [_, ..] named } =>
+            [
+                .. Levels.Select((text, level) => named.Contains(level) && text != FieldPlace ? "+" : text),
+            ],
+            _ => null,
+        };
 
     /// <summary>The levels that may name a device.</summary>
     public IEnumerable<int> OpenLevels => Enumerable.Range(0, Levels.Length).Where(level => Levels[level] is not (FieldPlace or "+" or ""));

@@ -1,4 +1,6 @@
+using FlameEdge.Telemetry.Finding.Describing;
 using FlameEdge.Telemetry.Finding.Products;
+using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
 
 namespace FlameEdge.Telemetry.Finding;
@@ -9,16 +11,27 @@ internal sealed class SensorSources
     // Real clocks are sometimes set back, and some readings arrive late.
     private const int RisesForAFall = 4;
 
+    private static readonly HashSet<string> s_places = Words.Set("location place room hall area site");
+
     private readonly List<SensorSource> _found = [];
     private readonly PlainSources _plain;
 
-    public SensorSources(List<SurveyedTopic> topics)
+    private readonly Descriptions _descriptions;
+
+    public SensorSources(List<SurveyedTopic> topics, Descriptions descriptions)
     {
-        _plain = new(LeftOut, Unwanted);
+        _descriptions = descriptions;
+        _plain = new(LeftOut, Unwanted, descriptions);
         var names = topics.Select(static topic => topic.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var sender in topics.GroupBy(static topic => SparkplugTopic.Of(topic.Name)?.Data ?? topic.Name, StringComparer.Ordinal))
         {
-            Add(sender, ProductTopic.Of(sender.Key.Split('/'), names.Contains));
+            var root = MessageShape.RootOf(sender.First());
+            var product = ProductTopic.Of(
+                sender.Key.Split('/'),
+                names.Contains,
+                root is null ? null : path => MessageShape.Has(root, path)
+            );
+            Add(sender, product, MessageShape.Of(root, product?.Rule));
         }
 
         All = DeviceLevels.WithShapes([.. _found, .. _plain.Join()]);
@@ -26,13 +39,16 @@ internal sealed class SensorSources
 
     public List<SensorSource> All { get; }
 
+    /// <summary>Sentences about topics that are probably not read as their owners would expect.</summary>
+    public List<(string Topic, string Text)> Doubts { get; } = [];
+
     /// <summary>The topics that are in no source.</summary>
     public List<LeftOut> LeftOut { get; } = [];
 
     /// <summary>Those of them that look like a wanted topic, so that a dataset must name them under <c>except</c>.</summary>
     public HashSet<string> Unwanted { get; } = new(StringComparer.Ordinal);
 
-    private void Add(IGrouping<string, SurveyedTopic> sender, ProductTopic? product)
+    private void Add(IGrouping<string, SurveyedTopic> sender, ProductTopic? product, MessageShape shape)
     {
         if (product?.Rule.LeaveOut is { } why)
         {
@@ -43,7 +59,7 @@ internal sealed class SensorSources
 
         var levels = sender.Key.Split('/');
         var sparkplug = SparkplugTopic.Of(sender.Key);
-        var seen = sparkplug is null ? UsualForm(levels, sender.First()) : SparkplugValues.Of(sparkplug, sender);
+        var seen = sparkplug is null ? UsualForm(levels, sender.First(), shape) : SparkplugValues.Of(sparkplug, sender);
         if (seen.Readings.Count == 0)
         {
             LeftOut.Add(new(sender.Key, seen.Form));
@@ -56,14 +72,23 @@ internal sealed class SensorSources
         }
 
         if (
-            product?.Rule is { DevicesIn: { } holder, DeviceField: { } key }
+            product?.Rule is { DevicesIn: { } holder and not JsonBatch.Whole, DeviceField: { } key }
             && DeviceKeys.TakeMembers(seen.Readings, holder, key) is [_, ..] members
         )
         {
             _found.Add(SourceOf(levels, [.. sender], seen with { Readings = members }, product, [key]) with { DevicesIn = holder });
         }
 
-        var source = SourceOf(levels, [.. sender], seen, product, DeviceKeys.Of(seen, levels, product));
+        var unread = ProfileDecoding.Apply(product?.Rule, seen.Readings);
+        var source = WithDevices(levels, [.. sender], seen, product);
+        source = source with
+        {
+            ReadingsIn = shape.ReadingsIn,
+            DevicesIn = shape.DevicesIn,
+            Fields = source.Fields.FindAll(field => !unread.Contains(field.Name)),
+            Others = [.. source.Others, .. unread.Select(static name => new LeftOut(name, FieldKinds.Hex))],
+        };
+        NoteDoubts(source, seen);
         if (IsOneValue(source, seen))
         {
             _plain.Add(source, seen);
@@ -74,10 +99,36 @@ internal sealed class SensorSources
         }
     }
 
-    private static SeenMessage UsualForm(string[] levels, SurveyedTopic topic)
+    private SensorSource WithDevices(string[] levels, List<SurveyedTopic> topics, SeenMessage seen, ProductTopic? product)
+    {
+        var source = SourceOf(levels, topics, seen, product, DeviceKeys.Of(seen, levels, product));
+        if (
+            source is not { DeviceFields: [], Product: null, Form: not "sparkplug" }
+            || SeparateRanges.KeyOf(seen.Readings, source) is not { } key
+        )
+        {
+            return source;
+        }
+
+        source = SourceOf(levels, topics, seen, product, [key]);
+        return source with { HasNumberedDevices = source.Devices.All(static device => device.All(char.IsAsciiDigit)) };
+    }
+
+    private void NoteDoubts(SensorSource source, SeenMessage seen)
+    {
+        var unread = source.Others.Find(static other => other.Why is FieldKinds.Hex or FieldKinds.Unread);
+        var text =
+            unread is not null && source.Fields.TrueForAll(static field => field.Constant is not null)
+                ? $"The values of {source.Name} are not watched, because '{unread.What}' is no decimal number. "
+                    + "If it is hexadecimal, read it with the dataset's key 'decode'."
+                : SeparateRanges.Doubt(seen.Readings, source);
+        Doubts.AddRange(text is null ? [] : [(source.Name, text)]);
+    }
+
+    private static SeenMessage UsualForm(string[] levels, SurveyedTopic topic, MessageShape shape)
     {
         var usual = topic
-            .Messages.Select(message => SeenMessage.Of(levels, message.Payload.Span))
+            .Messages.Select(message => SeenMessage.Of(levels, message.Payload.Span, shape))
             .GroupBy(static message => (message.Form, Columns: message.Form == "csv" ? message.Readings[0].Count : 0))
             .OrderBy(static form => form.Count())
             .Last();
@@ -85,16 +136,11 @@ internal sealed class SensorSources
         return new(usual.Key.Form, readings) { FewestReadings = usual.Min(static message => message.Readings.Count) };
     }
 
-    private static SensorSource SourceOf(
-        string[] levels,
-        List<SurveyedTopic> topics,
-        SeenMessage seen,
-        ProductTopic? product,
-        List<string> keys
-    )
+    private SensorSource SourceOf(string[] levels, List<SurveyedTopic> topics, SeenMessage seen, ProductTopic? product, List<string> keys)
     {
         var traces = new OrderedDictionary<string, FieldTrace>(StringComparer.Ordinal);
         var previous = new Dictionary<string, List<SeenValue>>(StringComparer.Ordinal);
+        var described = seen.Form == SeenMessage.Plain ? null : _descriptions.Of(topics[0].Name);
         var repeats = 0;
         foreach (var reading in seen.Readings)
         {
@@ -103,7 +149,7 @@ internal sealed class SensorSources
             previous[device] = reading;
             foreach (var value in reading.Where(value => traces.Count < SeenValue.MaxCount || traces.ContainsKey(value.Name)))
             {
-                (traces.GetValueOrDefault(value.Name) ?? (traces[value.Name] = new(value.Name))).Add(device, value);
+                (traces.GetValueOrDefault(value.Name) ?? (traces[value.Name] = TraceOf(value.Name, described, product))).Add(device, value);
             }
         }
 
@@ -111,7 +157,12 @@ internal sealed class SensorSources
         var fields = new SenderFields([.. traces.Keys], product?.Rule);
         var kinds = traces
             .Values.Where(trace => !keys.Contains(trace.Name) && !(hasTags && trace.Name.StartsWith("tags.", StringComparison.Ordinal)))
-            .Select(trace => (Trace: trace, Why: fields.WhyNot(trace)))
+            .Select(trace =>
+                (
+                    Trace: trace,
+                    Why: trace.Count == 0 && product?.Rule.DecodingOf(trace.Name) is not null ? "no value" : fields.WhyNot(trace)
+                )
+            )
             .ToList();
         return new()
         {
@@ -127,6 +178,8 @@ internal sealed class SensorSources
                     .Where(static kind => kind.Why is not (null or FieldKinds.State))
                     .Select(static kind => new LeftOut(kind.Trace.Name, kind.Why!)),
             ],
+            QualityField = seen.Form != "json" ? null : product?.Rule.QualityField ?? MarkKeyOf(traces.Values),
+            Places = PlacesOf(previous),
             Numbers = [.. traces.Values.Where(static trace => trace.HasNumbers)],
             ReadingsInMessage = seen.FewestReadings / previous.Count,
             DeviceFields = keys,
@@ -135,6 +188,24 @@ internal sealed class SensorSources
             Times = [.. traces.Values.Where(trace => seen.Form is "json" or "csv" && IsClock(trace, seen.Readings.Count, repeats))],
         };
     }
+
+    private static FieldTrace TraceOf(string name, IReadOnlyDictionary<string, FieldDescription>? described, ProductTopic? product) =>
+        new(name) { Description = Descriptions.Find(described, name) ?? product?.Rule.DescriptionOf(name) };
+
+    private static string? MarkKeyOf(ICollection<FieldTrace> traces) =>
+        traces.FirstOrDefault(static trace => QualityMarks.IsKeyOfCodes(trace.Name) && trace.HasQualityCodes)?.Name
+        ?? traces.Select(static trace => trace.MarkKey).FirstOrDefault(static key => key is not null);
+
+    private static Dictionary<string, string> PlacesOf(Dictionary<string, List<SeenValue>> lastReadings) =>
+        (
+            from reading in lastReadings
+            let value = reading.Value.Find(static one =>
+                one.Number is null && s_places.Contains(one.Name[(one.Name.LastIndexOf('.') + 1)..])
+            )
+            let place = CaptionText.NameOf(value.Text)
+            where place is not null
+            select KeyValuePair.Create(reading.Key, place)
+        ).ToDictionary(StringComparer.Ordinal);
 
     // Only a repeated reading may have the same time as the previous one.
     private static bool IsClock(FieldTrace trace, int readings, int repeats) =>

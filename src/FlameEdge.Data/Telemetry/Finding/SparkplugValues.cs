@@ -59,7 +59,7 @@ internal static class SparkplugValues
             if (metric.ValuesOf(sender.TypeOf(name, metric)) is { } values)
             {
                 var text = metric.Holder == SparkplugMetric.Holders.Boolean ? "yes or no" : string.Empty;
-                yield return new(name, text, values[^1]) { Samples = values.Length > 1 ? values.Length : 0 };
+                yield return new(name, text, values[^1]) { Samples = values.Length > 1 ? values.Length : 0, Unit = metric.Unit };
             }
             else if (metric.Text is { } word)
             {

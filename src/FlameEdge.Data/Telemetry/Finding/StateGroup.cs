@@ -58,7 +58,9 @@ internal sealed class StateGroup(SourceGroup group)
         var isPlain = Own.Topics.Count > 0;
         var fits = isPlain
             ? draft.Settings.Filter.Length == 0 && Own.DeviceLevels.SequenceEqual(draft.Settings.DeviceLevels)
-            : Own.Format == draft.Settings.Format && Own.DevicesIn == draft.Settings.DevicesIn && Topics.Any(draft.Matches);
+            : Own.Format == draft.Settings.Format
+                && (Own.DevicesIn, Own.ReadingsIn) == (draft.Settings.DevicesIn, draft.Settings.ReadingsIn)
+                && Topics.Any(draft.Matches);
         if (!fits)
         {
             return null;
@@ -86,7 +88,16 @@ internal sealed class StateGroup(SourceGroup group)
     {
         foreach (var state in _states.Take(TelemetryChecks.MaximumFields))
         {
-            StateNames.AddRule(dataset.Monitor, state.First());
+            // A declared rule holds for one device only, so DatasetDescriber writes it.
+            if (
+                state.FirstOrDefault(static trace =>
+                    trace.Description is not { Subject.Length: > 0, Faults: not null } && trace.Meaning == trace.Name
+                ) is
+                { } guessed
+            )
+            {
+                StateNames.AddRule(dataset.Monitor, guessed);
+            }
         }
     }
 

@@ -43,14 +43,22 @@ internal static class StateNames
     /// True if a field holds a few words, and its name suggests a state. Yes and no are decided by <see cref="FieldKinds"/>.
     /// </summary>
     public static bool HasStateTexts(FieldTrace field) =>
-        (IsCondition(field.Name) || (IsEvent(field.Name) && !field.Texts.Any(static text => text.Contains(' ', StringComparison.Ordinal))))
+        (
+            IsCondition(field.Meaning)
+            || (IsEvent(field.Meaning) && !field.Texts.Any(static text => text.Contains(' ', StringComparison.Ordinal)))
+        )
         && field.Texts.Count is > 0 and <= MaxTexts
         && !field.Texts.All(s_connections.Contains);
 
     /// <summary>The value of <c>alarm.when</c> for a field; null if none of its values is known as a fault.</summary>
     public static JsonNode? RuleOf(FieldTrace field)
     {
-        var words = OwnWords(field.Name);
+        if (field.Description?.Faults is { } declared)
+        {
+            return declared.Count == 0 ? null : ListOf(declared);
+        }
+
+        var words = OwnWords(field.Meaning);
         if ((words.Exists(s_harmless.Contains) && !field.IsErrorCode) || field.Samples > 0)
         {
             return null;
@@ -68,7 +76,7 @@ internal static class StateNames
 
         if (field.Texts.Count > 0)
         {
-            return IsCondition(field.Name) && HasStateTexts(field) ? ListOf(s_faultTexts) : null;
+            return IsCondition(field.Meaning) && HasStateTexts(field) ? ListOf(s_faultTexts) : null;
         }
 
         if (field.IsYesNo)
@@ -77,7 +85,7 @@ internal static class StateNames
         }
 
         var isFlag = field.IsZeroOrOne && words is [.., var last] && s_faults.Contains(last) && !s_measured.Contains(last);
-        return isFlag && !FieldKinds.IsQuantity(field.Name) ? new JsonObject { ["not"] = new JsonArray(0) } : null;
+        return isFlag && !FieldKinds.IsQuantity(field.Meaning) ? new JsonObject { ["not"] = new JsonArray(0) } : null;
     }
 
     /// <summary>Writes the rule of a state into an item of <c>monitors</c>, if it has one.</summary>

@@ -1,4 +1,5 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Finding.Describing;
 
 namespace FlameEdge.Telemetry.Finding;
 
@@ -9,6 +10,9 @@ internal sealed record SurveyContext(IReadOnlyList<string> Filters, double Secon
 {
     /// <summary>The sensor profiles.</summary>
     public IReadOnlyList<KnownSender> Profiles { get; init; } = [];
+
+    /// <summary>What the senders declare.</summary>
+    public Descriptions Descriptions { get; init; } = Descriptions.None;
 
     /// <summary>The datasets that the agent has already.</summary>
     public IReadOnlyList<TelemetrySettings> Existing { get; init; } = [];

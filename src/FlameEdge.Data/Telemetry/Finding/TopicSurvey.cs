@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Telemetry.Finding.Describing;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
 using FlameEdge.Topology;
@@ -28,11 +29,25 @@ internal sealed class TopicSurvey(string prefix)
     private readonly Dictionary<string, Kept> _topics = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _skipped = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _limits = new(StringComparer.Ordinal);
+    private readonly DescriptionStore _descriptions = new();
     private long _bytes;
     private long _count;
+    private int _senders;
 
-    /// <summary>Grows whenever a new sender may have appeared.</summary>
-    public int Senders { get; private set; }
+    /// <summary>Grows whenever a new sender may have appeared, or a description has changed.</summary>
+    public int Senders => _senders + _descriptions.Changes;
+
+    /// <summary>What the senders have declared so far.</summary>
+    public Descriptions Descriptions
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _descriptions.All;
+            }
+        }
+    }
 
     /// <summary>Adds a message. Its bytes must not change afterwards.</summary>
     /// <param name="seconds">The arrival time, in seconds since the survey's start.</param>
@@ -46,8 +61,19 @@ internal sealed class TopicSurvey(string prefix)
                 _limits.Add("Messages came faster than they could be read, so a sensor may be missing. Name fewer topics with a filter.");
             }
 
+            if (first == prefix || first == UsualPrefix)
+            {
+                return;
+            }
+
+            if (_descriptions.TryAdd(message))
+            {
+                NoteDescription(message);
+                return;
+            }
+
             // An empty message only clears a retained one.
-            if (first == prefix || first == UsualPrefix || message.Payload.IsEmpty)
+            if (message.Payload.IsEmpty)
             {
                 return;
             }
@@ -106,6 +132,21 @@ internal sealed class TopicSurvey(string prefix)
         return why ?? (message.Payload.Length > largest ? $"larger than {largest >> 10} KiB" : null);
     }
 
+    private void NoteDescription(TopicMessage message)
+    {
+        if (!message.Payload.IsEmpty)
+        {
+            Skip(message.Topic, "descriptions");
+        }
+
+        if (_descriptions.IsFull)
+        {
+            _limits.Add(
+                $"Senders describe more than {DescriptionStore.MaxCount} values; the others are guessed. Name fewer topics with a filter."
+            );
+        }
+    }
+
     private void Skip(string topic, string why)
     {
         if (_skipped.Count < MaxTopics)
@@ -130,7 +171,7 @@ internal sealed class TopicSurvey(string prefix)
         // The first message of a topic, and the first one after its retained message, may show a new sender.
         if (kept.Messages.Count == 0 || (kept.Messages.Count == 1 && kept.Messages.Peek().IsRetained))
         {
-            Senders++;
+            _senders++;
         }
 
         kept.Messages.Enqueue(message);

@@ -26,7 +26,7 @@ internal static class TopicWords
         {
             [.., "config"] => "discovery",
             ["spBv1.0", "STATE", ..] => OwnState,
-            var levels when Array.Exists(levels, static level => level.StartsWith('$')) => OwnState,
+            var levels when Array.Exists(levels, static level => level is ['$', ..] and not "$state") || levels[0] == "$state" => OwnState,
             var levels and not [.., "events", "rpc"] when Array.Exists(levels, s_commands.Contains) => "commands",
             var levels when levels.Contains(FieldKinds.Settings, StringComparer.OrdinalIgnoreCase) => FieldKinds.Settings,
             var levels when levels.Skip(1).Any(s_internals.Contains) && !FieldKinds.IsQuantity(levels[^1]) => OwnState,
@@ -43,6 +43,10 @@ internal static class TopicWords
         && !IsPart(level)
         && !s_places.Contains(Words.Of(level).FirstOrDefault(string.Empty))
         && !FieldKinds.IsQuantity(level);
+
+    /// <summary>True for a level such as <c>hall-2</c> or <c>Line3</c>.</summary>
+    public static bool IsPlace(string level) =>
+        Words.Of(level) is [var word, ..] && word.Length > 1 && word != level && s_places.Contains(word);
 
     /// <summary>True for a number, a component such as <c>em:0</c>, a channel or a program. None of these is a whole name.</summary>
     public static bool IsPart(string level) =>

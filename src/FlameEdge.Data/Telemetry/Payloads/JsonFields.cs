@@ -1,13 +1,21 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Decoding;
 
 namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads a dataset's fields, time, label and device out of JSON values.</summary>
 internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
 {
+    private readonly FieldDecoder?[] _decoders = Array.ConvertAll(maker.Fields, field => FieldDecoder.Of(settings, field));
+
     /// <summary>The paths of the fields; null for one that has a topic of its own.</summary>
-    public JsonPath?[] Paths { get; } = [.. maker.Fields.Select(static field => field is null ? null : new JsonPath(field))];
+    public JsonPath?[] Paths { get; } =
+        Array.ConvertAll(maker.Fields, name => name is null ? null : new JsonPath(FieldDecoder.PathOf(settings, name)));
+
+    /// <summary>The path of <c>qualityField</c>; null for none.</summary>
+    public JsonPath? Mark { get; } = settings.QualityField is { } name ? new(name) : null;
 
     /// <summary>The paths of <c>deviceField</c>.</summary>
     public JsonPath[] Device { get; } = [.. settings.DeviceFields.Select(static field => new JsonPath(field))];
@@ -22,25 +30,37 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
     public static string? NameIn(JsonElement? found) =>
         found is { ValueKind: JsonValueKind.String or JsonValueKind.Number } name ? JsonItem.TextOf(name) : null;
 
+    /// <summary>True if the element that <see cref="Mark"/> has found makes all values of its reading bad.</summary>
+    public bool IsBad(JsonElement? found) =>
+        found is { } mark && Mark?.Text is { } path && maker.Marks.IsBad(QualityMarks.Of(path[(path.LastIndexOf('.') + 1)..], mark));
+
     /// <summary>Puts a field's value, or its array of samples, into a reading whose device is known.</summary>
-    public void Put(string topic, Reading reading, int field, JsonHit found, PayloadFaults faults)
+    /// <param name="item">The object in which the value was found.</param>
+    public void Put(string topic, Reading reading, int field, JsonHit found, JsonElement item, PayloadFaults faults)
     {
         var hit = found.Unwrapped;
-        if (hit.IsBad)
+        if (maker.Marks.IsBad(hit.Quality))
         {
             reading.Values[field] = [double.NaN];
+            reading.HasBadMark = true;
         }
         else if (maker.States.Has(field))
         {
-            reading.Values[field] = [maker.States.CodeOf(StateText.Of(hit.Element))];
+            reading.Values[field] =
+            [
+                _decoders[field] is null
+                    ? maker.States.CodeOf(StateText.Of(hit.Element))
+                    : maker.States.CodeOf(NumberIn(hit.Element, item, reading, field)),
+            ];
         }
         else if (hit.Element.ValueKind == JsonValueKind.Array)
         {
-            reading.Values[field] = SamplesIn(hit, reading, field);
+            reading.Values[field] = SamplesIn(hit, item, reading, field);
         }
         else
         {
-            reading.Values[field] = [NumberIn(hit.Element, reading, field)];
+            reading.Values[field] = [NumberIn(hit.Element, item, reading, field)];
+            WarnOfHex(hit.Element, field, faults);
         }
 
         if (hit.Placed is { } placed)
@@ -77,7 +97,7 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         );
     }
 
-    private double[] SamplesIn(JsonHit list, Reading reading, int field)
+    private double[] SamplesIn(JsonHit list, JsonElement item, Reading reading, int field)
     {
         var values = new double[list.Element.GetArrayLength()];
         if (values.Length == 0)
@@ -90,21 +110,53 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         foreach (var part in list.Element.EnumerateArray())
         {
             var sample = list.SamplePathStart == 0 ? new(part) : Paths[field]?.InSample(part, list.SamplePathStart);
-            values[index++] = sample is { IsBad: false } found ? NumberIn(found.Element, reading, field) : double.NaN;
+            values[index++] =
+                sample is { } found && !maker.Marks.IsBad(found.Quality) ? NumberIn(found.Element, item, reading, field) : double.NaN;
         }
 
         return values;
     }
 
-    private double NumberIn(JsonElement element, Reading reading, int field)
+    private double NumberIn(JsonElement element, JsonElement item, Reading reading, int field)
     {
-        if (ReadingValue.Of(element) is { } value)
+        if ((_decoders[field] is { } decoder ? Decoded(decoder, element, item) : ReadingValue.Of(element)) is { } value)
         {
             return value;
         }
 
-        reading.NoteUnreadable(field, ReadingValue.NoNumber(maker.Fields[field], element.GetRawText()));
+        var (name, text) = (maker.Fields[field], element.GetRawText());
+        var why = _decoders[field] is null
+            ? ReadingValue.NoNumber(name, text)
+            : $"field '{name}' holds {ReceivedText.Quote(text)}, which does not fit its entry in 'decode'; check 'hex' and 'bits'";
+        reading.NoteUnreadable(field, why);
         return double.NaN;
+    }
+
+    private double? Decoded(FieldDecoder decoder, JsonElement first, JsonElement item)
+    {
+        var further = Array.ConvertAll(decoder.FurtherPaths, path =>
+            (path.Locate(item) ?? path.InNamed(item))?.Unwrapped is { } hit && !maker.Marks.IsBad(hit.Quality)
+                ? hit.Element.ToString()
+                : string.Empty
+        );
+        return decoder.Read([first.ToString(), .. further]);
+    }
+
+    private void WarnOfHex(JsonElement element, int field, PayloadFaults faults)
+    {
+        if (
+            element.ValueKind == JsonValueKind.String
+            && _decoders[field] is null
+            && JsonMarshal.GetRawUtf8Value(element) is [_, (byte)'0', not (byte)'.', ..]
+            && HexText.IsMisread(element.ToString())
+        )
+        {
+            faults.Warn(
+                $"hex {maker.Fields[field]}",
+                $"field '{maker.Fields[field]}' holds {ReceivedText.Quote(element.ToString())}, which is read as a decimal number. "
+                    + "If it is hexadecimal, give the field \"hex\": true under 'decode'"
+            );
+        }
     }
 
     private void NotePlace(string device, int field, JsonHit.Place placed, PayloadFaults faults)

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Decoding;
 
 namespace FlameEdge.Telemetry.Payloads;
 
@@ -15,8 +16,9 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         AllowTrailingCommas = true,
     };
     private readonly JsonFields _fields = new(settings, maker);
-    private readonly JsonPath? _members = settings.DevicesIn is { } path ? new(path) : null;
-    private readonly bool _readsWholeLists = settings.Fields.Exists(static field => field.Split('.')[0] == JsonPath.Every);
+    private readonly JsonBatch _batch = new(settings.ReadingsIn, settings.DevicesIn);
+    private readonly bool _readsSamples = settings.Fields.Exists(static field => field.Split('.')[0] == JsonPath.Every);
+    private readonly bool _readsPlaces = settings.ReadFields.Any(field => FieldDecoder.PathOf(settings, field).All(char.IsAsciiDigit));
 
     /// <inheritdoc/>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
@@ -29,20 +31,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
             while (room >= 0 && reader.Read())
             {
                 using var document = JsonDocument.ParseValue(ref reader);
-                var root = document.RootElement;
-                if (_members?.Find(root) is { ValueKind: JsonValueKind.Object } holder)
-                {
-                    ReadMembers(topic, holder, samples, ref room, faults);
-                    continue;
-                }
-
-                if (root.ValueKind != JsonValueKind.Array || root.GetArrayLength() == 0 || _readsWholeLists)
-                {
-                    Keep(ReadItem(topic, root, isInList: false, faults), samples, ref room);
-                    continue;
-                }
-
-                ReadList(topic, root, samples, ref room, faults);
+                ReadRoot(topic, document.RootElement, samples, ref room, faults);
             }
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
@@ -72,11 +61,55 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         }
     }
 
-    private void ReadMembers(string topic, JsonElement holder, List<TelemetrySamples> samples, ref int room, PayloadFaults faults)
+    private void ReadRoot(string topic, JsonElement root, List<TelemetrySamples> samples, ref int room, PayloadFaults faults)
     {
-        for (var members = holder.EnumerateObject(); room >= 0 && members.MoveNext(); )
+        if (_batch.ItemsOf(root) is { } items)
         {
-            Keep(ReadItem(topic, members.Current.Value, isInList: false, faults, members.Current.Name), samples, ref room);
+            ReadBatch(topic, root, items, samples, ref room, faults);
+        }
+        else if (root.ValueKind != JsonValueKind.Array || root.GetArrayLength() == 0 || IsOneReading(root))
+        {
+            Keep(SamplesOf(topic, root, isInList: false, faults), samples, ref room);
+        }
+        else
+        {
+            ReadList(topic, root, samples, ref room, faults);
+        }
+    }
+
+    // A list of samples, or of registers.
+    private bool IsOneReading(JsonElement list) =>
+        _readsSamples || (_readsPlaces && list.GetArrayLength() > 0 && JsonItem.IsPlain(list[0]));
+
+    private void ReadBatch(
+        string topic,
+        JsonElement root,
+        IEnumerable<(JsonElement Item, string? Key)> items,
+        List<TelemetrySamples> samples,
+        ref int room,
+        PayloadFaults faults
+    )
+    {
+        // Items of one device and time, such as the answers to several Modbus requests, form one sample.
+        var envelope = settings.ReadingsIn is null ? null : new JsonEnvelope(root);
+        List<Reading> parts = [];
+        var first = root;
+        foreach (var (item, key) in items.Take(PayloadReader.MaxSamples + 1))
+        {
+            if (envelope is null)
+            {
+                Keep(SamplesOf(topic, item, isInList: false, faults, key), samples, ref room);
+            }
+            else if (ReadItem(topic, item, isInList: false, faults, null, envelope) is { } part)
+            {
+                first = parts.Count == 0 ? item : first;
+                parts.Add(part);
+            }
+        }
+
+        foreach (var found in parts.Count == 0 ? [] : maker.MakeOfParts(topic, parts, () => JsonNames.OfNumbers(first), faults))
+        {
+            Keep(found, samples, ref room);
         }
     }
 
@@ -94,51 +127,80 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
 
         for (var items = list.EnumerateArray(); room >= 0 && items.MoveNext(); )
         {
-            Keep(ReadItem(topic, items.Current, isInList: true, faults), samples, ref room);
+            Keep(SamplesOf(topic, items.Current, isInList: true, faults), samples, ref room);
         }
     }
 
-    private TelemetrySamples? ReadItem(string topic, JsonElement item, bool isInList, PayloadFaults faults, string? key = null)
+    private TelemetrySamples? SamplesOf(string topic, JsonElement item, bool isInList, PayloadFaults faults, string? key = null) =>
+        ReadItem(topic, item, isInList, faults, key, null) is { } reading
+            ? maker.Make(topic, reading, () => JsonNames.OfNumbers(item), faults)
+            : null;
+
+    private Reading? ReadItem(string topic, JsonElement item, bool isInList, PayloadFaults faults, string? key, JsonEnvelope? envelope)
     {
-        if (item.ValueKind != JsonValueKind.Object && !(_readsWholeLists && item.ValueKind == JsonValueKind.Array))
+        if (item.ValueKind != JsonValueKind.Object && !(item.ValueKind == JsonValueKind.Array && IsOneReading(item)))
         {
-            faults.Add(string.Empty, () =>
-                $"a message holds {ReceivedText.Quote(item.GetRawText())}, not an object with {string.Join(", ", settings.Fields)}; "
-                + "where each field comes alone, name its topic under 'topics'"
-            );
+            CountNoObject(item, faults);
             return null;
         }
 
         var reading = new Reading(_fields.Paths.Length);
-        if (_fields.Device.Length > 0 && (reading.Device = DeviceIn(topic, item, key ?? (_members is null ? null : topic), faults)) is null)
+        if (_fields.Device.Length > 0 && (reading.Device = DeviceIn(topic, item, key, envelope, faults)) is null)
         {
             return null;
         }
 
+        var isBad = _fields.Mark is { } mark && _fields.IsBad(Find(mark, item, envelope));
         for (var field = 0; field < _fields.Paths.Length; field++)
         {
             // A message may be a single tag, such as {"name":"rpm","value":900}.
-            if (_fields.Paths[field] is { } path && (path.Locate(item, isInList) ?? path.InNamed(item)) is { } hit)
+            if (_fields.Paths[field] is { } path && (path.Locate(item, isInList) ?? Beside(path, item, envelope)) is { } hit)
             {
-                _fields.Put(topic, reading, field, hit, faults);
+                _fields.Put(topic, reading, field, isBad ? hit with { Quality = Quality.Bad } : hit, item, faults);
             }
         }
 
-        if (_fields.Time is { } time && !reading.IsEmpty && !_fields.TryPutTime(topic, reading, time.Find(item), item, faults))
+        if (_fields.Time is { } time && !reading.IsEmpty && !_fields.TryPutTime(topic, reading, Find(time, item, envelope), item, faults))
         {
             return null;
         }
 
-        if (maker.Series.ChecksIds && !reading.IsEmpty)
+        if (maker.Series.ChecksIds && !reading.IsEmpty && envelope is null)
         {
             maker.Series.NoteId(maker.Devices.Of(topic), JsonItem.NameOf(item), faults);
         }
 
-        reading.Label = _fields.Label?.Find(item) is { } text ? JsonItem.TextOf(text) : null;
-        return maker.Make(topic, reading, () => JsonNames.OfNumbers(item), faults);
+        reading.Label = _fields.Label is { } label && Find(label, item, envelope) is { } text ? JsonItem.TextOf(text) : null;
+        return reading;
     }
 
+    private void CountNoObject(JsonElement item, PayloadFaults faults) =>
+        faults.Add(string.Empty, () =>
+            $"a message holds {ReceivedText.Quote(item.GetRawText())}, not an object with {string.Join(", ", settings.Fields)}; "
+            + "where each field comes alone, name its topic under 'topics'"
+        );
+
+    private static JsonElement? Find(JsonPath path, JsonElement item, JsonEnvelope? envelope) =>
+        path.Find(item) ?? envelope?.Locate(path)?.Element;
+
+    private static JsonHit? Beside(JsonPath path, JsonElement item, JsonEnvelope? envelope) =>
+        path.InNamed(item) ?? envelope?.Locate(path) ?? AmongErrors(path, item);
+
+    // A gateway moves a tag that it cannot read from {"values":{…}} to {"errors":{…}}.
+    private static JsonHit? AmongErrors(JsonPath path, JsonElement item) =>
+        item.ValueKind == JsonValueKind.Object
+        && item.TryGetProperty("errors"u8, out var errors)
+        && errors.ValueKind == JsonValueKind.Object
+        && errors.TryGetProperty(path.Text.AsSpan(path.Text.IndexOf('.', StringComparison.Ordinal) + 1), out var error)
+            ? new(error, Quality.Bad)
+            : null;
+
     // A message without the object of devicesIn comes from another kind of device, which its topic names.
-    private string? DeviceIn(string topic, JsonElement item, string? key, PayloadFaults faults) =>
-        maker.Devices.Of(topic, index => JsonFields.NameIn(_fields.Device[index].Find(item)) ?? key, () => JsonNames.OfTexts(item), faults);
+    private string? DeviceIn(string topic, JsonElement item, string? key, JsonEnvelope? envelope, PayloadFaults faults) =>
+        maker.Devices.Of(
+            topic,
+            index => JsonFields.NameIn(Find(_fields.Device[index], item, envelope)) ?? key ?? (settings.DevicesIn is null ? null : topic),
+            () => JsonNames.OfTexts(item),
+            faults
+        );
 }

@@ -75,7 +75,7 @@ internal sealed class JsonTagList(string topic, JsonElement list, JsonFields fie
         {
             if (hits[field] is var (hit, isByName) && fields.Paths[field] is { } path)
             {
-                fields.Put(topic, part, field, hit, faults);
+                fields.Put(topic, part, field, hit, item, faults);
                 AddBaseValue(part, field, _senml?.BaseValueOf(path, hit) ?? 0);
                 NoteSource(part.Device ?? maker.Devices.Of(topic), field, item, isByName);
             }

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>The states in the message that is being read. Not thread-safe.</summary>
@@ -22,6 +24,9 @@ internal sealed class MessageStates(int first)
         _texts.Add(StateText.Of(text));
         return _texts.Count - 1;
     }
+
+    /// <summary>The code for a state that was decoded as a number. A missing one stays NaN.</summary>
+    public double CodeOf(double number) => double.IsNaN(number) ? number : CodeOf(number.ToString(CultureInfo.InvariantCulture));
 
     /// <summary>Moves the states of a reading to <see cref="Found"/>. Returns true if it had any.</summary>
     public bool TakeFrom(Reading reading, string device)

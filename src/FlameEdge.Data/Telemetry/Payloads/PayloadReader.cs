@@ -1,5 +1,6 @@
 using System.Text;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
 
 namespace FlameEdge.Telemetry.Payloads;
@@ -37,7 +38,10 @@ internal sealed class PayloadReader
             _ => new JsonPayload(settings, _maker),
         };
         var needsNames = settings.TimeField is not null || settings.ClassField is not null || settings.DeviceFields.Count > 0;
-        _only = _format is JsonPayload && _maker.Fields is [{ } field] && !needsNames ? new(field, isAlone: true, StatesAt(0)) : null;
+        _only =
+            _format is JsonPayload && _maker.Fields is [{ } field] && !needsNames
+                ? new(settings, field, isAlone: true, StatesAt(0), _maker.Marks)
+                : null;
     }
 
     /// <summary>The fields that are read: first those for features, then those that only labels and rules need.</summary>
@@ -96,7 +100,13 @@ internal sealed class PayloadReader
 
     private ValuePayload? OwnReaderOf(string field, int place) =>
         _settings.Topics.TryGetValue(field, out var topic)
-            ? new(field, isAlone: _settings.Topics.Values.Append(_settings.Filter).Count(other => other == topic) == 1, StatesAt(place))
+            ? new(
+                _settings,
+                field,
+                isAlone: _settings.Topics.Values.Append(_settings.Filter).Count(other => other == topic) == 1,
+                StatesAt(place),
+                _maker.Marks
+            )
             : null;
 
     private IReadOnlyList<TelemetrySamples> ReadText(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
@@ -135,7 +145,7 @@ internal sealed class PayloadReader
         return value;
     }
 
-    /// <summary>Trims a text message. Returns false if it is empty or too large.</summary>
+    /// <summary>Trims a text message, and converts CBOR to JSON. Returns false if it is empty or too large.</summary>
     /// <remarks>C programs may send the terminating zero byte, and editors add a byte-order mark.</remarks>
     public static bool TryFit(ref ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
@@ -143,6 +153,12 @@ internal sealed class PayloadReader
         {
             faults.Add(string.Empty, static () => $"a message is larger than {LargestBytes >> 10} KiB; send it in parts");
             return false;
+        }
+
+        if (CborText.MayBe(payload) && CborText.ToJson(payload) is { } json)
+        {
+            payload = json;
+            return true;
         }
 
         payload = (payload.StartsWith(Encoding.UTF8.Preamble) ? payload[Encoding.UTF8.Preamble.Length..] : payload).Trim(" \t\r\n\0"u8);

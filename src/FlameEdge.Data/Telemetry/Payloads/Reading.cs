@@ -20,6 +20,9 @@ internal sealed class Reading(int fieldCount)
     /// <summary>The fields that held something other than a number, each with an explanation and a remedy; null for none.</summary>
     public List<(int Field, string Why)>? Unreadable { get; private set; }
 
+    /// <summary>True if its sender has marked a value as bad.</summary>
+    public bool HasBadMark { get; set; }
+
     /// <summary>True if the reading has none of the fields.</summary>
     public bool IsEmpty => Values[0] is null && Array.TrueForAll(Values, static values => values is null);
 

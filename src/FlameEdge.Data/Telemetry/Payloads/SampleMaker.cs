@@ -27,6 +27,7 @@ internal sealed class SampleMaker
         States = new(Fields.Length - (settings.States?.Count ?? 0));
         Devices = new(settings);
         Series = new(settings, Fields);
+        Marks = new(settings.QualityField is not null) { IgnoresCodes = settings.ReadFields.Any(QualityMarks.IsKeyOfCodes) };
         _signCount = Math.Min(settings.Fields.Count, TelemetryChecks.MaximumFields);
         Units = new(settings);
         _first = Math.Max(0, Array.FindIndex(Fields, static field => field is not null));
@@ -46,6 +47,9 @@ internal sealed class SampleMaker
 
     /// <summary>Converts timestamps to seconds.</summary>
     public TimeUnits Units { get; }
+
+    /// <summary>Judges marks of quality.</summary>
+    public QualityMarks Marks { get; }
 
     /// <summary>Warns if several series are read as one.</summary>
     public MixedSeries Series { get; }
@@ -123,6 +127,10 @@ internal sealed class SampleMaker
         {
             faults.Add(first.Field, () => first.Why);
         }
+        else if (without.Reason == DropReason.FailedRead)
+        {
+            faults.Reason = without.Reason;
+        }
 
         return samples;
     }
@@ -199,6 +207,10 @@ internal sealed class SampleMaker
         if (reading.Unreadable is [var (unreadable, why), ..])
         {
             faults.Add(NameOf(unreadable), () => why);
+        }
+        else if (reading.HasBadMark)
+        {
+            faults.Reason = DropReason.FailedRead;
         }
         else if (Array.FindIndex(reading.Values, static values => values is not null) is >= 0 and var missing)
         {

@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.Json;
+using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Decoding;
 
 namespace FlameEdge.Telemetry.Payloads;
 
@@ -9,11 +11,13 @@ namespace FlameEdge.Telemetry.Payloads;
 /// True if no other field shares the topic. <c>{"value":21.5}</c> is then also accepted as this field's value.
 /// </param>
 /// <param name="states">Gives codes to texts if the field is a state; otherwise null.</param>
-internal sealed class ValuePayload(string field, bool isAlone, MessageStates? states)
+/// <param name="marks">Judges marks of quality.</param>
+internal sealed class ValuePayload(TelemetrySettings settings, string field, bool isAlone, MessageStates? states, QualityMarks marks)
 {
     private const int LongestNumber = 64;
     private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 16, AllowTrailingCommas = true };
-    private readonly JsonPath _path = new(field);
+    private readonly JsonPath _path = new(FieldDecoder.PathOf(settings, field));
+    private readonly FieldDecoder? _decoder = FieldDecoder.Of(settings, field);
 
     /// <summary>Reads the value. Returns NaN for a missing value, and null if the payload is not a value.</summary>
     public double? Read(ReadOnlySpan<byte> payload)
@@ -21,6 +25,11 @@ internal sealed class ValuePayload(string field, bool isAlone, MessageStates? st
         if (payload[0] == (byte)'{')
         {
             return InObject(payload);
+        }
+
+        if (_decoder is not null)
+        {
+            return Decoded(Encoding.UTF8.GetString(payload).Trim('"'));
         }
 
         if (states is not null)
@@ -35,6 +44,8 @@ internal sealed class ValuePayload(string field, bool isAlone, MessageStates? st
     public string Fault(ReadOnlySpan<byte> payload) =>
         $"{ReceivedText.Quote(payload)} arrived for field '{field}', which is neither a number nor an object with '{field}'; {ReadingValue.Remedy}";
 
+    private double? Decoded(string text) => _decoder?.Read(text) is { } number ? states?.CodeOf(number) ?? number : null;
+
     private double? InObject(ReadOnlySpan<byte> payload)
     {
         try
@@ -45,7 +56,8 @@ internal sealed class ValuePayload(string field, bool isAlone, MessageStates? st
             return found?.Unwrapped switch
             {
                 null => null,
-                { IsBad: true } => double.NaN,
+                { Quality: var quality } when marks.IsBad(quality) => double.NaN,
+                { Element: var value } when _decoder is not null => Decoded(value.ToString()),
                 { Element: { ValueKind: not JsonValueKind.Object } value } when states is not null => states.CodeOf(StateText.Of(value)),
                 { Element: var value } => ReadingValue.Of(value),
             };

@@ -46,9 +46,29 @@ internal static class OfflineText
     private static bool? OfWord(string word) =>
         word.Trim().ToLowerInvariant() switch
         {
-            "offline" or "false" or "0" or "off" or "disconnected" or "lost" or "connection lost" or "down" or "dead" or "unavailable" =>
-                true,
-            "online" or "true" or "1" or "on" or "connected" or "ready" or "init" or "sleeping" or "up" or "alive" or "available" => false,
+            "offline"
+            or "false"
+            or "0"
+            or "off"
+            or "disconnected"
+            or "disconnect"
+            or "lost"
+            or "connection lost"
+            or "down"
+            or "dead"
+            or "unavailable" => true,
+            "online"
+            or "true"
+            or "1"
+            or "on"
+            or "connected"
+            or "connect"
+            or "ready"
+            or "init"
+            or "sleeping"
+            or "up"
+            or "alive"
+            or "available" => false,
             _ => null,
         };
 }

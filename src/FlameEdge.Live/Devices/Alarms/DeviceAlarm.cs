@@ -171,10 +171,10 @@ internal sealed class DeviceAlarm
     }
 
     /// <summary>Changes the device's name, also in the causes that are on. Null restores its own name.</summary>
-    public void Rename(string? name)
+    public void Rename(Action<ShownName> change)
     {
         var before = _shown.Text;
-        _shown.Given = name;
+        change(_shown);
         Array.ForEach(_lives, life => life.Rename(before));
         _incident.Limit.Change(cause => cause.With(_shown.Text, cause.TextOf(before)));
         Join();

@@ -197,9 +197,10 @@ internal sealed class LevelAcceptance(
         }
 
         var digits = NumberWords.DigitsFor(FewestDigits, OldLevelOf(reason), after);
-        var numbers =
-            $"from {NumberWords.Of(OldLevelOf(reason), digits)} to {NumberWords.Of(after, digits)}{(reason.Value == ValueChoice.FieldOf(reason.Value) ? null : UnitChange.WordsOf(OldLevelOf(reason), after))}";
-        return $"{ValueChoice.FieldOf(terms.ShownName(reason.Value))} went {numbers}, and the new level now counts as usual";
+        var now = terms.Captions.WithUnit(NumberWords.Of(after, digits), reason.Value);
+        var hint = reason.Value == ValueChoice.FieldOf(reason.Value) ? null : UnitChange.WordsOf(OldLevelOf(reason), after);
+        var name = ValueChoice.FieldOf(terms.ShownName(reason.Value));
+        return $"{name} went from {NumberWords.Of(OldLevelOf(reason), digits)} to {now}{hint}, " + "and the new level now counts as usual";
     }
 
     private LiveAlarmEnd Accept(LiveAlarm cause, LiveReason reason, double? level, DateTimeOffset utc)

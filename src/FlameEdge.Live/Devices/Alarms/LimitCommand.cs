@@ -22,7 +22,7 @@ internal static class LimitCommand
             return "write limit FIELD above 80, limit FIELD below 2.5 or limit FIELD off";
         }
 
-        var field = string.Join(' ', command.Name);
+        var field = devices[0].FieldNamed(string.Join(' ', command.Name));
         var limits = devices.ConvertAll(device => change(device.Of(field)));
         if ((FixedRules.Missing(field, fields, "fields") ?? limits.Select(static limit => limit.Problem).Max()) is { } why)
         {

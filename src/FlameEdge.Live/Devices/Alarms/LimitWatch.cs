@@ -38,6 +38,9 @@ internal sealed class LimitWatch
     /// <summary>The present limit of a field, which may have no side.</summary>
     public FieldLimit Of(string field) => (Commanded ?? []).Concat(_terms.Limits).FirstOrDefault(one => one.Field == field) ?? new(field);
 
+    /// <inheritdoc cref="Captions.DeviceCaptions.FieldNamed"/>
+    public string FieldNamed(string name) => _terms.Captions.FieldNamed(name);
+
     /// <summary>Replaces the limit of a field.</summary>
     public void Set(FieldLimit limit)
     {
@@ -84,11 +87,12 @@ internal sealed class LimitWatch
         }
     }
 
-    private static string TextOf(FieldLimit limit, double sample)
+    private string TextOf(FieldLimit limit, double sample)
     {
         var (side, bound) = sample > limit.Above ? ("above", limit.Above) : ("below", limit.Below);
         var number = NumberWords.Of(sample, NumberWords.DigitsFor(FewestDigits, sample, bound));
-        return FormattableString.Invariant($"{limit.Field} is {number}, {side} the limit of {bound}");
+        var unit = _terms.Captions.WithUnit(string.Empty, limit.Field);
+        return FormattableString.Invariant($"{_terms.Captions.NameOf(limit.Field)} is {number}{unit}, {side} the limit of {bound}{unit}");
     }
 
     private void Arrange()

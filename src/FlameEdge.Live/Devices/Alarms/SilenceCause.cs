@@ -6,6 +6,7 @@ internal sealed class SilenceCause(ShownName shown, SilenceWatch silence) : ICau
 {
     private Blindness? _named = silence.Cause;
     private TimeSpan? _lasted;
+    private string? _successor;
 
     /// <inheritdoc/>
     public Verdict Look(LiveAlarm? cause, AlarmTime time) =>
@@ -20,7 +21,7 @@ internal sealed class SilenceCause(ShownName shown, SilenceWatch silence) : ICau
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
     {
         _lasted = silence.Cause is null ? _lasted : silence.Words(time.Now).Lasted;
-        if (cause is not null && (silence.Cause is null || silence.Cause == _named))
+        if (cause is not null && (silence.Cause is null || (silence.Cause, silence.Successor) == (_named, _successor)))
         {
             return cause;
         }
@@ -29,6 +30,7 @@ internal sealed class SilenceCause(ShownName shown, SilenceWatch silence) : ICau
             _named is { Kind: BlindnessKind.Fields, Fields: var before } && (silence.IsSilent || (silence.BlindFields & ~before) != 0);
         var text = silence.Words(time.Now);
         _named = silence.Cause;
+        _successor = silence.Successor;
         return cause is null
             ? LiveAlarm.Of(CauseKind.Silence, shown.Text, text, AlarmWords.Major, time.Utc)
             : cause.With(shown.Text, text) with

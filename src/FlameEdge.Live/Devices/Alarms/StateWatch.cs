@@ -70,7 +70,7 @@ internal sealed class StateWatch
         switch (RuleOf(field)?.IsFault(text))
         {
             case true:
-                Faults.Set(field, $"{field} is {text}");
+                Faults.Set(field, $"{_terms.Captions.NameOf(field)} is {text}");
                 break;
             case false:
                 Faults.Clear(field);

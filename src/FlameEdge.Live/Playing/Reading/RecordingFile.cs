@@ -3,6 +3,7 @@ using FlameEdge.Data.Csv;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
 using FlameEdge.Models.Description;
+using FlameEdge.Telemetry.Decoding;
 using FlameEdge.Telemetry.Finding;
 
 namespace FlameEdge.Live.Playing.Reading;
@@ -14,6 +15,9 @@ internal sealed class RecordingFile
     private const int CellsOfSample = 1 << 16;
     private const int CellsOfPart = 1 << 15;
     private const int FewestRows = 64;
+
+    // 0, 1 and an empty cell.
+    private const int FewTexts = 3;
 
     // A column with more texts names devices only if --device chooses it.
     private const int MaxDevices = 256;
@@ -47,6 +51,7 @@ internal sealed class RecordingFile
         Label = Required(sample, options.Label);
         Times = new(sample, options.Time, options.TimeFormat);
         Device = Required(sample, options.Device) ?? (IsMade ? null : FindDevice(sample));
+        Qualities = QualityColumn.AllIn(sample, Free(sample).Except(options.Fields.Concat(options.States ?? []), StringComparer.Ordinal));
         States = options.States is { } named
             ? [.. named.Select(name => sample.Has(name) ? new FieldTrace(name) : throw CsvFaults.NoColumn(sample, name))]
             : [.. Free(sample).Where(_ => options.Fields.Count == 0).Select(name => StateOf(sample, name)).OfType<FieldTrace>()];
@@ -93,6 +98,9 @@ internal sealed class RecordingFile
     /// <summary>The columns that are read as numbers, by the names that were asked for.</summary>
     public IReadOnlyList<string> Fields { get; }
 
+    /// <summary>The columns that mark values as bad.</summary>
+    public IReadOnlyList<QualityColumn> Qualities { get; } = [];
+
     /// <summary>The columns that are states.</summary>
     public IReadOnlyList<FieldTrace> States { get; }
 
@@ -112,7 +120,15 @@ internal sealed class RecordingFile
     /// <summary>Reads all rows, a part at a time.</summary>
     public void Read(Action<CsvTable> take)
     {
-        string[] texts = [.. Times.Columns.Append(Device).Append(Label).OfType<string>().Union(StateNames)];
+        string[] texts =
+        [
+            .. Times
+                .Columns.Append(Device)
+                .Append(Label)
+                .OfType<string>()
+                .Union(StateNames)
+                .Union(Qualities.Select(static column => column.Name)),
+        ];
         CsvTable.ReadParts(Path, new([.. Fields, .. Times.Columns], texts, [], FindNumbers: false), _options.Csv, _form, _rowsOfPart, take);
     }
 
@@ -158,7 +174,13 @@ internal sealed class RecordingFile
     private static FieldTrace? StateOf(CsvTable sample, string name)
     {
         var trace = new FieldTrace(name);
-        foreach (var text in sample.Texts(name)?.Distinct ?? [])
+        var texts = sample.Texts(name);
+
+        // A contact shows in how often it switches, so its cells count in the order of the rows.
+        var cells = texts is { Distinct.Count: <= FewTexts }
+            ? Enumerable.Range(0, sample.Count).Select(row => texts.Distinct[texts.Code(row)])
+            : texts?.Distinct;
+        foreach (var text in cells ?? [])
         {
             trace.Add(string.Empty, SeenValue.Of(name, text));
         }
@@ -170,17 +192,27 @@ internal sealed class RecordingFile
     }
 
     private IEnumerable<string> Free(CsvTable sample) =>
-        sample.Columns.Where(name => name.Length > 0 && name != Device && name != Label && !Times.Columns.Contains(name));
+        sample
+            .Columns.Where(name => name.Length > 0 && name != Device && name != Label && !Times.Columns.Contains(name))
+            .Except(Qualities.Select(static column => column.Name), StringComparer.Ordinal);
 
     private string[] FindFields(CsvTable sample)
     {
+        string[] hex =
+        [
+            .. Free(sample)
+                .Where(name =>
+                    sample.Texts(name)?.Distinct.Where(static text => text.Length > 0).ToList() is { } texts && HexText.AreHex(texts)
+                ),
+        ];
         var columns = JunkColumns.Sort(
-            [.. Free(sample).Except(StateNames).Select(sample.Numbers).OfType<NumberColumn>()],
+            [.. Free(sample).Except(StateNames).Except(hex).Select(sample.Numbers).OfType<NumberColumn>()],
             Device is null ? null : sample.Texts(Device)
         );
         var left = columns
             .Where(static group => group.Key is not null)
             .SelectMany(static group => group.Select(column => $"'{FaultText.Short(column.Name)}' ({group.Key})"))
+            .Concat(hex.Select(static name => $"'{FaultText.Short(name)}' (hexadecimal; convert it to decimal numbers)"))
             .ToList();
         if (left.Count > 0)
         {

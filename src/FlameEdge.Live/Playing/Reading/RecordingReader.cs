@@ -128,7 +128,12 @@ internal sealed class RecordingReader
                 }
 
                 _last[device] = time;
-                yield return new(time, device, WithStates(ValuesOf(columns, row), part, row), LabelOf(file, part, row));
+                yield return new(
+                    time,
+                    device,
+                    WithStates(WithoutBad(ValuesOf(columns, row), file, part, row, cells), part, row),
+                    LabelOf(file, part, row)
+                );
             }
         }
     }
@@ -137,6 +142,20 @@ internal sealed class RecordingReader
 
     private static string TextOf(CsvTable part, string name, int row) =>
         part.Texts(name) is { } column ? column.Distinct[column.Code(row)] : string.Empty;
+
+    private double[] WithoutBad(double[] values, RecordingFile file, CsvTable part, int row, CountedCells cells)
+    {
+        foreach (var column in file.Qualities)
+        {
+            if (TextOf(part, column.Name, row) is var mark && column.IsBad(mark))
+            {
+                cells.Add(column.Name, "such rows, whose values count as missing", 1, part.LineOf(row), FaultText.Short(mark));
+                values = [.. values.Select((value, field) => (column.Field ?? _fields[field]) == _fields[field] ? double.NaN : value)];
+            }
+        }
+
+        return values;
+    }
 
     private double[] WithStates(double[] values, CsvTable part, int row) =>
         States.Count == 0 ? values : [.. values, .. States.Select(state => CodeOf(state, part, row))];

@@ -30,6 +30,20 @@ export const measured = (value, unit) => typeof value === "number" ? `${digits(v
 /** A device's states in the form of its values. They have a text in place of a number. */
 export const statesOf = row => Object.entries(row.states ?? {}).map(([name, text]) => ({ name, text }));
 
+/** A value or a state with the name and the unit that people see. A field's name may have spaces, and a feature follows it. */
+export function captioned(row, value) {
+  const field = Object.keys(row.shown ?? {}).filter(name => value.name === name || value.name.startsWith(`${name} `))
+    .sort((one, other) => other.length - one.length)[0];
+  if (field === undefined) {
+    return { ...value, label: value.name };
+  }
+
+  const { name, unit } = row.shown[field];
+  const feature = value.name.slice(field.length);
+  const hasUnit = /^( (mean|std|min|max|rms|peakToPeak))?$/.test(feature);
+  return { ...value, label: (name ?? field) + feature, unit: value.unit ?? (hasUnit ? unit : undefined) };
+}
+
 /** All measured values in one line. */
 export const numbers = row => Object.entries(row.numbers ?? {})
   .map(([name, number]) => `${name} ${measured(number.value, number.unit)}${typeof number.expected === "number" ? `, expected ${digits(number.expected)}` : ""}`)

@@ -47,7 +47,7 @@ export class Commands {
   /** Shows the commands that fit a device's current state. */
   update(row) {
     const needsPerson = row.condition === "alarm" && !row.acknowledged;
-    const key = JSON.stringify([Boolean(row.isGroup), Boolean(row.paused), needsPerson, isBroken(row)]);
+    const key = JSON.stringify([Boolean(row.isGroup), Boolean(row.paused), needsPerson, isBroken(row), row.successor]);
     this.#row = row;
     this.#offerFields(row);
     if (key === this.#key) {
@@ -74,12 +74,13 @@ export class Commands {
 
   // The row of all devices does not show whether some of them are paused.
   #showButtons() {
-    const { id, isGroup, paused } = this.#row;
+    const { id, isGroup, paused, successor } = this.#row;
     const chart = element("a", { href: linkTo({ device: id }) },
       element("strong", {}, "Last hours"), element("span", {}, "Shows its signals, states and journal."));
     this.#buttons.replaceChildren(...[
       this.hasPage && !isGroup && chart,
       (isGroup || paused) && this.#button("Resume", "Ends a pause at once.", () => this.#send("resume")),
+      successor && this.#button(`Continue as ${successor}`, "Hands over its name, limits and history.", () => this.#send(`successor ${successor}`)),
       isBroken(this.#row) && this.#button("Repaired", "Closes the incident.", () => this.#send("repaired")),
       this.#button("Test alarm", "Raises an alarm for a short time.", () => this.#send("test")),
       !isGroup && this.#button("Remove…", "For a device that is gone.", () => this.#askToRemove()),

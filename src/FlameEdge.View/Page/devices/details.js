@@ -2,7 +2,7 @@ import { Actions } from "../base/actions.js";
 import { linkTo } from "../base/address.js";
 import { element, write } from "../base/dom.js";
 import { answer } from "../base/requests.js";
-import { nameOf, statesOf } from "../base/words.js";
+import { captioned, nameOf, statesOf } from "../base/words.js";
 import { Answers } from "./answers.js";
 import { Commands } from "./commands.js";
 import { Corrections } from "./corrections.js";
@@ -53,7 +53,7 @@ export class Details {
       this.needs.replaceChildren(...sections);
     }
 
-    const shown = [...statesOf(row), ...row.values];
+    const shown = [...statesOf(row), ...row.values].map(value => captioned(row, value));
     this.#show("values", shown.length > 0 && row.condition !== "lost" ? shown : null, values => [valueList(values)]);
     this.#show("numbers", row.numbers, numbers => [numberTable(numbers)]);
     this.#show("place", factsOf(row), pairs => [factList(pairs)]);

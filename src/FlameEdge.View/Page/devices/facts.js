@@ -11,7 +11,7 @@ export function reasonTable(reasons) {
   const hasLimits = reasons.some(reason => limitsOf(reason) !== "");
   return reasons.length === 0 ? "" : table(["Value", "Is", "Usually", ...hasLimits ? ["Alarm"] : []], reasons.map(reason => [
     element("div", {}, typeof reason.text === "string" ? reason.text : reason.value, range(reason)),
-    measured(reason.is),
+    measured(reason.is, reason.unit),
     reason.usual?.length === 2 ? `${digits(reason.usual[0])} to ${digits(reason.usual[1])}` : "–",
     ...hasLimits ? [limitsOf(reason) || "–"] : [],
   ]));
@@ -28,8 +28,8 @@ export function numberTable(numbers) {
 }
 
 /** The values of the last window, and the states. */
-export const valueList = values => element("dl", { class: "values" }, ...values.map(({ name, value, text }) =>
-  element("div", {}, element("dt", {}, name), element("dd", {}, text ?? measured(value)))));
+export const valueList = values => element("dl", { class: "values" }, ...values.map(({ label, value, text, unit }) =>
+  element("div", {}, element("dt", {}, label), element("dd", {}, text ?? measured(value, unit)))));
 
 /** What is known of a device, as pairs of texts. */
 export function factsOf(row) {
@@ -38,6 +38,7 @@ export function factsOf(row) {
   return [
     ["Agent", row.agent],
     ["Dataset", row.dataset],
+    ["Place", row.place ?? ""],
     ["Incident", row.incident ? `${row.incident.headline}: ${row.incident.state}, began ${clock(row.incident.since)}` : ""],
     ["Alarm", row.alarm ? `${row.alarm.severity}, since ${clock(row.alarm.time)}` : ""],
     ["Acknowledged", clock(row.acknowledged)],

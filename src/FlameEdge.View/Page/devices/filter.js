@@ -31,7 +31,7 @@ export class Filter {
       return true;
     }
 
-    const text = `${row.name} ${row.id} ${row.class ?? ""} ${row.text ?? ""}`.toLowerCase();
+    const text = `${row.name} ${row.id} ${row.place ?? ""} ${row.class ?? ""} ${row.text ?? ""}`.toLowerCase();
     return words.every(word => text.includes(word));
   }
 }

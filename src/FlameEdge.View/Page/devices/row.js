@@ -80,7 +80,7 @@ export class DeviceRow {
     this.#curve = curve;
     this.#show(stateOf(row));
     write(this.#cells.name, nameOf(row));
-    write(this.#cells.place, nameOf(row).includes(row.dataset) ? row.agent : `${row.agent} · ${row.dataset}`);
+    write(this.#cells.place, row.place ?? (nameOf(row).includes(row.dataset) ? row.agent : `${row.agent} · ${row.dataset}`));
     const isCurrent = row.condition !== "lost"; // The last report of a lost agent is out of date.
     const shown = row.condition === "ok" && !row.question ? [classOf(row), numbers(row)] : [];
     write(this.#cells.why, [...shown, whyOf(row)].filter(Boolean).join(" · "));

@@ -1,5 +1,5 @@
 import { drawing, element, write } from "../base/dom.js";
-import { measured, statesOf, valueName } from "../base/words.js";
+import { captioned, measured, statesOf, valueName } from "../base/words.js";
 
 const width = 104;
 const height = 28;
@@ -21,7 +21,8 @@ export class ValueCell {
 
   /** @param row The device. @param curve What `Curves` has read of it. */
   show(row, curve) {
-    const first = row.condition === "lost" ? undefined : row.values[0] ?? predictedOf(row) ?? statesOf(row)[0];
+    const found = row.condition === "lost" ? undefined : row.values[0] ?? predictedOf(row) ?? statesOf(row)[0];
+    const first = found && captioned(row, found);
     const signal = curve?.answer?.signals.find(({ name }) => name === first?.name);
     const points = (signal?.values ?? []).map((y, index) => [Date.parse(curve.answer.times[index]), y]).filter(([, y]) => y !== null);
 
@@ -31,7 +32,7 @@ export class ValueCell {
       points.push([heard, first.value]);
     }
 
-    write(this.#name, first ? valueName(first.name) : "");
+    write(this.#name, first ? valueName(first.label) : "");
     write(this.#number, first ? first.text ?? measured(points.at(-1)?.[1] ?? first.value, first.unit) : "");
     this.element.title = curve?.problem ? `The curve cannot be read. ${curve.problem}` : first?.name ?? "";
     this.#draw(placesOf(points, signal?.usual ?? []));

@@ -26,6 +26,9 @@ internal sealed class PlayedSurvey
 
     public string[] Filters { get; init; } = ["#"];
 
+    /// <summary>True if the existing datasets take no room, as if they were those of further gateways.</summary>
+    public bool HasRoom { get; set; }
+
     public static string Text(JsonNode? node) =>
         $"{node?.ToJsonString()}".Replace('"', '\'').Replace("\\u002B", "+", StringComparison.Ordinal);
 
@@ -55,12 +58,13 @@ internal sealed class PlayedSurvey
             new(Filters, Listening)
             {
                 Profiles = [.. s_profiles.Select(static text => KnownSender.Of(JsonNode.Parse(text))).OfType<KnownSender>()],
-                Existing = Read(existing).Sources,
-                Names = [.. existing.Select(static dataset => dataset.Name)],
+                Existing = [.. existing.SelectMany(static dataset => Read([dataset]).Sources)],
+                Names = HasRoom ? [] : [.. existing.Select(static dataset => dataset.Name)],
                 Others = Others,
+                Descriptions = Survey.Descriptions,
             }
         );
-        Assert.Empty(Read([.. existing, .. proposal.Datasets]).Refused);
+        Assert.Empty(Read([.. HasRoom ? [] : existing, .. proposal.Datasets]).Refused);
         Assert.All(proposal.Datasets, static dataset => Assert.Empty(MonitorReading.Read(ListOf([dataset.Monitor])).Refused));
         return proposal;
     }

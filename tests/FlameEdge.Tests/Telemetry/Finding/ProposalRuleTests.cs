@@ -25,7 +25,8 @@ public sealed class ProposalRuleTests
             PlayedSurvey.Text(dataset.Telemetry)
         );
         Assert.Equal(
-            "{'dataset':'cnc','model':'cnc','firstSilentAfter':'1m','alarm':{'acceptAfter':'24h'}}",
+            "{'dataset':'cnc','model':'cnc','firstSilentAfter':'1m','alarm':{'acceptAfter':'24h'},"
+                + "'devices':{'cnc-1':{'place':'hall-1'},'cnc-2':{'place':'hall-1'},'cnc-3':{'place':'hall-2'}}}",
             PlayedSurvey.Text(dataset.Monitor)
         );
         Assert.Equal(["cnc-1", "cnc-2", "cnc-3"], dataset.Devices);

@@ -1,3 +1,4 @@
+using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Finding;
 using FlameEdge.Telemetry.Payloads;
@@ -5,7 +6,7 @@ using FlameEdge.Tests.Telemetry.Readings;
 
 namespace FlameEdge.Tests.Telemetry.Finding;
 
-/// <summary>The search at the brokers of twelve products, and at one with all of them.</summary>
+/// <summary>The search at the brokers of many products, and at one with all of them.</summary>
 public sealed class RealBrokerTests
 {
     private readonly PlayedSurvey _survey = new();
@@ -20,7 +21,10 @@ public sealed class RealBrokerTests
         var broker = new WrittenBroker(files);
         broker.Messages.ForEach(one => _survey.Survey.Add(one.Message, one.Second));
 
+        // All products together need more datasets than one agent has.
         FoundDataset[] datasets = [.. _survey.Propose().Datasets];
+        _survey.HasRoom = datasets.Length == TelemetryReading.MaximumCount;
+        datasets = _survey.HasRoom ? [.. datasets, .. _survey.Propose(datasets).Datasets] : datasets;
 
         var expected = broker.Expected.ToHashSet(StringComparer.Ordinal);
         var read = datasets.SelectMany(dataset => Read(dataset, broker).Distinct(StringComparer.Ordinal)).ToList();

@@ -24,18 +24,24 @@ internal sealed record ProductTopic(string Name, ProductRule Rule, string[] Mean
     public List<int> DeviceLevels =>
         [.. Enumerable.Range(0, Meanings.Length).Where(level => Meanings[level] is TopicPattern.Device or TopicPattern.Entity)];
 
+    /// <summary>The levels that name the device's place.</summary>
+    public IEnumerable<int> PlaceLevels => Enumerable.Range(0, Meanings.Length).Where(level => Meanings[level] == TopicPattern.Place);
+
     /// <summary>The level at which the name of a plain value begins; −1 for none.</summary>
     public int FieldLevel =>
         Array.FindIndex(Meanings, static meaning => meaning is TopicPattern.Field or TopicPattern.Fields or TopicPattern.Entity);
 
     /// <summary>Finds the rule of a topic; null for none.</summary>
     /// <param name="exists">Tells whether the broker has a topic.</param>
-    public static ProductTopic? Of(string[] levels, Func<string, bool> exists)
+    /// <param name="has">Tells whether the topic's messages have a path; null if they are not known.</param>
+    public static ProductTopic? Of(string[] levels, Func<string, bool> exists, Func<string, bool>? has = null)
     {
         foreach (var (name, rule, pattern) in levels.Length > MaxLevels ? [] : s_rules)
         {
             if (
-                pattern.Match(levels) is { } meanings
+                (rule.Has.Length == 0 || has is not null)
+                && pattern.Match(levels) is { } meanings
+                && (rule.Has.Length == 0 || rule.Has.Any(path => has?.Invoke(path) == true))
                 && (rule.Beside.Length == 0 || rule.Beside.Any(other => exists(Filled(other, levels))))
             )
             {
@@ -46,8 +52,9 @@ internal sealed record ProductTopic(string Name, ProductRule Rule, string[] Mean
         return null;
     }
 
-    private static string Filled(string topic, string[] levels) =>
-        string.Join('/', topic.Split('/').Select((text, level) => text == "=" ? levels[level] : text));
+    /// <summary>A topic of the rule, with the given levels in place of <c>=</c>.</summary>
+    public static string Filled(string topic, string[] levels) =>
+        string.Join('/', topic.Split('/').Select((text, level) => text == "=" && level < levels.Length ? levels[level] : text));
 
     private static ProductRule[] Read(string resource)
     {

@@ -6,13 +6,14 @@ namespace FlameEdge.Telemetry.Finding.Products;
 /// <remarks>
 /// <c>+</c> is one level and <c>#</c> any number, at any place. A level may have <c>*</c> and <c>?</c>, and choices with <c>|</c> between
 /// them. It may begin with its meaning: <c>{device}</c>, <c>{field}</c>, <c>{fields}</c> for a field that is the rest of the topic, or
-/// <c>{entity}</c> for a device whose name also tells what it measures.
+/// <c>{entity}</c> for a device whose name also tells what it measures, or <c>{place}</c>.
 /// </remarks>
 internal sealed class TopicPattern(string text)
 {
     public const string Device = "{device}";
     public const string Entity = "{entity}";
     public const string Field = "{field}";
+    public const string Place = "{place}";
     public const string Fields = "{fields}";
 
     private readonly (string Meaning, string[] Choices)[] _parts =
@@ -39,7 +40,14 @@ internal sealed class TopicPattern(string text)
         var (meaning, choices) = _parts[part];
         if (choices is ["#"])
         {
-            return Match(levels, part + 1, level) ?? (level < levels.Length ? Match(levels, part, level + 1) : null);
+            if (Match(levels, part + 1, level) is { } without)
+            {
+                return without;
+            }
+
+            var longer = level < levels.Length ? Match(levels, part, level + 1) : null;
+            longer?[level] = meaning;
+            return longer;
         }
 
         if (level == levels.Length || !(choices is ["+" or ""] || Fits(choices, levels[level])))

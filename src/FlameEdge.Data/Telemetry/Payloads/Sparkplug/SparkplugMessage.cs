@@ -17,10 +17,6 @@ internal sealed class SparkplugMessage
 
     private const int DeepestTemplate = 8;
 
-    // The specification has 0 for bad, 192 for good and 500 for stale. OPC has further good codes up to 255.
-    private const ulong MinGood = 192;
-    private const ulong MaxGood = 255;
-
     private int _room = MaxMetrics;
 
     /// <summary>When it was sent, in milliseconds since 1970; 0 for unknown.</summary>
@@ -41,32 +37,42 @@ internal sealed class SparkplugMessage
         return payload.Length <= LargestBytes && message.TryRead(payload) ? message : null;
     }
 
-    private static bool IsOfBadQuality(ReadOnlySpan<byte> properties)
+    // The keys and the values of a property set are two lists.
+    private static ReadOnlySpan<byte> PropertyOf(ReadOnlySpan<byte> properties, ReadOnlySpan<byte> key)
     {
         var keys = 0;
-        var quality = -1;
+        var place = -1;
         for (var reader = new ProtobufReader(properties); reader.Next(); )
         {
             if (reader.Field == (1, Wire.Bytes))
             {
-                if (reader.Bytes.SequenceEqual("Quality"u8))
-                {
-                    quality = keys;
-                }
-
+                place = Ascii.EqualsIgnoreCase(reader.Bytes, key) ? keys : place;
                 keys++;
             }
         }
 
-        for (var reader = new ProtobufReader(properties); quality >= 0 && reader.Next(); )
+        for (var reader = new ProtobufReader(properties); place >= 0 && reader.Next(); )
         {
-            if (reader.Field == (2, Wire.Bytes) && quality-- == 0)
+            if (reader.Field == (2, Wire.Bytes) && place-- == 0)
             {
-                return CodeIn(reader.Bytes) is < MinGood or > MaxGood;
+                return reader.Bytes;
             }
         }
 
-        return false;
+        return [];
+    }
+
+    private static string? TextIn(ReadOnlySpan<byte> property)
+    {
+        for (var reader = new ProtobufReader(property); reader.Next(); )
+        {
+            if (reader.Field == (8, Wire.Bytes))
+            {
+                return Encoding.UTF8.GetString(reader.Bytes);
+            }
+        }
+
+        return null;
     }
 
     private static ulong? CodeIn(ReadOnlySpan<byte> property)
@@ -105,7 +111,10 @@ internal sealed class SparkplugMessage
                 metric.IsMissing |= reader.Bits != 0;
                 break;
             case (9, Wire.Bytes):
-                metric.IsMissing |= IsOfBadQuality(reader.Bytes);
+                metric.IsMissing |= CodeIn(PropertyOf(reader.Bytes, "Quality"u8)) is { } code && !QualityMarks.IsGoodCode(code);
+                metric.Unit = metric.Name is null
+                    ? null
+                    : TextIn(PropertyOf(reader.Bytes, "engUnit"u8)) ?? TextIn(PropertyOf(reader.Bytes, "unit"u8));
                 break;
             case (10 or 11 or 14, Wire.Varint) or (12, Wire.Fixed32) or (13, Wire.Fixed64):
                 metric.Holder = (SparkplugMetric.Holders)reader.Field.Number;

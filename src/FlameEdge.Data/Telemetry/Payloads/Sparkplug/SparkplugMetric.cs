@@ -48,6 +48,9 @@ internal sealed class SparkplugMetric
 
     public Types Type { get; set; }
 
+    /// <summary>The unit from its properties; null for none.</summary>
+    public string? Unit { get; set; }
+
     /// <summary>True if it is null, or its quality is not good.</summary>
     public bool IsMissing { get; set; }
 

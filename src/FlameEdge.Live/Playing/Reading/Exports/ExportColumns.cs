@@ -14,9 +14,11 @@ internal sealed class ExportColumns
     private static readonly string[] s_entities = "entityid sensor sensorname sensorid".Split(' ');
     private static readonly string[] s_names = [.. s_tags, .. s_entities, .. "measurement channel item itemid tagid key name".Split(' ')];
     private static readonly string[] s_values = "value val varvalue tagvalue floatvalue reading wert messwert".Split(' ');
+    private static readonly string[] s_typedValues = ["intvalue", "stringvalue"];
     private static readonly HashSet<string> s_places = Words.Set("site station equipment location line plant room instance");
     private static readonly HashSet<string> s_details = Words.Set(
-        "result table start stop quality qualitydetail opcquality validity status unit units tagid id timems"
+        "result table start stop quality qualitydetail opcquality validity status unit units tagid id timems dataintegrity qc q statuscode "
+            + "intvalue stringvalue datevalue"
     );
 
     private readonly string[] _names;
@@ -27,7 +29,8 @@ internal sealed class ExportColumns
         var known = new ColumnNames(names);
         Tag = PlaceOf(_names, s_names);
         Value = ValueOf(_names);
-        Quality = PlaceOf(_names, ["quality", "status"]);
+        Quality = PlaceOf(_names, ["quality", "opcquality", "dataintegrity", "qc", "q", "statuscode", "status"]);
+        FurtherValues = [.. s_typedValues.Select(word => PlaceOf(_names, [word])).Where(static at => at >= 0)];
         Measurement = Array.IndexOf(_names, "_measurement");
         Label = options.Label is null ? -1 : Array.IndexOf(_names, known.Like(options.Label));
         Entity = IsInflux && options.Device is null ? Array.IndexOf(_names, "entity_id") : -1;
@@ -41,6 +44,9 @@ internal sealed class ExportColumns
     public int Value { get; }
 
     public int Quality { get; }
+
+    /// <summary>The columns that hold the value if <see cref="Value"/> is empty, in a table with a column for each type.</summary>
+    public IReadOnlyList<int> FurtherValues { get; }
 
     /// <summary>InfluxDB's group of fields.</summary>
     public int Measurement { get; }
@@ -103,7 +109,7 @@ internal sealed class ExportColumns
     }
 
     // A unit may follow in brackets.
-    private static string WordOf(string name) =>
+    public static string WordOf(string name) =>
         string.Concat(name.TakeWhile(static next => next is not ('(' or '[')).Where(char.IsLetterOrDigit));
 
     private bool MayNameDevices(string name) =>

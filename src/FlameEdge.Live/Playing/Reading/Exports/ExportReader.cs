@@ -16,6 +16,11 @@ internal sealed class ExportReader(CsvTable sample, ExportColumns columns, Recor
     private readonly MissingMarks _missing = new(options.Csv.Missing);
     private readonly CountedCells _odd = new(sample.Name);
 
+    private readonly QualityColumn? _quality =
+        columns.Quality < 0 || columns.Quality == columns.Label
+            ? null
+            : QualityColumn.Of(sample, sample.Columns[columns.Quality], ExportColumns.WordOf(sample.Columns[columns.Quality]));
+
     public IReadOnlyList<ExportSeries> Series => _series.Values;
 
     /// <summary>A line for each kind of cell that was not used.</summary>
@@ -98,13 +103,12 @@ internal sealed class ExportReader(CsvTable sample, ExportColumns columns, Recor
 
     private string ValueOf(string[] cells, int line)
     {
-        if (
-            columns.Quality < 0
-            || columns.Quality == columns.Label
-            || !cells[columns.Quality].StartsWith("bad", StringComparison.OrdinalIgnoreCase)
-        )
+        if (_quality?.IsBad(cells[columns.Quality]) != true)
         {
-            return cells[columns.Value];
+            return columns
+                .FurtherValues.Prepend(columns.Value)
+                .Select(at => cells[at])
+                .FirstOrDefault(static cell => cell is not ("" or "NULL"), string.Empty);
         }
 
         _odd.Add(

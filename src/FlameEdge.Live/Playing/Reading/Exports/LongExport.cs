@@ -164,7 +164,7 @@ internal sealed class LongExport : IDisposable
             && Sample.Texts(Sample.Columns[Columns.Quality]) is { Distinct.Count: > 1 } quality
         )
         {
-            Note($"column '{quality.Name}' holds {Quoted(quality.Distinct)}; only 'Bad' makes a value missing.");
+            Note($"column '{quality.Name}' holds {Quoted(quality.Distinct)}; 'Bad' and the bad codes of OPC make a value missing.");
         }
 
         if (clashes > 0)

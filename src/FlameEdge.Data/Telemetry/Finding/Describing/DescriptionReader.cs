@@ -1,0 +1,72 @@
+using System.Text;
+using System.Text.Json;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Telemetry.Finding.Describing;
+
+/// <summary>Recognises the messages in which senders describe their values, and reads them.</summary>
+internal static class DescriptionReader
+{
+    /// <summary>A larger description is not read. The metadata of a connector list all tags of all its controllers.</summary>
+    public const int LargestBytes = 4 << 20;
+
+    private const int MaxDepth = 16;
+    private const int LongestAttribute = 1024;
+
+    /// <summary>The descriptions in a message; null for any other message. A description that is broken or empty gives none.</summary>
+    /// <param name="most">The maximum number of descriptions to read.</param>
+    public static List<FieldDescription>? Read(string topic, ReadOnlySpan<byte> payload, int most)
+    {
+        var end = topic.LastIndexOf('/');
+        var (owner, last) = (topic[..Math.Max(0, end)], topic[(end + 1)..]);
+        var isAttribute = TopicAttributes.IsOne(last);
+        var read = isAttribute ? null : ReaderOf(topic, owner, last, payload);
+        if (!isAttribute && read is null)
+        {
+            return null;
+        }
+
+        try
+        {
+            var found =
+                payload.IsEmpty || payload.Length > (isAttribute ? LongestAttribute : LargestBytes) ? []
+                : read is null ? TopicAttributes.Of(owner, last, TextOf(payload))
+                : read(JsonElement.Parse(payload, new() { MaxDepth = MaxDepth }));
+            return [.. found.Where(IsUsable).Take(most).Select(static one => one with { Path = ShortPath(one.Path) })];
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException or TimeoutException)
+        {
+            return [];
+        }
+    }
+
+    /// <summary>A path as the search names it: without a key such as <c>value</c> at its end.</summary>
+    public static string ShortPath(string path) =>
+        path.LastIndexOf('.') is var dot && JsonItem.IsValueKey(path[(dot + 1)..]) ? path[..Math.Max(0, dot)] : path;
+
+    private static Func<JsonElement?, IEnumerable<FieldDescription>>? ReaderOf(
+        string topic,
+        string owner,
+        string last,
+        ReadOnlySpan<byte> payload
+    ) =>
+        last switch
+        {
+            "config" when owner.Split('/') is { Length: >= 3 } levels => json => HomeAssistantDiscovery.Read(ComponentOf(levels), json),
+            "$description" => json => TopicAttributes.OfHomie(owner, json),
+            _ when topic.StartsWith("ie/m/", StringComparison.Ordinal) => PlantMetadata.OfSiemens,
+            _ when payload.IndexOf("\"ua-metadata\""u8) >= 0 => PlantMetadata.OfOpcUa,
+            _ => null,
+        };
+
+    // The prefix may have several levels, and a node may stand between the component and the entity.
+    private static string ComponentOf(string[] levels) =>
+        levels[^3] is "sensor" or "binary_sensor" or "device" or "switch" or "number" or "select" ? levels[^3] : levels[^2];
+
+    private static string TextOf(ReadOnlySpan<byte> payload) =>
+        payload is [(byte)'"', .., (byte)'"'] ? JsonElement.Parse(payload).ToString() : Encoding.UTF8.GetString(payload);
+
+    private static bool IsUsable(FieldDescription one) =>
+        one is { Subject.Length: > 0 and <= TopicFilter.MaxLength, Path.Length: <= TelemetryChecks.LongestName }
+        && one.Offline is not ({ Topic.Length: > TopicFilter.MaxLength } or { Field.Length: > TelemetryChecks.LongestName });
+}

@@ -1,0 +1,126 @@
+using System.Text.Json;
+
+namespace FlameEdge.Telemetry.Finding.Describing;
+
+/// <summary>Reads the discovery messages of Home Assistant, of one entity or of a whole device.</summary>
+internal static class HomeAssistantDiscovery
+{
+    private static readonly HashSet<string> s_faults = Words.Set("moisture smoke gas carbon_monoxide problem safety");
+    private static readonly HashSet<string> s_diagnostics = Words.Set(
+        "signal_strength timestamp date data_rate data_size connectivity update"
+    );
+    private static readonly HashSet<string> s_settings = Words.Set("switch number select text light lock siren");
+
+    /// <summary>True for a class of binary sensors that is a fault while it is on.</summary>
+    public static bool IsFault(string? deviceClass) => deviceClass is not null && s_faults.Contains(deviceClass);
+
+    /// <summary>The descriptions in a message; none for FlameEdge's own.</summary>
+    /// <param name="component">The second level of its topic, such as <c>sensor</c>.</param>
+    public static IEnumerable<FieldDescription> Read(string component, JsonElement? message)
+    {
+        if (message.Member("o", "origin").Text("name") == "FlameEdge" || message.Member("dev", "device").Text("mf") == "FlameEdge")
+        {
+            return [];
+        }
+
+        var entities =
+            component == "device"
+                ? message
+                    .Member("cmps", "components")
+                    .Members()
+                    .Select(entity => Of(entity.Value.Text("p", "platform"), entity.Value, message))
+                : [Of(component, message, message)];
+        return entities.OfType<FieldDescription>();
+    }
+
+    private static FieldDescription? Of(string? component, JsonElement? entity, JsonElement? shared)
+    {
+        var start = entity.Text("~") ?? shared.Text("~");
+        if (
+            component is null
+            || TopicOf(entity.Text("stat_t", "state_topic") ?? shared.Text("stat_t", "state_topic"), start) is not { } topic
+        )
+        {
+            return null;
+        }
+
+        var template = ValueTemplate.Of(entity.Text("val_tpl", "value_template"));
+        var deviceClass = entity.Text("dev_cla", "device_class");
+        var isFault = component == "binary_sensor" && IsFault(deviceClass);
+        var faults = isFault ? FaultsOf(entity, template) : null;
+        var device = shared.Member("dev", "device");
+        return new(topic, template?.Path ?? "?")
+        {
+            Role = isFault ? FieldRole.State : RoleOf(component, entity, deviceClass),
+            Name = WithoutDevice(entity.Text("name"), device.Text("name")),
+            Unit = template?.IsUnchanged == true ? entity.Text("unit_of_meas", "unit_of_measurement") : null,
+            Device = device.Text("name"),
+            Place = device.Text("sa", "suggested_area"),
+            Faults =
+                isFault ? faults
+                : component == "binary_sensor" && deviceClass is not null ? []
+                : null,
+            HasUnreadFault = isFault && faults is null,
+            Offline = OfflineOf(entity, start) ?? OfflineOf(shared, start),
+        };
+    }
+
+    private static FieldRole RoleOf(string component, JsonElement? entity, string? deviceClass) =>
+        (component, entity.Text("ent_cat", "entity_category"), entity.Text("stat_cla", "state_class")) switch
+        {
+            (_, "config", _) => FieldRole.Setting,
+            (_, "diagnostic", _) => FieldRole.Diagnostic,
+            _ when s_diagnostics.Contains(deviceClass ?? string.Empty) => FieldRole.Diagnostic,
+            ("binary_sensor", _, _) => FieldRole.State,
+            ("sensor", _, "total" or "total_increasing") => FieldRole.Counter,
+            ("sensor", _, "measurement") when deviceClass is not (null or "battery" or "duration") => FieldRole.Measurement,
+            ("sensor", _, _) when deviceClass is not (null or "battery" or "duration") && FieldKinds.IsQuantity(deviceClass) =>
+                FieldRole.Measurement,
+            _ => s_settings.Contains(component) ? FieldRole.Setting : FieldRole.Unknown,
+        };
+
+    // Null if the template makes "on" in a way that is not understood.
+    private static string[]? FaultsOf(JsonElement? entity, ValueTemplate? template)
+    {
+        var on = entity.Text("pl_on", "payload_on") ?? "ON";
+        return template switch
+        {
+            { IsUnchanged: true } => [StateText.Of(on)],
+            { Choice: var (tested, then, _) } when StateText.AreSame(then, on) => [StateText.Of(tested)],
+            { Choice: var (tested, _, other) } when StateText.AreSame(other, on) && ReadingValue.Of(tested) is { } flag and (0 or 1) =>
+            [
+                flag == 0 ? "true" : "false",
+            ],
+            _ => null,
+        };
+    }
+
+    // Of several reports, the last one is the device's own, and the others are those of its bridge.
+    private static OfflineReport? OfflineOf(JsonElement? entity, string? start)
+    {
+        var listed = entity.Member("avty", "availability").Items().LastOrDefault();
+        var topic = TopicOf(listed.Text("t", "topic") ?? entity.Text("avty_t", "availability_topic"), start);
+        var template = ValueTemplate.Of(listed.Text("val_tpl", "value_template") ?? entity.Text("avty_tpl", "availability_template"));
+        var word = (listed ?? entity).Text("pl_not_avail", "payload_not_available") ?? "offline";
+        return topic is null || template is not { IsUnchanged: true }
+            ? null
+            : new()
+            {
+                Topic = topic,
+                Field = template.Path.Length == 0 ? null : template.Path,
+                Is = [StateText.Of(word)],
+            };
+    }
+
+    private static string? TopicOf(string? topic, string? start) =>
+        topic switch
+        {
+            ['~', .. var rest] when start is not null => start + rest,
+            [.. var rest, '~'] when start is not null => rest + start,
+            _ => topic,
+        };
+
+    // Older senders begin an entity's name with that of its device.
+    private static string? WithoutDevice(string? name, string? device) =>
+        device is not null && name?.StartsWith($"{device} ", StringComparison.Ordinal) == true ? name[(device.Length + 1)..] : name;
+}
