@@ -1,8 +1,12 @@
+using System.Buffers;
+
 namespace FlameEdge.Telemetry;
 
 /// <summary>Tells units from other words in the names of fields.</summary>
 internal static class KnownUnits
 {
+    private static readonly SearchValues<char> s_signs = SearchValues.Create("%°²³µ℃Ω");
+
     private static readonly HashSet<string> s_symbols = new(
         (
             "C F K V mV kV A mA kA W mW kW MW VA kVA var kvar Wh kWh MWh Hz kHz rpm Pa hPa kPa MPa bar mbar psi N kN Nm g kg t m mm cm km "
@@ -32,7 +36,7 @@ internal static class KnownUnits
     /// </summary>
     public static bool IsOne(string text) =>
         s_symbols.Contains(text)
-        || text.AsSpan().ContainsAny("%°²³µ℃Ω")
+        || text.AsSpan().ContainsAny(s_signs)
         || (text.Split('/') is [var above, var below] && (s_symbols.Contains(above) || s_symbols.Contains(below)));
 
     /// <summary>The unit at the end of a name such as <c>power_kW</c> or <c>temperature_C</c>; null for none.</summary>
