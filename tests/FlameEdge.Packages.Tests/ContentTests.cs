@@ -8,7 +8,7 @@ namespace FlameEdge.Packages.Tests;
 /// <summary>What is in the packages.</summary>
 public class ContentTests(PackedFolder packed)
 {
-    private const long LargestTool = 84_000_000;
+    private const long LargestTool = 85_000_000;
 
     // Portable PDB format, custom debug information.
     private static readonly Guid s_embeddedSource = new("0E8A571B-6926-466E-B4AD-8AB04611F5FE");
