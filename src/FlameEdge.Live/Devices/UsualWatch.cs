@@ -40,6 +40,9 @@ internal sealed class UsualWatch
         _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
         _pace = new(TimeSpan.FromSeconds(last.StepSeconds));
         _detector = new(_settings, _usual, _alarms, _pace) { Levels = LevelsOf(memory?.Checks) };
+
+        // The agent has not seen whether a gross value lasted while it was away.
+        _detector.Daily?.ForgetGrossHours();
         _window = memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : last.Window ?? [];
         _isJudged = _window.Length > 0;
         _isConfirmed = last.IsConfirmed;

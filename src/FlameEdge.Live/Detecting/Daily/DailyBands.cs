@@ -113,6 +113,9 @@ internal sealed class DailyBands
         }
     }
 
+    /// <summary>Starts the day's count of gross hours anew, so that gross values are withheld for longer.</summary>
+    public void ForgetGrossHours() => _grossToday = default;
+
     /// <summary>Learns the day, if it had windows.</summary>
     public void EndDay()
     {
