@@ -33,6 +33,7 @@ internal static class DoctorVerb
             {
                 // The option has a default, so its value is not null.
                 List<Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()];
+                found.Add(new(true, "version", $"FlameEdge {BuildVersion.Current}"));
                 found.AddRange(LostStateFindings.In(parsed.GetValue(folder)!)); // The option has a default.
                 if (asking.HasBroker(parsed))
                 {

@@ -17,6 +17,9 @@ public sealed record AgentBirth
     /// <summary>Program and version, such as <c>flame-edge-agent 0.1.0 (linux-x64, native)</c>.</summary>
     public required string Version { get; init; }
 
+    /// <summary>The first eight digits of FlameEdge's commit. Missing before 0.3.0, and in a build without Git.</summary>
+    public string? Commit { get; init; }
+
     /// <summary>Name of its firmware profile.</summary>
     public string? Profile { get; init; }
 

@@ -5,6 +5,7 @@ using FlameEdge.Agent.Configuration;
 using FlameEdge.Channels.Transfer;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Profiles;
+using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.Mqtt;
 using FlameEdge.Running;
@@ -46,6 +47,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
                 Agent = settings.Name,
                 Incarnation = 0,
                 Version = Version(),
+                Commit = BuildVersion.Current.Commit,
                 Profile = profile?.Name,
                 IsCluster = settings.Broker.IsCluster ? true : null,
                 Hardware = hardware,
