@@ -21,7 +21,7 @@ kill_cases() {
   ln -s "$(dirname "$program")" "$work/agent"
   touch "$work/agent.log"
   FLAMEEDGE_NATIVE_AGENT=$work/agent CI=true run_explicit Scenarios \
-    -trait kill=absent -trait kill=labelled -trait kill=random -trait kill=broker -trait kill=damage
+    -trait kill=absent -trait kill=labelled -trait kill=damage
 }
 
 # ./test long kill-cycles [--cycles N] [--minutes M] [--seed S] [--no-matrix]

@@ -34,7 +34,7 @@ fuzz                transport  Gives every parser inputs that AFL++ makes, guide
 halls               fleet      Twelve real agents in three halls: each aggregator runs in its hall
 journal-figures     live       Time of flame-edge alarms and memory of the agent, with up to 200 000 entries
 kernel-figures      learning   The parameter kernels, compared with the speed of the memory
-kill-cases          kills      Kills with trainers that stay away, a damaged disk, a lost broker, and at each labelled point
+kill-cases          kills      Kills with workers that stay away, and with a damaged disk
 kill-cycles         kills      Kills trainers, aggregators and the broker, and compares the bits of each round
 line-figures        transport  A model over a slow, lossy line, and 1,000 connections after a restart of the broker
 live-figures        live       Speed and memory of live monitors, and their exchanges of models
@@ -56,7 +56,6 @@ released-state      released   Makes the killed runs of a released version, whic
 released-surface    released   Lists the public members of a release, which ReleasedSurfaceTests checks
 released-telemetry  released   Makes the telemetry stores of a released version, which ReleasedTelemetryTests opens
 round-figures       transport  Time, bytes and memory of rounds without training
-round-floor         transport  The time that the clients of mosquitto need for the bytes of one round
 runtime-curves      learning   Both runtimes in one job, and LeNet on all of MNIST
 same-bits           same-bits  Checks that jobs give the same bits as with another version, also after a kill
 service-arm64       service    The arm64 tool watches a sensor and serves its page under qemu

@@ -5,12 +5,6 @@
 
 floor_script=$root/tests/tools/round-floor.sh
 
-# ./test long round-floor PORT FILE N PIECES
-# tests/tools/round-floor.sh explains the arguments.
-round_floor() {
-  "$floor_script" "$@"
-}
-
 # ./test long round-figures [--rounds N] [--huge] [--only PART] [--program PATH] [--other PATH]
 # Counts N rounds of each case (5 by default). --huge adds 40 MB × 50, 400 MB × 2 and 1 GB × 2.
 # PART is rounds, disk, codecs, crowds or kill. The part disk counts flushes with strace, and takes turns with the worker of --other.

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The floor of a round: mosquitto's own clients publish a model once to N subscribers that are already connected, and then N times to one.
 # Nothing is parsed or added. The benchmark of rounds starts this file.
-#   ./test long round-floor PORT FILE N PIECES
+#   tests/tools/round-floor.sh PORT FILE N PIECES
 # FILE holds what is published, PIECES times (an MQTT packet ends at 256 MB). Prints the seconds.
 set -u
 export PATH=$PATH:/usr/sbin
