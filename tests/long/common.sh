@@ -6,6 +6,8 @@ export PATH=$PATH:/usr/sbin
 root=$PWD
 shared=$(realpath -m "${FLAMEEDGE_DATA:-../shared}")
 
+released_commits=(6f28c15 59fe7813 7779a861 3d9c7400 47035ed8)
+
 # Programs, relative to a built checkout.
 tool_dll=src/FlameEdge.Cli/bin/Release/net10.0/flame-edge.dll
 agent_dll=src/FlameEdge.Agent/bin/Release/net10.0/flame-edge-agent.dll
@@ -64,8 +66,15 @@ read_options() {
 require() {
   local command
   for command in "$@"; do
-    command -v "$command" >/dev/null || fail "$command is not installed."
+    command -v "$command" >/dev/null || fail "$command is not installed. Run: ./test setup release"
   done
+}
+
+# ./test release counts this exit code as skipped.
+require_data() {
+  [ ! -d "$shared/data" ] || return 0
+  echo "The reference data is missing. Set FLAMEEDGE_DATA to its folder." >&2
+  exit 77
 }
 
 allow_many_connections() {
@@ -93,9 +102,10 @@ use_native() {
   program=$work/native/$2
 }
 
-# run_tests PROJECT [OPTION…]: PROJECT is what follows "tests/FlameEdge.".
+# run_tests PROJECT [OPTION…]: PROJECT is what follows "tests/FlameEdge.". Fails also if a test is skipped, or if none has run.
 run_tests() {
-  dotnet "tests/FlameEdge.$1/bin/Release/net10.0/FlameEdge.$1.dll" -noColor "${@:2}"
+  dotnet "tests/FlameEdge.$1/bin/Release/net10.0/FlameEdge.$1.dll" -noColor -failSkips -result-xml "$work/tests.xml" "${@:2}" || return
+  grep -q ' result="Pass"' "$work/tests.xml" || fail "No test of FlameEdge.$1 matches: ${*:2}"
 }
 
 run_explicit() {

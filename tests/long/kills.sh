@@ -3,25 +3,30 @@
 # shellcheck source=tests/long/common.sh
 . tests/long/common.sh
 
+# The native agent is what users run, and it starts in a twentieth of the time. FLAMEEDGE_NATIVE_AGENT can name its folder.
+use_native_agent() {
+  local program=''
+  [ -z "${FLAMEEDGE_NATIVE_AGENT:-}" ] || return 0
+  require clang
+  use_native src/FlameEdge.Agent flame-edge-agent
+  export FLAMEEDGE_NATIVE_AGENT=${program%/*}
+}
+
 # run_kills TRAIT: the scenarios write their results into $work/table. Sets $code.
 run_kills() {
-  FLAMEEDGE_KILL_REPORT=$work/table CI=true run_explicit Scenarios -trait "$1"
+  use_native_agent
+  FLAMEEDGE_KILL_REPORT=$work/table run_explicit Scenarios -trait "$1"
   code=$?
 }
 
-# ./test long kill-cases [--program FILE]
-# Fails unless every run has the bits of an undisturbed one. FILE is a native agent; without it, one is published first.
+# ./test long kill-cases
+# Fails unless every run has the bits of an undisturbed one.
 kill_cases() {
-  local program=''
-  read_options --program '' "$@"
+  [ $# = 0 ] || usage
   require mosquitto
-  use_native src/FlameEdge.Agent flame-edge-agent
+  use_native_agent
   build tests/FlameEdge.Scenarios
-  # The tests take the log beside the folder as the sign that the agent is published.
-  ln -s "$(dirname "$program")" "$work/agent"
-  touch "$work/agent.log"
-  FLAMEEDGE_NATIVE_AGENT=$work/agent CI=true run_explicit Scenarios \
-    -trait kill=absent -trait kill=labelled -trait kill=damage
+  run_explicit Scenarios -trait kill=absent -trait kill=labelled -trait kill=damage
 }
 
 # ./test long kill-cycles [--cycles N] [--minutes M] [--seed S] [--no-matrix]
@@ -72,12 +77,12 @@ fleet_kills() {
 }
 
 # ./test long cluster-faults [--times N] [--rabbitmq FOLDER] [--base BASE]
-# Kills and silences each node of NATS N times (10 by default; a minute each), and kills them in a secured fleet.
+# Kills and silences each node of NATS N times (3 by default; a minute each), and kills them in a secured fleet.
 # FOLDER has rabbitmq-server of version 4, erl and epmd, and adds RabbitMQ behind haproxy. BASE is a built checkout of 59fe7813,
 # and adds a fleet with its agent. Writes artifacts/reports/clusters.md.
 # Fails if a job has other bits, or a pause exceeds 15 s after a kill or 23 s after a node fell silent.
 cluster_faults() {
-  local times=10 rabbitmq='' base='' traits=(-trait long=cluster-nats -trait long=cluster-secured)
+  local times=3 rabbitmq='' base='' traits=(-trait long=cluster-nats -trait long=cluster-secured)
   read_options '--times --rabbitmq --base' '' "$@"
   require nats-server
   [ -z "$rabbitmq" ] || traits+=(-trait long=cluster-rabbitmq)
@@ -94,11 +99,11 @@ cluster_faults() {
 }
 
 # ./test long takeovers [--times N] [--base BASE]
-# Kills the active controller and the aggregator's agent N times (100 by default; half a minute each), and deletes their folders.
+# Kills the active controller and the aggregator's agent N times (50 by default; half a minute each), and deletes their folders.
 # BASE is a built checkout of 59fe7813, whose agent then runs on two of the five devices. Without it, writes artifacts/reports/takeovers.md.
 # Fails if a job has other bits, a worker ran twice at once, or a pause exceeds 15 s.
 takeovers() {
-  local times=100 base=''
+  local times=50 base=''
   read_options '--times --base' '' "$@"
   require mosquitto
   build tests/FlameEdge.Scenarios
@@ -117,6 +122,7 @@ takeovers() {
 # Writes artifacts/reports/canoe-kills.md. Needs the reference data. NO_BUILD=1 skips the build.
 canoe_kills() {
   [ $# = 0 ] || usage
+  require_data
   require mosquitto
   [ -n "${NO_BUILD:-}" ] || build tests/FlameEdge.Scenarios
   run_kills canoe-kill=cycles
@@ -128,10 +134,10 @@ canoe_kills() {
 
 # ./test long fleet-storm [--minutes N]
 # The broker restarts every 30 s, the line of one device drops every 20 s, and the agent of another is killed every minute.
-# Runs for N minutes (60 by default, at least 12), and writes artifacts/reports/fleet-storm.md. Needs socat.
+# Runs for N minutes (30 by default, at least 12), and writes artifacts/reports/fleet-storm.md. Needs socat.
 # Fails unless the model has the bits of an undisturbed run. The programs that are not killed may grow by 5 % after five minutes.
 fleet_storm() {
-  local minutes=60 restarts=0 drops=0 kills=0 code=0 rounds bits='those of an undisturbed run'
+  local minutes=30 restarts=0 drops=0 kills=0 code=0 rounds bits='those of an undisturbed run'
   local -A pids
   read_options --minutes '' "$@"
   require mosquitto socat

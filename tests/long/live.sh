@@ -512,6 +512,7 @@ carry_journal() {
 live_vibration() {
   local built='' gateway from
   read_options '' --built "$@"
+  require_data
   require mosquitto mosquitto_pub
   [ -d "$shared/data/plants/gearbox" ] || fail "$shared/data/plants/gearbox is missing. Set FLAMEEDGE_DATA."
   [ -n "$built" ] || build src/FlameEdge.Cli

@@ -28,7 +28,7 @@ config_released() {
   local release item releases=("$@") tool=(dotnet "$tool_dll")
   local sensor='{"//":"a","name":"plugs","filter":"plugs/+","fields":["power"],"format":"JSON","classes":["a","b"],
     "label":{"topic":"plugs/+/state"},"window":{"samples":"4.0"},"reservoir":{"balanced":"yes"}}'
-  [ $# != 0 ] || releases=(6f28c15 59fe7813 7779a861 3d9c7400)
+  [ $# != 0 ] || releases=("${released_commits[@]}")
   build src/FlameEdge.Cli
   start_broker "$(random_port)"
   for release in "${releases[@]}"; do

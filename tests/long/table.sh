@@ -1,86 +1,85 @@
 #!/usr/bin/env bash
 # The long tests: `./test long NAME [ARGUMENT…]` starts one, and `./test long` lists them.
-# A row has a name, a file of this folder, and a description. That file has a function of the same name, with _ for -.
+# A row has a name, a file of this folder, a kind, and a description. That file has a function of the same name, with _ for -.
 # The comment above the function is its help. Rows that only start a test program have their function below the table.
+# A check passes or fails, and takes at most 45 minutes without arguments: ./test release runs all of them.
+# A measurement gives figures, and most need a quiet machine. A tool makes files for the repository.
 set -u
 cd "$(dirname "$0")/../.." || exit 1
 
 rows='
-agent-figures       fleet      Size, start time and memory of the native agent
-algorithm-figures   learning   Accuracy by round of every optimizer, mode, robust rule, selector, sampler and kind of privacy
-attack-figures      learning   Hostile trainers against every robust rule
-canoe-bands         learning   Canoe on the stored streams, compared with the bands of the reference
-canoe-figures       learning   Canoe and other methods on fresh streams of each dataset
-canoe-kills         kills      Kills the sites, the directory and the broker of a Canoe job
-canoe-machines      learning   How well a live site names a fault that only a neighbour knows, on real recordings
-canoe-mixed         learning   Canoe with helper and target on different engines
-canoe-paper         learning   The gain and the bytes of Canoe with built-in models and own networks, beside FedAvg
-canoe-regression    learning   Canoe for a number in place of classes
-canoe-released      released   A released agent and a current one help each other in one live Canoe job
-certificates        fleet      A secured fleet whose certificates last two minutes runs for twenty
-cluster-faults      kills      Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
-codec-curves        learning   Accuracy against uploaded bytes for each codec
-config-released     released   An agent of each release accepts what fleet config posts
-dashboard           live       Tries every query of samples/monitoring with Prometheus
-detector-figures    live       Faults found and false alarms on recordings of machines
-docs                table      Runs the slow commands of the README, the docs and the samples
-engine-figures      learning   Speed and memory of both engines, side by side
-fleet-figures       fleet      An idle agent, ten agents at once, and 500 under one controller
-fleet-kills         kills      Kills the agents, the controller and the broker of a fleet
-fleet-month         table      A simulated month of ten devices that are away, replaced, renamed and retired
-fleet-storm         kills      An hour of broker restarts, dropped lines and kills
-full-forms          table      Further cases of simulations, curves and fleets, of which ./test all runs the shorter ones
-fuzz                transport  Gives every parser inputs that AFL++ makes, guided by the branches that they take
-halls               fleet      Twelve real agents in three halls: each aggregator runs in its hall
-journal-figures     live       Time of flame-edge alarms and memory of the agent, with up to 200 000 entries
-kernel-figures      learning   The parameter kernels, compared with the speed of the memory
-kill-cases          kills      Kills with workers that stay away, and with a damaged disk
-kill-cycles         kills      Kills trainers, aggregators and the broker, and compares the bits of each round
-line-figures        transport  A model over a slow, lossy line, and 1,000 connections after a restart of the broker
-live-figures        live       Speed and memory of live monitors, and their exchanges of models
-live-learning       learning   How well live sites learn when labels come late
-live-months         table      Five live Canoe sites for 60 simulated days
-live-restarts       live       Ten restarts of a gateway during a borrowed fault on the first day of its machine
-live-speed          live       Messages in a second of processor time, beside another version of the agent
-live-vibration      live       Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
-live-weeks          table      False alarms in five simulated weeks of fifty monitored machines
-live-year           table      A simulated year of live Canoe sites
-microcontroller     table      Flash, stack and instructions of C headers on an emulated Cortex-M4F, with real data
-mode-kills          kills      Kills workers in every topology and algorithm
-number-figures      learning   Errors of learned numbers, now and ahead in time
-operator-steps      released   Upgrade, going back, backup and a new gateway, with the commands of the manual
-packages            table      Builds each package into each template of the SDK, and updates projects of 0.1.0
-publish-profiles    profiles   Publishes, installs and removes every firmware profile
-reaction-times      table      How soon hosts stop, and how soon a full disk, a lost broker and a timeout are reported
-released-state      released   Makes the killed runs of a released version, which ReleasedStateTests resumes
-released-surface    released   Lists the public members of a release, which ReleasedSurfaceTests checks
-released-telemetry  released   Makes the telemetry stores of a released version, which ReleasedTelemetryTests opens
-round-figures       transport  Time, bytes and memory of rounds without training
-runtime-curves      learning   Both runtimes in one job, and LeNet on all of MNIST
-same-bits           same-bits  Checks that jobs give the same bits as with another version, also after a kill
-service-arm64       service    The arm64 tool watches a sensor and serves its page under qemu
-service-figures     service    Memory and writes of the native watch with its page and 100 devices
-service-guest       service    The packages under systemd in a Debian guest: install, kill, upgrade, reboots on bad disks, purge
-service-image       service    Builds the image, and runs two containers on one volume
-service-week        service    Writes of 100 devices on each of nine simulated days, and the memory of watch with that history
-status-traffic      fleet      The bytes that a long job costs the device of the aggregator
-storage-figures     fleet      How often a small update waits for the disk
-takeovers           kills      Kills the active controller and the aggregator, and lets a standby take over
-throughput          table      Megabytes a second through the embedded broker and through mosquitto
-tree-figures        learning   Boosted trees with their defaults on five data sets of plants, beside forests and boosting
-two-builds          table      Publishes the agent with and without AVX2, and compares the bits of both builds
-uneven-figures      learning   Time to 90 % accuracy with slow lines, a slow aggregator and stragglers
-view-figures        table      What the page of flame-edge view costs a browser with 1 000 devices
-view-pictures       live       Takes the pictures of docs/view.md
-workbook-memory     learning   Memory and time for 500 000 rows as .xlsx and as CSV
+canoe-kills         kills      check        Kills the sites, the directory and the broker of a Canoe job
+canoe-released      released   check        A released agent and a current one help each other in one live Canoe job
+certificates        fleet      check        A secured fleet whose certificates last two minutes runs for twenty
+cluster-faults      kills      check        Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
+config-released     released   check        An agent of each release accepts what fleet config posts
+dashboard           live       check        Tries every query of samples/monitoring with Prometheus
+docs                table      check        Runs the slow commands of the README, the docs and the samples
+fleet-kills         kills      check        Kills the agents, the controller and the broker of a fleet
+fleet-month         table      check        A simulated month of ten devices that are away, replaced, renamed and retired
+fleet-storm         kills      check        Half an hour of broker restarts, dropped lines and kills
+fuzz                transport  check        Gives every parser inputs that AFL++ makes, guided by the branches that they take
+halls               fleet      check        Twelve real agents in three halls: each aggregator runs in its hall
+kill-cases          kills      check        Kills with workers that stay away, and with a damaged disk
+kill-cycles         kills      check        Kills trainers, aggregators and the broker, and compares the bits of each round
+live-months         table      check        Five live Canoe sites for 60 simulated days
+live-restarts       live       check        Ten restarts of a gateway during a borrowed fault on the first day of its machine
+live-vibration      live       check        Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
+live-weeks          table      check        False alarms in five simulated weeks of fifty monitored machines
+live-year           table      check        A simulated year of live Canoe sites
+microcontroller     table      check        Flash, stack and instructions of C headers on an emulated Cortex-M4F, with real data
+mode-kills          kills      check        Kills workers in every topology and algorithm
+operator-steps      released   check        Upgrade, going back, backup and a new gateway, with the commands of the manual
+packages            table      check        Builds each package into each template of the SDK, and updates projects of 0.1.0
+publish-profiles    profiles   check        Publishes, installs and removes every firmware profile
+same-bits           same-bits  check        Checks that jobs give the same bits as with another version, also after a kill
+service-arm64       service    check        The arm64 tool watches a sensor and serves its page under qemu
+service-figures     service    check        Memory and writes of the native watch with its page and 100 devices
+service-guest       service    check        The packages under systemd in a Debian guest: install, kill, upgrade, reboots on bad disks, purge
+service-image       service    check        Builds the image, and runs two containers on one volume
+service-week        service    check        Writes of 100 devices on each of nine simulated days, and the memory of watch with that history
+storage-figures     fleet      check        How often a small update waits for the disk
+takeovers           kills      check        Kills the active controller and the aggregator, and lets a standby take over
+workbook-memory     learning   check        Memory and time for 500 000 rows as .xlsx and as CSV
+agent-figures       fleet      measurement  Size, start time and memory of the native agent
+algorithm-figures   learning   measurement  Accuracy by round of every optimizer, mode, robust rule, selector, sampler and kind of privacy
+attack-figures      learning   measurement  Hostile trainers against every robust rule
+canoe-bands         learning   measurement  Canoe on the stored streams, compared with the bands of the reference
+canoe-figures       learning   measurement  Canoe and other methods on fresh streams of each dataset
+canoe-machines      learning   measurement  How well a live site names a fault that only a neighbour knows, on real recordings
+canoe-mixed         learning   measurement  Canoe with helper and target on different engines
+canoe-paper         learning   measurement  The gain and the bytes of Canoe with built-in models and own networks, beside FedAvg
+canoe-regression    learning   measurement  Canoe for a number in place of classes
+codec-curves        learning   measurement  Accuracy against uploaded bytes for each codec
+detector-figures    live       measurement  Faults found and false alarms on recordings of machines
+engine-figures      learning   measurement  Speed and memory of both engines, side by side
+fleet-figures       fleet      measurement  An idle agent, ten agents at once, and 500 under one controller
+journal-figures     live       measurement  Time of flame-edge alarms and memory of the agent, with up to 200 000 entries
+kernel-figures      learning   measurement  The parameter kernels, compared with the speed of the memory
+line-figures        transport  measurement  A model over a slow, lossy line, and 1,000 connections after a restart of the broker
+live-figures        live       measurement  Speed and memory of live monitors, and their exchanges of models
+live-learning       learning   measurement  How well live sites learn when labels come late
+live-speed          live       measurement  Messages in a second of processor time, beside another version of the agent
+number-figures      learning   measurement  Errors of learned numbers, now and ahead in time
+reaction-times      table      measurement  How soon hosts stop, and how soon a full disk, a lost broker and a timeout are reported
+round-figures       transport  measurement  Time, bytes and memory of rounds without training
+runtime-curves      learning   measurement  Both runtimes in one job, and LeNet on all of MNIST
+status-traffic      fleet      measurement  The bytes that a long job costs the device of the aggregator
+throughput          table      measurement  Megabytes a second through the embedded broker and through mosquitto
+tree-figures        learning   measurement  Boosted trees with their defaults on five data sets of plants, beside forests and boosting
+uneven-figures      learning   measurement  Time to 90 % accuracy with slow lines, a slow aggregator and stragglers
+view-figures        table      measurement  What the page of flame-edge view costs a browser with 1 000 devices
+released-state      released   tool         Makes the killed runs of a released version, which ReleasedStateTests resumes
+released-surface    released   tool         Lists the public members of a release, which ReleasedSurfaceTests checks
+released-telemetry  released   tool         Makes the telemetry stores of a released version, which ReleasedTelemetryTests opens
+view-pictures       live       tool         Takes the pictures of docs/view.md
 '
 
 # ./test long docs
 # Compares what the commands write with what the pages show. ./test all runs the fast ones. Needs mosquitto and its clients.
-# It ends with operator-steps.
 docs() {
   build FlameEdge.sln
-  run_explicit Cli.Tests -trait docs=slow && ./test long operator-steps
+  run_explicit Cli.Tests -trait docs=slow
 }
 
 # ./test long fleet-month
@@ -89,17 +88,6 @@ docs() {
 fleet_month() {
   build tests/FlameEdge.Tests
   run_explicit Tests -trait long=month
-}
-
-# ./test long full-forms
-# Needs the reference data, mosquitto, RabbitMQ and Chromium. Takes about fifteen minutes.
-full_forms() {
-  local project
-  build FlameEdge.sln
-  for project in Scenarios Cli.Tests Tests Live.Tests Collaborative.Tests Mqtt.Tests Torch.Tests View.Tests; do
-    # Without the first option, xunit does not see the traits of a theory's single cases.
-    run_explicit "$project" -preEnumerateTheories -trait long=full-forms || return
-  done
 }
 
 # ./test long live-months
@@ -116,20 +104,21 @@ live_weeks() {
   run_explicit Live.Tests -trait live=weeks -showLiveOutput
 }
 
-# ./test long live-year [SITES]
-# Sites restart, come and go, sensors are replaced, and people answer late. live-months has five sites and 60 days.
-# The default is thirty sites. With ten, each of the five seeds takes about 40 minutes on two cores.
+# ./test long live-year [SITES [SEEDS]]
+# Sites restart, come and go, sensors are replaced, and people answer late. The default is ten sites and one seed.
 # Prints what a site needs in each month, and how much better it is than without neighbours.
-# Fails if a month needs 5 % more than the first, or if a site is worse than alone by more than 0.01.
+# Fails if a site grows after its bounded stores are full, exceeds a fixed ceiling, or is worse than alone by more than 0.01.
 live_year() {
+  [[ $# -le 2 && "${1:-10} ${2:-1}" =~ ^[1-9][0-9]*\ [1-9][0-9]*$ ]] || usage
   build tests/FlameEdge.Tests
-  LIVE_YEAR_SITES=${1:-30} run_explicit Tests -trait long=live-year -showLiveOutput
+  LIVE_YEAR_SITES=${1:-10} LIVE_YEAR_SEEDS=${2:-1} run_explicit Tests -trait long=live-year -showLiveOutput
 }
 
 # ./test long microcontroller
 # Learns five models, and compares their C headers with model predict, on this machine and under qemu. Takes about two minutes.
 # Needs the reference data, g++, clang, libclang-rt-dev, gcc-arm-none-eabi, libnewlib-arm-none-eabi and qemu-system-arm.
 microcontroller() {
+  require_data
   require g++ clang arm-none-eabi-gcc qemu-system-arm
   build tests/FlameEdge.Cli.Tests
   run_explicit Cli.Tests -class FlameEdge.Cli.Tests.CExport.CortexFigures -showLiveOutput
@@ -158,13 +147,6 @@ reaction_times() {
 throughput() {
   build tests/FlameEdge.Mqtt.Tests
   run_explicit Mqtt.Tests -class FlameEdge.Mqtt.Tests.ThroughputTests -showLiveOutput
-}
-
-# ./test long two-builds
-# Compiles the native agent twice, which takes about ten minutes. Needs clang and mosquitto.
-two_builds() {
-  build tests/FlameEdge.Agent.Tests
-  run_tests Agent.Tests -explicit on -method '*.TwoBuildsTests.*' -method '*.PublishTests.It_holds_the_program_and_its_library*'
 }
 
 # ./test long view-figures

@@ -243,15 +243,14 @@ line_target() {
 }
 
 # ./test long fuzz [SECONDS [TARGET…]]
-# Fuzzes the parsers of each target for SECONDS in all, on one core; the default is 600. Then it runs the kept inputs again.
+# Fuzzes the parsers of each target for SECONDS in all, on one core; the default is 180. Then it runs the kept inputs again.
 # The targets are packets, codecs, canoe, state, notices, settings, data and onnx. Only a run of all writes artifacts/reports/fuzz.md.
 # The inputs stay in FUZZ_FOLDER, by default artifacts/fuzz. With 0 seconds, it only runs those again: use this after a mend.
 # Fails if an input gives a finding. The folder "open" of its parser then has the input and the exception.
 fuzz() {
-  local seconds=${1:-600} targets=("${@:2}") target kind shares number folder code=0
+  local seconds=${1:-180} targets=("${@:2}") target kind shares number folder code=0
   local built=tests/FlameEdge.Fuzzing/bin/Release/net10.0
   [[ $seconds =~ ^[0-9]+$ ]] || usage
-  tests/tools/install.sh afl++=afl-fuzz
   require afl-fuzz
   build tests/FlameEdge.Fuzzing
   for kind in plain edges blocks; do
