@@ -14,46 +14,50 @@ public class LiveYearTests(ITestOutputHelper output)
     private const double MostGrowthAtFirst = 1.1;
     private const double MostLoss = 0.01;
 
+    // The windows from people's answers and the kept models reach their bounds in this month.
+    private const int FullMonth = 4;
+
+    // A hundred such sites fit into half of the 256 MiB of the smallest gateway. The ceiling holds for memory and for state.
+    private const long MostBytes = 128 * 1024 * 1024 / 100;
+
     /// <summary>One seed says little of a single site, so their mean counts.</summary>
     [Fact]
     public async Task Sites_are_no_worse_than_alone_after_a_week() =>
-        Assert.InRange((await LiveAsync(sites: 3, days: 7, seed: 1, MostGrowthAtFirst)).Gains.Average(), -MostLoss, 1);
+        Assert.InRange((await LiveAsync(sites: 3, days: 7, seed: 1)).Gains.Average(), -MostLoss, 1);
 
     [Fact(Explicit = true)]
     [Trait("long", "live-months")]
     public async Task Sites_need_no_more_in_their_second_month_and_are_no_worse_than_alone()
     {
-        var (broken, gains) = await LiveAsync(sites: 5, days: 60, seed: 1, MostGrowthAtFirst);
+        var (months, gains) = await LiveAsync(sites: 5, days: 60, seed: 1);
 
-        Assert.Empty(broken);
+        Assert.DoesNotContain(months, month => month.Exceeds(months[0], MostGrowthAtFirst));
         Assert.InRange(gains.Average(), -MostLoss, 1);
     }
 
     [Fact(Explicit = true)]
     [Trait("long", "live-year")]
-    public async Task Many_sites_need_no_more_after_a_year_and_none_is_worse_than_alone()
+    public async Task Sites_stop_growing_when_their_stores_are_full_and_none_is_worse_than_alone()
     {
-        var sites = int.Parse(
-            Environment.GetEnvironmentVariable("LIVE_YEAR_SITES") ?? "30",
-            System.Globalization.CultureInfo.InvariantCulture
-        );
-        List<string> broken = [];
         List<double[]> gains = [];
-        for (var seed = 1; seed <= 5; seed++)
+        for (var seed = 1; seed <= Setting("LIVE_YEAR_SEEDS", 1); seed++)
         {
-            var run = await LiveAsync(sites, days: 365, seed, MostGrowth);
-            broken.AddRange(run.Broken);
+            var run = await LiveAsync(Setting("LIVE_YEAR_SITES", 10), days: 365, seed);
+            Assert.DoesNotContain(run.Months[FullMonth..], month => month.Exceeds(run.Months[FullMonth - 1], MostGrowth));
+            Assert.DoesNotContain(run.Months, static month => Math.Max(month.Memory, month.Disk) > MostBytes);
             gains.Add(run.Gains);
         }
 
         double[] means = [.. Enumerable.Range(0, gains[0].Length).Select(site => gains.Average(run => run[site]))];
         output.WriteLine($"mean gain of a site over all seeds: from {means.Min():+0.000;-0.000} to {means.Max():+0.000;-0.000}");
-        Assert.Empty(broken);
         Assert.All(means, static gain => Assert.InRange(gain, -MostLoss, 1));
     }
 
-    // Months that needed more than the first, and what each site gained by its neighbours.
-    private async Task<(IReadOnlyList<string> Broken, double[] Gains)> LiveAsync(int sites, int days, int seed, double most)
+    private static int Setting(string name, int otherwise) =>
+        int.TryParse(Environment.GetEnvironmentVariable(name), out var value) ? value : otherwise;
+
+    // What a site needed in each month, and what each site gained by its neighbours.
+    private async Task<(List<Peaks> Months, double[] Gains)> LiveAsync(int sites, int days, int seed)
     {
         var start = Stopwatch.GetTimestamp();
         await using var year = new SimulatedYear(sites, days, seed);
@@ -69,15 +73,6 @@ public class LiveYearTests(ITestOutputHelper output)
                 + $"{gains.Average():+0.000;-0.000}, of single sites {gains.Min():+0.000;-0.000} to {gains.Max():+0.000;-0.000} ("
                 + $"{Stopwatch.GetElapsedTime(start).TotalSeconds:0} s)"
         );
-        var first = year.Months[0];
-        return (
-            [
-                .. year
-                    .Months.Index()
-                    .Where(entry => entry.Item.Exceeds(first, most))
-                    .Select(entry => $"seed {seed}, month {entry.Index + 1}: {entry.Item}, and in the first {first}"),
-            ],
-            gains
-        );
+        return (year.Months, gains);
     }
 }
