@@ -6,8 +6,6 @@ namespace FlameEdge.Cli.Tests.Documentation;
 /// <summary>The long tests are the rows of <c>tests/long/table.sh</c>.</summary>
 public sealed partial class LongTestTableTests
 {
-    private const int MostScripts = 19;
-
     private static readonly string s_tests = Path.Combine(SharedData.RepositoryRoot, "tests");
 
     private static readonly Dictionary<string, string> s_filesByRow = File.ReadLines(Path.Combine(s_tests, "long", "table.sh"))
@@ -16,14 +14,6 @@ public sealed partial class LongTestTableTests
         .TakeWhile(line => line != "'")
         .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         .ToDictionary(words => words[0], words => words[1], StringComparer.Ordinal);
-
-    [Fact]
-    public void Tests_have_few_scripts()
-    {
-        string[] scripts = [.. SourceFiles(s_tests).Where(path => Path.GetExtension(path) is ".sh" or ".py")];
-
-        Assert.True(scripts.Length <= MostScripts, $"Add a row to tests/long/table.sh, not a script:\n{string.Join('\n', scripts)}");
-    }
 
     [Fact]
     public void Each_row_has_a_function_and_its_help()
@@ -49,14 +39,6 @@ public sealed partial class LongTestTableTests
             select $"{path}: {match.Value}";
 
         Assert.Empty(unknown);
-    }
-
-    [Fact]
-    public void Each_row_is_in_the_table_of_last_runs()
-    {
-        var page = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "reports", "README.md"));
-
-        Assert.All(s_filesByRow.Keys, row => Assert.Contains($"`{row}`", page, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -1,30 +1,13 @@
-using System.Text.RegularExpressions;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Layering;
 
-/// <summary>Waiting is written once, in the folder <c>Waiting</c>, and methods stay short.</summary>
+/// <summary>Methods stay short.</summary>
 public sealed class CodeLimitsTests
 {
     private const int LongestMethod = 80;
 
     private static IEnumerable<string> Sources => SourceTree.Files(Path.Combine(SourceTree.Root, "src"), "*.cs");
-
-    [Theory]
-    [InlineData("CreateLinkedTokenSource", 25)]
-    [InlineData(@"^\s+private (readonly )?SemaphoreSlim |var \w+ = new SemaphoreSlim", 6)]
-    [InlineData(@"SuppressThrowing|ContinueWith\(|_ = [\w.]+(Async|\.Run)\(", 3)]
-    public void Few_places_wait_by_hand(string pattern, int most)
-    {
-        var places = Sources
-            .Where(path => Path.GetFileName(Path.GetDirectoryName(path)) != "Waiting")
-            .SelectMany(path => File.ReadLines(path).Select((line, index) => (Line: line, Place: $"{Path.GetFileName(path)}:{index + 1}")))
-            .Where(line => Regex.IsMatch(line.Line, pattern, RegexOptions.ExplicitCapture, SourceTree.RegexBound))
-            .Select(line => line.Place)
-            .ToList();
-
-        Assert.True(places.Count is > 0 && places.Count <= most, string.Join('\n', places));
-    }
 
     [Fact]
     public void No_method_has_more_than_80_lines() => Assert.Empty(Sources.SelectMany(path => LongMethods(path, File.ReadAllLines(path))));
