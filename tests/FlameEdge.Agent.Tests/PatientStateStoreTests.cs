@@ -8,6 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Agent.Tests;
 
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public class PatientStateStoreTests
 {
     [Fact]

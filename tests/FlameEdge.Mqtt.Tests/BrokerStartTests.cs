@@ -10,6 +10,7 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>What is said when a broker cannot be started or reached.</summary>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class BrokerStartTests
 {
     [Fact]

@@ -6,6 +6,7 @@ namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Two agents with one name at a broker that gives no reason when it throws one out, as mosquitto 2.0 does.</summary>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class SameNameTests
 {
     private static readonly TimeSpan s_span = TimeSpan.FromMinutes(15);

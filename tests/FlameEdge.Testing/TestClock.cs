@@ -38,21 +38,25 @@ public class TestClock(DateTimeOffset? start = null) : FakeTimeProvider(start ??
     /// Waits for a condition, and meanwhile ends each pause of at most <paramref name="longest"/>. Without such a pause the clock
     /// stands still, so a longer timeout does not expire because the machine is slow.
     /// </summary>
-    public Task SkipPausesAsync(TimeSpan longest, Func<bool> until, [CallerArgumentExpression(nameof(until))] string what = "") =>
-        Eventually.HoldsAsync(
-            () =>
-            {
-                if (until())
-                {
-                    return true;
-                }
+    /// <remarks>It advances only while threads and brokers rest, so the test must be in <see cref="VirtualClock.Alone"/>.</remarks>
+    public async Task SkipPausesAsync(TimeSpan longest, Func<bool> until, [CallerArgumentExpression(nameof(until))] string what = "")
+    {
+        // The caller may be running inside a callback of the code that it waits for.
+        await Task.Yield();
+        await Eventually.HoldsAsync(Step, () => $"The clock has advanced by {Elapsed}.", what);
 
-                Advance(UntilFirst(timer => !timer.Repeats && timer.Length <= longest) ?? TimeSpan.Zero);
-                return false;
-            },
-            () => $"The clock has advanced by {Elapsed}.",
-            what
-        );
+        bool Step()
+        {
+            ProcessRest.Wait(this, ProcessThreads.AreOthersAsleep);
+            if (until())
+            {
+                return true;
+            }
+
+            Advance(UntilFirst(timer => !timer.Repeats && timer.Length <= longest) ?? TimeSpan.Zero);
+            return false;
+        }
+    }
 
     /// <summary>The same until a task has ended.</summary>
     public async Task<T> SkipPausesAsync<T>(TimeSpan longest, Task<T> work)

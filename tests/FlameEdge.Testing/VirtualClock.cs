@@ -5,7 +5,8 @@ namespace FlameEdge.Testing;
 
 /// <summary>A clock that advances only while no thread of the process works, so a slow machine misses no deadline.</summary>
 /// <remarks>
-/// It cannot see other processes, and needs the process for itself: its tests are in the collection <see cref="Alone"/>.
+/// It also waits for the servers that the test has started, but it cannot see other processes.
+/// It needs the process for itself: its tests are in the collection <see cref="Alone"/>.
 /// The option <c>-longRunning</c> of xunit keeps the process busy, so this clock does not advance with it.
 /// </remarks>
 /// <param name="start">What it shows first.</param>
@@ -13,12 +14,6 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
 {
     /// <summary>The name of the collection whose tests run one at a time, after all others.</summary>
     public const string Alone = "alone";
-
-    // Threads are read one after the other, so one look can miss work that moves between them.
-    private const int CalmLooks = 3;
-
-    // Most work ends within microseconds. For longer work the clock sleeps, and leaves the processor to others.
-    private const int YieldsBeforeSleep = 100;
 
     // No longer than the longest pause of Eventually.
     private static readonly TimeSpan s_slowStep = TimeSpan.FromMilliseconds(50);
@@ -70,8 +65,8 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
     }
 
     /// <summary>
-    /// Lets time pass in small steps until a task has ended that depends on another process, such as a broker.
-    /// The clock then runs about as fast as the real one at most, and stands still while a thread works.
+    /// Lets time pass in small steps until a task has ended that also waits on the real clock, as <see cref="Eventually"/> does.
+    /// The clock then runs about as fast as the real one at most, and stands still while a thread or a broker works.
     /// </summary>
     public async Task RunSlowlyAsync(Task work)
     {
@@ -106,30 +101,5 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
     /// Waits until the thread pool has no work and <paramref name="isDone"/> holds. This is fast enough for simulated months.
     /// Trainers compute on threads of their own, which the condition must cover.
     /// </summary>
-    public void SettlePool(Func<bool> isDone)
-    {
-        Assert.True(
-            TestContext.Current.TestCollection?.TestCollectionDisplayName == Alone,
-            "Other tests would keep this clock from advancing. Add [Collection(VirtualClock.Alone)] to the test's class."
-        );
-        var began = Stopwatch.GetTimestamp();
-        var pause = default(SpinWait);
-        for (var calm = 0; calm < CalmLooks; )
-        {
-            var completed = ThreadPool.CompletedWorkItemCount;
-            if (ProcessThreads.IsPoolIdle() && isDone() && ProcessThreads.IsPoolIdle() && completed == ThreadPool.CompletedWorkItemCount)
-            {
-                calm++;
-                continue;
-            }
-
-            if (Stopwatch.GetElapsedTime(began) > Eventually.Limit)
-            {
-                Assert.Fail($"The process does not come to rest at {Elapsed} on the test's clock.");
-            }
-
-            calm = 0;
-            pause.SpinOnce(YieldsBeforeSleep);
-        }
-    }
+    public void SettlePool(Func<bool> isDone) => ProcessRest.Wait(this, isDone);
 }

@@ -1,13 +1,13 @@
 using FlameEdge.Testing;
 using FlameEdge.Waiting;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Waiting;
 
+[Collection(VirtualClock.Alone)]
 public sealed class WaitingTests
 {
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
-    private readonly FakeTimeProvider _time = new();
+    private readonly VirtualClock _time = new();
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
@@ -44,11 +44,7 @@ public sealed class WaitingTests
         var group = new TaskGroup(_ => Interlocked.Increment(ref failures));
         group.StartAndRestart(s_minute, _time, token => failures < 3 ? throw new IOException() : ForeverAsync(token));
 
-        await Eventually.HoldsAsync(() =>
-        {
-            _time.Advance(s_minute);
-            return Volatile.Read(ref failures) == 3;
-        });
+        await _time.PassUntilAsync(() => Volatile.Read(ref failures) == 3);
         await group.DisposeAsync();
         await group.DisposeAsync();
 

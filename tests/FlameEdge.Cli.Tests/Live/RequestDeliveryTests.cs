@@ -10,6 +10,7 @@ using FlameEdge.Watching;
 namespace FlameEdge.Cli.Tests.Live;
 
 /// <summary>An answer for an agent at a cluster, which may be away.</summary>
+[Collection(VirtualClock.Alone)]
 public sealed class RequestDeliveryTests
 {
     private static readonly LiveTopic s_answers = new(new("bakery"), "ovens", "oven-1", LiveKind.Answer);

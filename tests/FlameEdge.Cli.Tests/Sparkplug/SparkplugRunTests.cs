@@ -8,6 +8,7 @@ namespace FlameEdge.Cli.Tests.Sparkplug;
 
 /// <summary>Sparkplug nodes at mosquitto: missed births, historical values and reports by exception.</summary>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class SparkplugRunTests
 {
     [Theory]
@@ -106,7 +107,7 @@ public sealed class SparkplugRunTests
         await using var plant = await StartAsync();
         await plant.SendAsync("NBIRTH", "early", Born(4));
         var options = plant.Options;
-        options.KeepAlive = TimeSpan.FromHours(10); // The clock runs while the broker answers.
+        options.KeepAlive = TimeSpan.FromHours(10); // The broker measures it on the real clock.
         await using var search = await SensorSearch.StartAsync(options, [], "gw-1", plant.Clock, TestContext.Current.CancellationToken);
         await plant.SendAsync("NDATA", "early", Value(1, 5));
         await Eventually.HoldsAsync(() => search.Propose(settings: null).Notes.Any(IsOfUnread));

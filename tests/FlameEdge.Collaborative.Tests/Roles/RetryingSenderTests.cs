@@ -5,14 +5,14 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Collaborative.Roles;
 
+[Collection(VirtualClock.Alone)]
 public sealed class RetryingSenderTests
 {
     private static readonly WorkerId s_worker = new("site_1");
-    private readonly FakeTimeProvider _time = new();
+    private readonly VirtualClock _time = new();
     private readonly Lines _log = new();
 
     [Fact]
@@ -36,11 +36,7 @@ public sealed class RetryingSenderTests
 
         Post(sender, channel, TimeSpan.FromMinutes(1));
         await Eventually.HoldsAsync(() => !channel.Rounds.IsEmpty);
-        await Eventually.HoldsAsync(() =>
-        {
-            _time.Advance(TimeSpan.FromSeconds(61));
-            return channel.Rounds.Contains(2);
-        });
+        await _time.PassUntilAsync(() => channel.Rounds.Contains(2));
 
         Assert.Contains("was not delivered: away", Assert.Single(_log.Texts), StringComparison.Ordinal);
     }

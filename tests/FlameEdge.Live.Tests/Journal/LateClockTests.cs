@@ -16,6 +16,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Tests.Live.Journal;
 
 /// <summary>A gateway without a battery gets its time after the start.</summary>
+[Collection(VirtualClock.Alone)]
 public sealed class LateClockTests
 {
     private static readonly TimeSpan s_turn = TimeSpan.FromSeconds(1);

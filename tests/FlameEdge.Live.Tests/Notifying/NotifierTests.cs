@@ -4,6 +4,7 @@ namespace FlameEdge.Tests.Live.Notifying;
 
 /// <summary>The way of messages to a server: order, retries, limits and restarts.</summary>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class NotifierTests : IAsyncDisposable
 {
     private readonly WebhookServer _server = new();

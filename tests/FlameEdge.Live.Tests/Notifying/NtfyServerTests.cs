@@ -1,7 +1,10 @@
+using FlameEdge.Testing;
+
 namespace FlameEdge.Tests.Live.Notifying;
 
 /// <summary>What a real ntfy server on loopback makes of our messages, with the limits of ntfy.sh.</summary>
 [Trait("group", "all")]
+[Collection(VirtualClock.Alone)]
 public sealed class NtfyServerTests
 {
     [Fact]

@@ -4,14 +4,14 @@ using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Testing;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>The loops of a session continue after their work has failed. An unexpected error is logged.</summary>
+[Collection(VirtualClock.Alone)]
 public sealed class BackgroundFailureTests : IAsyncDisposable
 {
-    private readonly FakeTimeProvider _time = new();
+    private readonly VirtualClock _time = new();
     private readonly TestLog _log = new();
     private readonly TaskGroup _tasks;
     private int _calls;
@@ -86,11 +86,7 @@ public sealed class BackgroundFailureTests : IAsyncDisposable
 
     private async Task RequireSecondCallAsync(bool isRefusal)
     {
-        await Eventually.HoldsAsync(() =>
-        {
-            _time.Advance(TimeSpan.FromSeconds(1));
-            return Volatile.Read(ref _calls) >= 2;
-        });
+        await _time.PassUntilAsync(() => Volatile.Read(ref _calls) >= 2);
         Assert.Equal(isRefusal ? 0 : 1, _log.Errors.Count(static line => line.Contains("injected", StringComparison.Ordinal)));
     }
 }

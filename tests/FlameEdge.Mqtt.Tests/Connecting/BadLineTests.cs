@@ -10,6 +10,7 @@ namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>A session at a real broker whose answers are lost, refused or late.</summary>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class BadLineTests : IAsyncLifetime
 {
     private static readonly AgentId s_self = new("press-1");
@@ -20,7 +21,7 @@ public sealed class BadLineTests : IAsyncLifetime
     private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(1);
 
     private readonly TestLog _log = new();
-    private readonly TestClock _clock = new();
+    private readonly VirtualClock _clock = new();
     private readonly List<MqttSession> _sessions = [];
     private Mosquitto? _broker;
     private LineProxy? _line;
@@ -53,11 +54,7 @@ public sealed class BadLineTests : IAsyncLifetime
 
         var posting = session.Bulletin.PostAsync(s_state, "{}"u8.ToArray(), Never);
         await Eventually.HoldsAsync(() => Line.Count(PacketType.PubAck) > acknowledged);
-        await Eventually.HoldsAsync(() =>
-        {
-            _clock.Advance(TimeSpan.FromSeconds(5));
-            return session.LastLoss is not null;
-        });
+        await _clock.PassUntilAsync(() => session.LastLoss is not null);
         await _clock.SkipPausesAsync(s_longestPause, () => posting.IsCompleted);
         await posting;
 
@@ -131,17 +128,23 @@ public sealed class BadLineTests : IAsyncLifetime
         _line = new LineProxy(() => _broker.Port);
         var session = await ConnectAsync(configure: static options => options.KeepAlive = TimeSpan.FromHours(1));
 
-        for (var answers = 0; answers < 2; answers++)
-        {
-            // The session gives up after 200 s of silence, so the clock waits for the answer before that.
-            var latest = _clock.Elapsed + TimeSpan.FromSeconds(180);
-            await Eventually.HoldsAsync(() =>
-            {
-                _clock.Advance(TimeSpan.FromSeconds(_clock.Elapsed < latest ? 1 : 0));
-                return Line.Count(PacketType.PingResp) > answers;
-            });
-        }
+        _clock.Pass(TimeSpan.FromSeconds(200));
+
+        // Each of the two connections pings once in 100 s.
+        Assert.Equal(4, Line.Count(PacketType.PingResp));
         Assert.Null(session.LastLoss);
+    }
+
+    [Fact]
+    public async Task A_line_that_falls_silent_is_replaced_after_two_periods_of_the_keep_alive()
+    {
+        var session = await ConnectAsync();
+        _clock.Pass(TimeSpan.FromMinutes(1));
+
+        Line.Stall();
+        await _clock.PassUntilAsync(() => session is { LastLoss: not null, IsConnected: true, IsListening: true });
+
+        Assert.Equal("nothing came from the broker for 1200 s", session.LastLoss?.Reason);
     }
 
     [Theory]
@@ -256,7 +259,7 @@ public sealed class BadLineTests : IAsyncLifetime
             StartTimeout = TimeSpan.FromMinutes(10),
             KeepAlive = TimeSpan.FromMinutes(10),
 
-            // This check repeats forever. As a short pause it would keep the clock running while the broker answers.
+            // This check repeats forever, and would be most of the clock's steps.
             CredentialsCheck = TimeSpan.FromDays(1),
         };
         configure?.Invoke(options);

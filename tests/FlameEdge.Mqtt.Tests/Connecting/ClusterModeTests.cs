@@ -12,6 +12,7 @@ namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>Three lines to one mosquitto play the nodes of a cluster.</summary>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class ClusterModeTests : IAsyncLifetime
 {
     private const int Connections = 2;

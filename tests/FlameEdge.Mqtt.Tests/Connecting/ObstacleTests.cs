@@ -8,6 +8,7 @@ namespace FlameEdge.Mqtt.Tests.Connecting;
 
 /// <summary>A broker refuses the subscriptions of an agent or its second connection, as a cluster with a lost node does.</summary>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class ObstacleTests : IAsyncLifetime
 {
     private const byte NoReason = 0x80;
@@ -89,7 +90,6 @@ public sealed class ObstacleTests : IAsyncLifetime
         _line.Answer(PacketType.SubAck, NoReason, times: Always);
         _line.EndOne(BulkConnection);
 
-        // On a busy machine the missing connection is an obstacle first.
         await _clock.SkipPausesAsync(s_longestPause, () => _session.Obstacle?.Contains("refuses", StringComparison.Ordinal) == true);
 
         Assert.Matches(@"refuses client \S+_bulk a subscription to flameedge/data/.*check its access rights", _session.Obstacle);

@@ -6,6 +6,7 @@ using FlameEdge.Testing.Lines;
 namespace FlameEdge.Mqtt.Tests.Security;
 
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class RightsProbeTests
 {
     // No other timer has this length, and no real clock reaches it within a test.

@@ -10,6 +10,7 @@ namespace FlameEdge.Mqtt.Tests.Security;
 
 /// <summary>Who connects to whom over TLS, against a real broker that asks for certificates.</summary>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class TlsTests : IAsyncLifetime
 {
     private readonly TestIdentities _identities = new();

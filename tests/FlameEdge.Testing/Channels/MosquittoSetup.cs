@@ -46,6 +46,12 @@ public sealed record MosquittoSetup
         yield return $"persistence {(IsPersistent ? "true" : "false")}";
         yield return $"persistence_location {home}/";
         yield return "autosave_interval 1";
+        if (ProcessRest.IsTestAlone)
+        {
+            // A test clock cannot see an answer that the kernel holds back.
+            yield return "set_tcp_nodelay true";
+        }
+
         if (AclFile is not null)
         {
             yield return $"acl_file {AclFile}";

@@ -10,16 +10,16 @@ using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Hosting;
 
+[Collection(VirtualClock.Alone)]
 public sealed class TelemetryCollectorTests
 {
     private static readonly DatasetSpec s_rows = new() { Id = new("rows") };
     private readonly TestFeed _feed = new();
     private readonly MemoryStateStore _state = new();
-    private readonly FakeTimeProvider _time = new();
+    private readonly VirtualClock _time = new();
     private readonly List<string> _told = [];
 
     [Fact]
@@ -214,11 +214,8 @@ public sealed class TelemetryCollectorTests
         Measure("a", 1);
         await first.UntilAsync(static status => status.Messages == 1);
         await (isKilled ? Task.CompletedTask : first.DisposeAsync().AsTask());
-        await Eventually.HoldsAsync(async () =>
-        {
-            _time.Advance(TimeSpan.FromMinutes(1));
-            return (await _state.ListAsync(PacedDocument.Collection, TestContext.Current.CancellationToken)).Count > 0;
-        });
+        _time.Pass(TimeSpan.FromMinutes(1));
+        Assert.NotEmpty(await _state.ListAsync(PacedDocument.Collection, TestContext.Current.CancellationToken));
 
         var later = new TestFeed();
         await using var second = new TelemetryCollector(later, _state, _time, _told.Add);

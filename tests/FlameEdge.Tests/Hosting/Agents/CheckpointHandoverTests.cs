@@ -8,17 +8,17 @@ using FlameEdge.Rounds;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
-using Microsoft.Extensions.Time.Testing;
 
 namespace FlameEdge.Tests.Hosting.Agents;
 
 /// <summary>What an aggregator's agent offers the controller while the job runs.</summary>
+[Collection(VirtualClock.Alone)]
 public sealed class CheckpointHandoverTests
 {
     private static readonly WorkerId s_top = new("aggregator_0");
     private readonly Channel<CheckpointNote> _notes = Channel.CreateUnbounded<CheckpointNote>();
     private readonly MemoryStateStore _state = new();
-    private readonly FakeTimeProvider _time = new();
+    private readonly VirtualClock _time = new();
     private readonly byte[] _model = new byte[400];
 
     [Fact]
@@ -38,13 +38,9 @@ public sealed class CheckpointHandoverTests
 
         await CommitAsync(301);
         handover.RoundEnded(s_top, Result(301));
-        _time.Advance(TimeSpan.FromSeconds(9));
+        _time.Pass(TimeSpan.FromSeconds(9));
         Assert.False(_notes.Reader.TryRead(out _));
-        while (!_notes.Reader.TryPeek(out _))
-        {
-            _time.Advance(TimeSpan.FromSeconds(1));
-            await Task.Yield();
-        }
+        _time.Pass(TimeSpan.FromSeconds(1));
 
         var second = await NoteAsync();
         Assert.Equal((300, 301), (first.Round, second.Round));
