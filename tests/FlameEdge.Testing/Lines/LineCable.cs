@@ -6,9 +6,6 @@ namespace FlameEdge.Testing.Lines;
 /// <summary>One connection over a <see cref="LineProxy"/>.</summary>
 internal sealed class LineCable
 {
-    // About what a packet of a network carries: a slow line is slow evenly.
-    private const int PieceBytes = 1460;
-
     private const int Message = 3;
 
     private readonly Socket _client;
@@ -18,7 +15,7 @@ internal sealed class LineCable
     {
         _client = client;
         _broker = broker;
-        Over = Task.WhenAll(CarryAsync(line.BytesPerSecond), AnswerAsync(line));
+        Over = Task.WhenAll(CarryAsync(line), AnswerAsync(line));
     }
 
     /// <summary>Completes when both directions have ended.</summary>
@@ -27,6 +24,9 @@ internal sealed class LineCable
     public bool IsOver => Over.IsCompleted;
 
     public bool IsStalled { get; set; }
+
+    /// <summary>The longest time from one whole packet of the client to the next.</summary>
+    public TimeSpan LongestSilence { get; private set; }
 
     /// <summary>Connects a client on; null where the broker does not listen.</summary>
     public static async Task<LineCable?> LayAsync(Socket client, int port, LineProxy line, CancellationToken cancellationToken)
@@ -73,26 +73,29 @@ internal sealed class LineCable
         End(_broker, withReset);
     }
 
-    private async Task CarryAsync(int? bytesPerSecond)
+    private async Task CarryAsync(LineProxy line)
     {
-        var piece = new byte[bytesPerSecond is null ? 64 * PieceBytes : PieceBytes];
+        var bytesPerSecond = line.BytesPerSecond;
+        var last = line.Time.GetTimestamp();
         try
         {
-            for (int read; (read = await _client.ReceiveAsync(piece)) > 0; )
+            await using var stream = new NetworkStream(_client);
+            while (await PacketReader.ReadAsync(stream, CancellationToken.None) is { } packet)
             {
                 if (bytesPerSecond is { } rate)
                 {
-                    // A slow line carries real sockets, so its bytes take real time.
-                    await Task.Delay(TimeSpan.FromSeconds((double)read / rate), TimeProvider.System);
+                    await Task.Delay(TimeSpan.FromSeconds((double)packet.Length / rate), line.Time);
                 }
 
+                LongestSilence = TimeSpan.FromTicks(Math.Max(LongestSilence.Ticks, line.Time.GetElapsedTime(last).Ticks));
+                last = line.Time.GetTimestamp();
                 if (!IsStalled)
                 {
-                    await _broker.SendAsync(piece.AsMemory(0, read));
+                    await _broker.SendAsync(packet);
                 }
             }
         }
-        catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
+        catch (Exception exception) when (exception is IOException or SocketException or ObjectDisposedException)
         {
             // Ended.
         }

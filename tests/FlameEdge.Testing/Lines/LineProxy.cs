@@ -31,6 +31,12 @@ public sealed class LineProxy : IAsyncDisposable
     /// <summary>Bytes a second towards the broker, for connections made from now on; null for no limit.</summary>
     public int? BytesPerSecond { get; set; }
 
+    /// <summary>The clock on which bytes take their time.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
+    /// <summary>The longest time for which the broker has waited for a client's next packet.</summary>
+    public TimeSpan LongestSilence => Cables().Max(static cable => cable.LongestSilence);
+
     /// <summary>True while new connections are refused. They are counted all the same.</summary>
     public bool IsRefusing { get; set; }
 

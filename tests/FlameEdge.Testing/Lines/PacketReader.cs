@@ -1,6 +1,6 @@
 namespace FlameEdge.Testing.Lines;
 
-/// <summary>Cuts a broker's bytes into MQTT packets.</summary>
+/// <summary>Cuts a connection's bytes into MQTT packets.</summary>
 internal static class PacketReader
 {
     // What a client accepts at most, and a little.
