@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Tests;
 
-/// <summary>Agents at a broker, each behind a cable of its own.</summary>
+/// <summary>Agents at a broker, each behind a cable of its own. Their limits are long, so a test about a loss cuts the cable.</summary>
 /// <param name="broker">The broker.</param>
 /// <param name="isDirect">True where channels go straight from agent to agent.</param>
 internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : IChannelBench
@@ -20,14 +20,15 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
 
     public TestLog Log { get; } = new();
 
+    /// <summary>Holds the grace after which a lost worker has left.</summary>
+    public HeldLimitClock Grace { get; } = new();
+
     /// <summary>Changes the options of agents started from now on.</summary>
     public Action<MqttOptions> Configure { get; set; } = static _ => { };
 
     public void AvoidRepeats() =>
         Configure += static options =>
         {
-            options.KeepAlive = Eventually.Limit;
-            options.ConnectTimeout = Eventually.Limit;
             options.Transfer.RepeatAfter = TimeSpan.FromSeconds(30);
             options.Transfer.StallAfter = TimeSpan.FromSeconds(30);
         };
@@ -59,6 +60,8 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
 
         foreach (var agent in _agents.Values.Concat(_replaced))
         {
+            // A session that ends waits for a connection to take its leave.
+            agent.Cable.Restore();
             await agent.Session.DisposeAsync();
             await agent.Cable.DisposeAsync();
         }
@@ -79,15 +82,17 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
                 var options = new MqttOptions
                 {
                     Broker = new Uri($"mqtt://127.0.0.1:{cable.Port}"),
-                    KeepAlive = TimeSpan.FromSeconds(1),
-                    ConnectTimeout = TimeSpan.FromSeconds(3),
+                    KeepAlive = Eventually.Limit,
+                    ConnectTimeout = Eventually.Limit,
+                    StartTimeout = Eventually.Limit,
                     ReconnectAfter = TimeSpan.FromMilliseconds(50),
                     ReconnectAtMost = TimeSpan.FromSeconds(1),
                 };
                 options.Transfer.ChunkBytes = ChunkBytes;
-                options.Presence.LostGrace = TimeSpan.FromSeconds(2);
+                options.Presence.LostGrace = HeldLimitClock.Limit;
+                options.Presence.ReturnGrace = Eventually.Limit;
                 Configure(options);
-                agent = _agents[name] = new Agent(await MqttSession.ConnectAsync(options, name, loggers: Log), cable, isDirect);
+                agent = _agents[name] = new Agent(await MqttSession.ConnectAsync(options, name, Grace, Log), cable, isDirect);
             }
 
             return agent;

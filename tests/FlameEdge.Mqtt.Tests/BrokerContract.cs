@@ -22,6 +22,7 @@ public abstract class BrokerContract : ChannelContract
     public async Task Two_workers_on_one_killed_connection_both_leave()
     {
         var fleet = new Fleet(3, trainerAgent: index => index < 2 ? "shared" : "own");
+        World.Configure = static options => options.Presence.LostGrace = TimeSpan.FromMilliseconds(100);
         var (aggregator, _) = await SitAsync(fleet, 3);
 
         World.CableOf(new AgentId("shared")).Cut(staysDown: true);
@@ -71,8 +72,8 @@ public abstract class BrokerContract : ChannelContract
         var fleet = new Fleet(2, trainerAgent: _ => "shared");
         var (aggregator, trainers) = await SitAsync(fleet, 2);
 
-        // The old connection hangs; the agent notices by its keep-alive and takes its own place, and the broker posts the old one's will.
-        World.CableOf(new AgentId("shared")).Freeze();
+        // The broker still has the old connection. The agent takes its own place, and the broker posts the old one's will.
+        World.CableOf(new AgentId("shared")).CutAtClient();
         await trainers[0].Channel.SendAsync(Fleet.Aggregator, Update(Bytes(500_000, 1)), Never).WaitAsync(Seat.Bound);
         await OutliveGraceAsync(aggregator, trainers[1]);
 
@@ -253,15 +254,17 @@ public abstract class BrokerContract : ChannelContract
         );
     }
 
-    /// <summary>
-    /// Waits until a departure caused before this call would have been told: a worker is cut off for good and its departure seen.
-    /// </summary>
+    /// <summary>Waits until the aggregator has seen the survivor's loss and return, and has cancelled its grace.</summary>
     private async Task OutliveGraceAsync(Seat aggregator, Seat survivor)
     {
-        await survivor.Channel.SendAsync(Fleet.Aggregator, Update([1], round: 9), Never).WaitAsync(Seat.Bound);
+        // This notice follows the will of the old connection.
+        var writer = await World.SessionAsync(survivor.Channel.Endpoint.Agent.Value);
+        var reader = await World.SessionAsync(aggregator.Channel.Endpoint.Agent.Value);
+        var topic = BulletinTopic.OfFleet(writer.Agent, BulletinKind.State);
+        await writer.Bulletin.PostAsync(topic, "{}"u8.ToArray(), Never).WaitAsync(Seat.Bound);
+        Assert.NotNull(await reader.Bulletin.ReadAsync(topic, Seat.Bound, Never));
 
-        // Nothing must happen within the grace, so there is no event to wait for. A slow machine cannot fail this.
-        await Task.Delay(TimeSpan.FromSeconds(2.5), TimeProvider.System, Never);
+        await Eventually.HoldsAsync(() => !World.Grace.IsLimitRunning);
         await survivor.Channel.SendAsync(Fleet.Aggregator, Update([2], round: 10), Never).WaitAsync(Seat.Bound);
         await aggregator.UntilAsync(events => events.OfType<Received>().Any(message => message.Round == 10), "a message after the grace");
     }

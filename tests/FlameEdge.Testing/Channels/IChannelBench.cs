@@ -12,6 +12,6 @@ public interface IChannelBench : IAsyncDisposable
     /// <summary>The backend of an agent; the same object for the same agent.</summary>
     Task<IChannelBackend> BackendAsync(AgentId agent);
 
-    /// <summary>Gives later agents so much time that a stalled machine makes them neither reconnect nor send again.</summary>
+    /// <summary>Gives later agents so much time that a stalled machine does not make them send a chunk again.</summary>
     void AvoidRepeats() { }
 }

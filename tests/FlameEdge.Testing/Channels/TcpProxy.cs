@@ -40,6 +40,15 @@ public sealed class TcpProxy : IAsyncDisposable
         }
     }
 
+    /// <summary>Breaks every present connection so that only the client sees it.</summary>
+    public void CutAtClient()
+    {
+        foreach (var cable in Present())
+        {
+            cable.CutAtClient();
+        }
+    }
+
     /// <summary>Lets new connections through again.</summary>
     public void Restore() => IsDown = false;
 
@@ -119,6 +128,12 @@ public sealed class TcpProxy : IAsyncDisposable
             client.NoDelay = server.NoDelay = true;
             _ = CarryAsync(client, server);
             _ = CarryAsync(server, client);
+        }
+
+        public void CutAtClient()
+        {
+            IsFrozen = true;
+            client.Dispose();
         }
 
         public void Cut()
