@@ -25,7 +25,7 @@ public sealed class NativeProgram
     }
 
     /// <summary>True if the published agent also has a build for AVX2.</summary>
-    public static bool HasTwoBuilds => Architecture == "x64" && !NativeAgent.IsShared;
+    public static bool HasTwoBuilds => Architecture == "x64";
 
     /// <summary>The executable.</summary>
     public string Path { get; }
@@ -97,7 +97,7 @@ public sealed class NativeProgram
             .Any(folder => File.Exists(System.IO.Path.Combine(folder, program)));
 
     private static async Task<NativeProgram> AgentOnceAsync() =>
-        await Task.Run(() => NativeAgent.Published) is { } agent
+        NativeAgent.Published is { } agent
             ? new(agent, NativeAgent.Log)
             : await PublishAsync("src/FlameEdge.Agent", "flame-edge-agent");
 

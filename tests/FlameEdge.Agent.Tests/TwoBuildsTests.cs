@@ -16,8 +16,7 @@ public sealed class TwoBuildsTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    // Started by ./test long two-builds.
-    [Theory(Explicit = true)]
+    [Theory]
     [InlineData("optimizer=fedadam", $"{Codec}=int8")]
     [InlineData("robust=geometric-median", $"{Codec}=float16")]
     [InlineData("robust={ kind: norm-clipping, norm: 0.1 }", $"{Codec}=bfloat16")]

@@ -39,9 +39,9 @@ public sealed class DisturbedWeekTests
     }
 
     [Theory]
-    [InlineData("20m", 1, null, Explicit = true, Traits = ["long", "full-forms"])]
-    [InlineData(null, 1, null, Explicit = true, Traits = ["long", "full-forms"])]
-    [InlineData(null, 6, null, Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("20m", 1, null)]
+    [InlineData(null, 1, null)]
+    [InlineData(null, 6, null)]
     [InlineData("20m", null, 1200)]
     public async Task The_alarms_are_the_same(string? silentAfter, int? samples, int? seconds)
     {

@@ -14,7 +14,7 @@ public class MemoryTests(ITestOutputHelper output)
     [Theory]
     [InlineData("mlp", OptimizerKind.Sgd)]
     [InlineData("mlp", OptimizerKind.Adam)]
-    [InlineData("lenet", OptimizerKind.AdamW, Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("lenet", OptimizerKind.AdamW)]
     public void Thousands_of_steps_leave_no_tensor_behind(string kind, OptimizerKind optimizer)
     {
         var data = TestModels.Clusters(64, 3, seed: 1, shape: [1, 12, 12]);

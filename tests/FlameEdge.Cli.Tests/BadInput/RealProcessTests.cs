@@ -39,7 +39,7 @@ public class RealProcessTests
     }
 
     [Theory]
-    [InlineData("INT", "memory", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("INT", "memory")]
     [InlineData("TERM", "memory")]
     [InlineData("INT", "mqtt")]
     public async Task An_interrupted_run_says_so_and_can_be_resumed(string signal, string backend)

@@ -42,8 +42,8 @@ public sealed class CanoeBenchTests : IDisposable
         Assert.Contains("sensors W3 canoe: 2 seeds", outcome.Error, StringComparison.Ordinal);
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
+    [Trait("group", "all")]
     public async Task Stored_streams_give_what_the_fresh_ones_gave()
     {
         var fresh = await BenchAsync("W3", "--seeds", "1", "--first-seed", "7", "--methods", "canoe");

@@ -12,8 +12,7 @@ public sealed class CanoeBrokerTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task Bad_packets_over_mosquitto_are_judged_as_in_memory()
     {
         await using var broker = await Mosquitto.StartAsync();
@@ -56,8 +55,7 @@ public sealed class CanoeBrokerTests : IDisposable
         );
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task Separate_processes_over_a_broker_decide_as_a_run_in_memory_and_every_byte_is_counted()
     {
         var outcome = await Outcome.OfAsync(

@@ -30,8 +30,7 @@ public class SenderMatrixTests
     [Fact]
     public async Task On_mosquitto() => await RunAsync(await RuledFleet.StartAsync(await Mosquitto.StartAsync()));
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     [Trait("group", "all")]
     public async Task On_RabbitMQ() => await RunAsync(await RuledFleet.StartAsync(await RabbitMq.StartAsync(), "rabbitmq"));
 

@@ -30,8 +30,7 @@ public sealed class CorrectedLabelTests
         await plant.UntilAsync("fleet/gw-2/state", state => plant.Last(Alarm) is null && state["work"]?[0]?["known"]?.AsArray().Count == 1);
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task A_neighbour_that_was_away_drops_a_label_that_was_taken_back_and_borrows_the_next_one()
     {
         await using var plant = new Plant();

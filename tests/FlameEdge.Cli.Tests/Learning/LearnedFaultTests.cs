@@ -7,8 +7,7 @@ namespace FlameEdge.Cli.Tests.Learning;
 [Trait("group", "all")]
 public sealed class LearnedFaultTests
 {
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task Classes_that_two_gateways_add_in_different_orders_raise_alarms_everywhere_also_after_restarts()
     {
         await using var plant = new Plant();

@@ -145,8 +145,7 @@ public sealed class AwayAgentTests : IDisposable
         Assert.Equal((s_commands with { Kind = LiveKind.Pong }, "a1"), (reply.Topic, Encoding.UTF8.GetString(reply.Payload.Span)));
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     [Trait("group", "all")]
     public async Task On_RabbitMQ_an_alarm_is_listed_and_a_command_waits_for_the_agent()
     {

@@ -54,8 +54,7 @@ public sealed class MyOwnRoleTests : IDisposable
         );
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task Its_trainers_work_beside_the_plain_tool_over_its_broker()
     {
         string[] job = ["run", s_job, "--set", LongRounds.Setting, "--set", "rounds.count=3", "--set", "rounds.quorum=all"];

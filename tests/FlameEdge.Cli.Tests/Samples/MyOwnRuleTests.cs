@@ -13,8 +13,7 @@ public sealed class MyOwnRuleTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task Its_aggregator_works_with_trainers_of_the_plain_tool()
     {
         string[] job = ["run", s_job, "--set", LongRounds.Setting, "--set", "rounds.count=3", "--set", "rounds.quorum=all"];

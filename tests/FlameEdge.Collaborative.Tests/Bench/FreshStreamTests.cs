@@ -195,8 +195,7 @@ public class FreshStreamTests
         Assert.All(golden, other => Assert.All(made, mine => Assert.NotEqual(other.Seed, mine.Data.Base.Seed)));
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public void Alone_the_generated_sensors_are_as_hard_as_they_were_chosen_to_be() =>
         Assert.Equal(0.95, SensorDifficulty.Of(SensorRows.Noise, [2000, 2001, 2002, 2003, 2004]).Accuracy, 0.02);
 

@@ -10,8 +10,7 @@ public sealed class RegressionBenchTests
 {
     private const float Rate = 0.02f;
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public void Without_help_both_learners_have_the_same_errors_and_send_nothing() =>
         Assert.All(Run(new() { LearningRate = Rate, Collaborates = false }), static seed =>
         {

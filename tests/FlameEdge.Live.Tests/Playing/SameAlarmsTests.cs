@@ -17,7 +17,7 @@ public sealed class SameAlarmsTests
 
     [Theory]
     [InlineData(300, 1, "never")]
-    [InlineData(10, 2, "2h", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData(10, 2, "2h")]
     public async Task An_agent_with_a_turn_each_second_posts_and_ends_the_alarms_of_the_replay(int pace, int samples, string acceptAfter)
     {
         var dataset = new TelemetrySettings

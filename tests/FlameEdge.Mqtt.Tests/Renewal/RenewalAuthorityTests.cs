@@ -31,7 +31,7 @@ public sealed class RenewalAuthorityTests : IDisposable
 
     [Theory]
     [InlineData(2)]
-    [InlineData(30 * 24 * 60, Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData(30 * 24 * 60)]
     public void Twenty_renewals_keep_the_length_of_life_and_leave_few_files(int minutes)
     {
         var length = TimeSpan.FromMinutes(minutes);

@@ -60,9 +60,10 @@ public class AlgorithmCurveTests
     public Task FedNova_with_equal_steps_follows_the_curve_of_FedAvg() => FollowAsync("fedavg", "{ kind: fednova }");
 
     [Theory]
-    [InlineData("fedadam", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("fedadam")]
     [InlineData("scaffold")]
-    [InlineData("feddyn", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("feddyn")]
+    [Trait("group", "all")]
     public Task With_aggregators_between_it_is_the_same_curve(string algorithm) =>
         FollowAsync(algorithm, Settings(algorithm), isTree: true);
 

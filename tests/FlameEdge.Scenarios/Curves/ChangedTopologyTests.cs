@@ -25,8 +25,7 @@ public class ChangedTopologyTests
         ReferenceCurve.Read("digits", 360, "iid", "det_softmax_curve_lr0.5_E5_T20").AssertFollowedBy(result);
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task Thirty_phone_users_in_five_wards_follow_the_flat_curve()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -37,8 +36,7 @@ public class ChangedTopologyTests
         ReferenceCurve.Read("wisdm-har", 890, "fedavg_det_softmax_lr0.2_E5_T60").First(FirstRounds).AssertFollowedBy(result);
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task Nine_air_stations_in_the_regions_of_their_labels_follow_the_flat_curve()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);

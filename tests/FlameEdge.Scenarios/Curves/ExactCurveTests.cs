@@ -33,8 +33,7 @@ public class ExactCurveTests
         ReferenceCurve.Read("digits", 360, "iid", "det_softmax_curve_lr0.5_E5_T20").AssertFollowedBy(result);
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     [Trait("group", "all")]
     public async Task Thirty_phone_users_follow_the_reference()
     {
@@ -45,8 +44,7 @@ public class ExactCurveTests
         ReferenceCurve.Read("wisdm-har", 890, "fedavg_det_softmax_lr0.2_E5_T60").AssertFollowedBy(result);
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     [Trait("group", "all")]
     public async Task Nine_air_stations_follow_the_reference()
     {
@@ -59,7 +57,7 @@ public class ExactCurveTests
 
     [Theory]
     [InlineData("blocks", "iid")]
-    [InlineData("modulo", "mod10", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("modulo", "mod10")]
     [InlineData("shards", "noniid_2shards")]
     [Trait("group", "all")]
     public async Task A_tenth_of_mnist_follows_the_reference(string partition, string name)
@@ -71,8 +69,7 @@ public class ExactCurveTests
         ReferenceCurve.Read("mnist", 2000, "small", name, "curve_round_acc_loss_l2").AssertFollowedBy(result);
     }
 
-    [Theory(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Theory]
     [InlineData("blocks", "iid")]
     [InlineData("shards", "noniid_2shards")]
     [Trait("group", "all")]

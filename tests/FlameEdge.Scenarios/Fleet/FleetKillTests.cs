@@ -25,8 +25,7 @@ public class FleetKillTests
             await FleetKill.BrokerAsync(fleet, job, random, kills: 1);
         });
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public Task An_aggregator_whose_device_is_gone_for_good_runs_elsewhere_within_the_lease_and_ten_seconds() =>
         FleetKill.RunAsync(rounds: 12, async (fleet, job) =>
             Assert.InRange(

@@ -26,8 +26,7 @@ public sealed class OtherBrokerTests : IDisposable
         await RunAsync(broker, "nats", identities, job);
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task RabbitMQ_carries_a_fleet()
     {
         using var identities = await IdentitiesAsync();

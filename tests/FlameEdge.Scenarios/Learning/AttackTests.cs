@@ -32,9 +32,9 @@ public class AttackTests(ITestOutputHelper output)
 
     [Theory]
     [InlineData("sign flip", "median")]
-    [InlineData("sign flip", "krum", Explicit = true, Traits = ["long", "full-forms"])]
-    [InlineData("nan", "median", Explicit = true, Traits = ["long", "full-forms"])]
-    [InlineData("nan", "krum", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("sign flip", "krum")]
+    [InlineData("nan", "median")]
+    [InlineData("nan", "krum")]
     public async Task Three_of_ten_attackers_are_withstood_by_a_robust_rule(string attack, string rule)
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);

@@ -37,8 +37,7 @@ public class RuntimeTests(ITestOutputHelper output)
         );
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task A_mixed_fleet_follows_the_published_accuracies()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
@@ -60,8 +59,7 @@ public class RuntimeTests(ITestOutputHelper output)
         output.WriteLine(string.Join(" ", result.Rounds.Select(round => $"{round.Accuracy:0.0000}")));
     }
 
-    [Theory(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Lenet_learns_digits_on_either_runtime(bool isTorch)
@@ -114,8 +112,7 @@ public class RuntimeTests(ITestOutputHelper output)
         Assert.InRange(result.Rounds[2].Accuracy!.Value, 0.84, 1);
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task A_fair_job_has_the_same_curve_on_both_runtimes()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);

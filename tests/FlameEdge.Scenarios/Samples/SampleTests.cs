@@ -92,8 +92,7 @@ public class SampleTests
         Assert.True(count < 8 || Last(result) >= 0.949, $"{Last(result)} after eight rounds, 0.9493 where it was written");
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     [Trait("Category", "Golden")]
     public async Task Mnist_by_shards_is_harder()
     {

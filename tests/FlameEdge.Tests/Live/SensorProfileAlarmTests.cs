@@ -17,16 +17,11 @@ public sealed class SensorProfileAlarmTests
     // Days of samples at 512 Hz would take minutes. So such a sensor sends one second of them every five minutes.
     private static readonly TimeSpan s_betweenBursts = TimeSpan.FromMinutes(5);
 
-    // One profile of each form of message runs in ./test all.
-    private static readonly string[] s_always = ["esphome", "sparkplug", "stm32", "things-stack", "zigbee2mqtt"];
-
     public static IEnumerable<TheoryDataRow<string>> Sensors =>
         from folder in Directory.EnumerateDirectories(s_profiles)
         let name = Path.GetFileName(folder)
         where File.Exists(Path.Combine(folder, "profile.json")) && IsSensor(name)
-        select s_always.Contains(name)
-            ? new(name)
-            : new TheoryDataRow<string>(name) { Explicit = true, Traits = { ["long"] = ["full-forms"] } };
+        select new TheoryDataRow<string>(name);
 
     [Theory]
     [MemberData(nameof(Sensors))]

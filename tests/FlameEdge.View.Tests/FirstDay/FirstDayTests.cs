@@ -18,8 +18,7 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
 
     public void Dispose() => Array.ForEach(_folders, static folder => folder.Dispose());
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task A_fault_that_is_named_at_one_gateway_reaches_the_webhook_of_another_once()
     {
         Assert.SkipWhen(Mosquitto.Find() is null, Mosquitto.Absent);

@@ -21,8 +21,8 @@ public sealed class AlarmDelayTests
     [Theory]
     [InlineData(0)]
     [InlineData(1)]
-    [InlineData(2, Explicit = true, Traits = ["long", "full-forms"])]
-    [InlineData(16, Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData(2)]
+    [InlineData(16)]
     public async Task With_help_the_alarm_is_never_later_than_alone(int labelled)
     {
         for (var seed = 1; seed <= Seeds; seed++)

@@ -60,8 +60,7 @@ public sealed class BorrowedAlarmTests
         Assert.Equal(("comp: leak for 11 min", "major", warning.Id), (Alarm?.Text, Alarm?.Severity, Alarm?.Id));
     }
 
-    [Fact(Explicit = true)]
-    [Trait("long", "full-forms")]
+    [Fact]
     public async Task Another_mode_raises_no_alarm_in_three_weeks_and_the_fault_is_found_in_both()
     {
         _site.Borrow(TestSite.Knowing(0, 30));

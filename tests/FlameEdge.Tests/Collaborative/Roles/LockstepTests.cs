@@ -12,7 +12,7 @@ namespace FlameEdge.Tests.Collaborative.Roles;
 public class LockstepTests
 {
     [Theory]
-    [InlineData("W4", null, Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("W4", null)]
     [InlineData("W7", "50")]
     public async Task Roles_in_lockstep_decide_what_a_run_in_memory_decides(string workload, string? badPackets)
     {

@@ -18,9 +18,9 @@ public sealed class SlicedRunTests
     [InlineData("flat", "'rounds':{'count':3,'quorum':6},'optimizer':'feddyn'")]
     [InlineData("flat", Secret + ",'secureAggregation':{}")]
     [InlineData("flat", "'model':{'kind':'trees','trees':2,'depth':2},'rounds':{'quorum':'all'}")]
-    [InlineData("selector", "", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("selector", "")]
     [InlineData("two tiers", "'optimizer':'scaffold'")]
-    [InlineData("three tiers", "", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("three tiers", "")]
     [InlineData("hybrid", "")]
     public async Task Slices_give_the_bits_of_the_whole(string topology, string changes)
     {
@@ -39,7 +39,7 @@ public sealed class SlicedRunTests
 
     // Their models depend on timing or on secret noise. JobSliceTests compares what their workers read.
     [Theory]
-    [InlineData("replicas", "", Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData("replicas", "")]
     [InlineData("asynchronous", "'rounds':{'count':3}")]
     [InlineData("flat", Secret + ",'privacy':{'kind':'server','clip':1,'noise':1}")]
     public async Task Other_jobs_complete_with_slices(string topology, string changes) =>

@@ -16,7 +16,7 @@ public sealed class VibrationDaysTests
     private readonly Random _random = new(1);
 
     [Theory]
-    [InlineData(20, 3, Explicit = true, Traits = ["long", "full-forms"])]
+    [InlineData(20, 3)]
     [InlineData(600, 28)]
     public async Task Sound_days_raise_at_most_an_alarm_a_week_and_a_new_tone_is_named_in_hertz(int pauseSeconds, int days)
     {
