@@ -8,18 +8,13 @@ namespace FlameEdge.Agent.Tests;
 [Trait("group", "all")]
 public class PublishTests
 {
-    // Just above its size in docs/reports/agent.md, so that a library that comes aboard by mistake is noticed.
-    private const long LargestAgent = 38_000_000;
-    private const long LargestTool = 32_000_000;
-
     [Fact]
     public async Task It_holds_the_program_and_its_library_and_no_warning_was_printed()
     {
         var agent = await NativeProgram.AgentAsync();
         string[] builds = NativeProgram.HasTwoBuilds ? ["flame-edge-agent", "flame-edge-agent-avx2"] : ["flame-edge-agent"];
 
-        CheckFolder(agent, LargestAgent, [.. builds, "libonnxruntime.so", "LICENSE", "THIRD-PARTY-NOTICES.txt"]);
-        Assert.InRange(new FileInfo(Path.Combine(Path.GetDirectoryName(agent.Path)!, builds[^1])).Length, 1, LargestAgent);
+        CheckFolder(agent, [.. builds, "libonnxruntime.so", "LICENSE", "THIRD-PARTY-NOTICES.txt"]);
     }
 
     // The sample is the operator's tool with a role of its own: plots and their drawing library included.
@@ -30,7 +25,7 @@ public class PublishTests
         using var folder = new TemporaryFolder();
         var sample = await NativeProgram.SampleAsync();
 
-        CheckFolder(sample, LargestTool, "libHarfBuzzSharp.so", "libSkiaSharp.so", "libonnxruntime.so", "my-own-role");
+        CheckFolder(sample, "libHarfBuzzSharp.so", "libSkiaSharp.so", "libonnxruntime.so", "my-own-role");
         var (code, output, error) = await sample.CallAsync(
             "run",
             await Jobs.CautiousAsync(folder, "rounds.count=3"),
@@ -60,7 +55,7 @@ public class PublishTests
         Assert.Empty(Directory.EnumerateFileSystemEntries(home.Path));
     }
 
-    private static void CheckFolder(NativeProgram program, long largest, params string[] files)
+    private static void CheckFolder(NativeProgram program, params string[] files)
     {
         Assert.DoesNotMatch(new Regex(@"\bwarning\b|\bIL\d{4}\b", RegexOptions.IgnoreCase, TimeSpan.FromMinutes(1)), program.Log);
         Assert.Equal(
@@ -70,6 +65,11 @@ public class PublishTests
                 .Select(Path.GetFileName)
                 .Order(StringComparer.Ordinal)
         );
-        Assert.InRange(new FileInfo(program.Path).Length, 1, largest);
+
+        // Only one of the builds is loaded.
+        var name = Path.GetFileName(program.Path);
+        var folder = new DirectoryInfo(Path.Combine(program.Path, ".."));
+        var bytes = folder.EnumerateFiles($"{name}*").Max(static file => file.Length);
+        SizeCeiling.Check($"{name} with its libraries", bytes + folder.EnumerateFiles("*.so").Sum(static file => file.Length));
     }
 }

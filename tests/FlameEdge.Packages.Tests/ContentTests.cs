@@ -8,8 +8,6 @@ namespace FlameEdge.Packages.Tests;
 /// <summary>What is in the packages.</summary>
 public class ContentTests(PackedFolder packed)
 {
-    private const long LargestTool = 85_000_000;
-
     // Portable PDB format, custom debug information.
     private static readonly Guid s_embeddedSource = new("0E8A571B-6926-466E-B4AD-8AB04611F5FE");
 
@@ -110,7 +108,7 @@ public class ContentTests(PackedFolder packed)
     {
         using var package = packed.Open($"FlameEdge.Tool.{system}");
 
-        Assert.InRange(package.Entries.Sum(entry => entry.Length), 1, LargestTool);
+        SizeCeiling.Check($"the tool for {system}", package.Entries.Sum(entry => entry.Length));
     }
 
     [Theory]

@@ -87,7 +87,7 @@ agent_table() {
   all=$(find "$(dirname "$program")" -type f -printf '%s\n' | awk '{ sum += $1 } END { print sum }')
   start=$(median <"$work/starts")
   loaded=$(median <"$work/loaded")
-  table_row executable "$(megabytes "$size") MB" '' '20 MB' "$(verdict "$size" 20000000)"
+  table_row executable "$(megabytes "$size") MB" '' '' ''
   table_row 'with its library' "$(megabytes "$all") MB" '' '' ''
   table_row 'start to ready, median' "$start ms" "$(sort -n "$work/starts" | xargs) ms" '150 ms' "$(verdict "$start" 150)"
   table_row 'resident with the model loaded, median' "$(megabytes "$loaded") MB" "$(all_megabytes loaded)" '60 MB' \
