@@ -12,7 +12,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
-    # The tests install Debian's brokers and browser, and mount a small disk to fill it.
+    # ./test setup installs Debian's brokers and browser. Tests mount a small disk to fill it.
     container:
       image: debian:12
       options: --init --privileged
@@ -30,5 +30,5 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: always()
         with:
-          name: test-times
-          path: artifacts/test-times
+          name: test-logs
+          path: artifacts/tests/*-*-*

@@ -83,7 +83,7 @@ public sealed class NativeProgram
     {
         if (!OperatingSystem.IsLinux() || !IsInstalled("clang"))
         {
-            const string Absent = "clang is not installed (apt-get install -y clang zlib1g-dev), or this is no Linux";
+            const string Absent = "clang is not installed (run ./test setup), or this is no Linux";
             Assert.False(Environment.GetEnvironmentVariable("CI") == "true", Absent);
             Assert.Skip(Absent);
         }

@@ -16,7 +16,7 @@ public sealed class ClassifierSampleTests : Tool
     public async Task The_sample_publishes_its_class_and_the_search_finds_a_state(bool hasWindow)
     {
         Assert.SkipWhen(Mosquitto.Find() is null, Mosquitto.Absent);
-        Assert.SkipUnless(File.Exists("/usr/include/mosquitto.h"), "libmosquitto-dev is not installed");
+        Assert.SkipUnless(File.Exists("/usr/include/mosquitto.h"), "libmosquitto-dev is not installed (run ./test setup)");
         var data = Press with { Classes = ["worn \"A\"", "Öl \\ leak"], Features = [Column("a max"), Column("b max")] };
         using var bench = new HeaderBench(Untrained(Folder, data with { Window = hasWindow ? new(2) : null }));
         var source = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles", "classifier", "main.c");

@@ -79,7 +79,7 @@ public sealed class MetricsServerTests
     [Trait("group", "all")]
     public async Task Prometheus_own_checker_reads_the_text()
     {
-        Assert.SkipUnless(File.Exists(Promtool), "promtool is missing: apt-get install prometheus");
+        Assert.SkipUnless(File.Exists(Promtool), "promtool is not installed (run ./test setup)");
         using var meter = new Meter("FlameEdge");
 
         using var checker = Process.Start(

@@ -18,7 +18,7 @@ internal sealed class NtfyServer(string program, string folder, int port) : Brok
             .Prepend(Path.Combine(SharedData.RepositoryRoot, "artifacts", "ntfy", "bin"))
             .Select(static place => Path.Combine(place, "ntfy"))
             .FirstOrDefault(File.Exists);
-        Assert.SkipWhen(found is null, "ntfy is not installed (./test all installs it with micromamba)");
+        Assert.SkipWhen(found is null, "ntfy is not installed (run ./test setup)");
         return StartOnFreePortAsync(() =>
             Task.FromResult(new NtfyServer(found, Directory.CreateTempSubdirectory("flameedge-ntfy-").FullName, FreePort.Find()))
         );

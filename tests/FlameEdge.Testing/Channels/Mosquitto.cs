@@ -6,7 +6,7 @@ namespace FlameEdge.Testing.Channels;
 public sealed class Mosquitto : BrokerProcess
 {
     /// <summary>Why tests that need it skip where it is absent.</summary>
-    public const string Absent = "mosquitto is not installed (apt-get install -y mosquitto)";
+    public const string Absent = "mosquitto is not installed (run ./test setup)";
 
     private readonly string _program;
 

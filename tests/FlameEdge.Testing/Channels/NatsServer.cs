@@ -6,7 +6,7 @@ namespace FlameEdge.Testing.Channels;
 public sealed class NatsServer : BrokerProcess
 {
     /// <summary>Why tests that need it skip where it is absent.</summary>
-    public const string Absent = "nats-server is not installed (apt-get install -y nats-server)";
+    public const string Absent = "nats-server is not installed (run ./test setup)";
 
     // The seconds for a handshake and for a login. The default of two is too short for a new process on a busy machine.
     private const string Patience = "120";

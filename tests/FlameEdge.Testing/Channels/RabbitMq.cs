@@ -6,7 +6,7 @@ namespace FlameEdge.Testing.Channels;
 public sealed class RabbitMq : BrokerProcess
 {
     /// <summary>Why tests that need it skip where it is absent.</summary>
-    public const string Absent = "rabbitmq-server is not installed (apt-get install -y rabbitmq-server)";
+    public const string Absent = "rabbitmq-server is not installed (run ./test setup)";
 
     private readonly string _programs;
     private readonly int _epmdPort = FreePort.Find();

@@ -16,7 +16,7 @@ public sealed class ClusterProcess(int port, Func<string, ProcessStartInfo> comm
     /// <summary>Finds a program of Debian or Homebrew. Without it, the test is skipped, or fails in CI.</summary>
     public static string Find(string name) =>
         Require(
-            $"{name} is not installed (apt-get install -y {name})",
+            $"{name} is not installed (run ./test setup release)",
             $"/usr/sbin/{name}",
             $"/usr/bin/{name}",
             $"/usr/local/bin/{name}",

@@ -8,7 +8,7 @@ namespace FlameEdge.View.Tests.Browsing;
 /// <summary>A real Chromium for all tests. Each page that it opens has cookies of its own. It can reach this machine only.</summary>
 public sealed class Chromium : IAsyncDisposable
 {
-    private const string Absent = "chromium is not installed (apt-get install -y chromium-headless-shell)";
+    private const string Absent = "chromium is not installed (run ./test setup)";
 
     // The same engine without the browser's own windows, which take most of the time of a short test.
     private const string Shell = "/usr/bin/chromium-headless-shell";

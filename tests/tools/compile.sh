@@ -1,0 +1,52 @@
+# shellcheck shell=bash
+# What ./test all compiles to machine code before its tests.
+# shellcheck disable=SC2154 # ./test sets $logs and $scratch.
+
+# The native agent starts in a twentieth of the time, and tests that kill workers start hundreds.
+# On x64 it has both builds, as users get it.
+publish_agent() {
+  command -v clang >/dev/null && [ "$(uname -s)" = Linux ] || return 0
+  export FLAMEEDGE_NATIVE_AGENT=$scratch/native
+  local machine
+  machine=linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
+  quietly publish dotnet publish src/FlameEdge.Agent -c Release -r "$machine" -o "$FLAMEEDGE_NATIVE_AGENT" -v quiet --nologo \
+    -nodeReuse:false "$@" -p:NativeDebugSymbols=false
+  cp "$logs/publish.log" "$FLAMEEDGE_NATIVE_AGENT.log"
+}
+
+# Prints the path of the ReadyToRun compiler. The SDK chooses the one that fits its runtime.
+find_compiler() {
+  mkdir -p "$scratch/compiler"
+  cp global.json "$scratch/compiler"
+  echo '<Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>' \
+    >"$scratch/compiler/Compiler.csproj"
+  (cd "$scratch/compiler" && dotnet msbuild -restore -nodeReuse:false -p:UseCurrentRuntimeIdentifier=true -p:PublishReadyToRun=true \
+    -t:ResolveFrameworkReferences -getItem:ResolvedCrossgen2Pack) | sed -n 's|.*"PackageDirectory": "\(.*\)".*|\1/tools/crossgen2|p'
+}
+
+# The tests start hundreds of processes, and each would compile the same methods again.
+# So the assemblies beside the built tests get machine code. The next build restores the plain copies.
+precompile() {
+  local compiler runtime file copy plain=tests/FlameEdge.Cli.Tests/bin/Release/net10.0 compiled=$scratch/compiled
+  local references=(-r "$PWD/$plain/*.dll")
+  compiler=$(find_compiler)
+  if [ ! -x "$compiler" ]; then
+    echo "The ReadyToRun compiler is missing, so the tests take longer."
+    return
+  fi
+  for runtime in Microsoft.NETCore.App Microsoft.AspNetCore.App; do
+    references+=(-r "$(dotnet --list-runtimes | sed -n "s|^$runtime \(10\.[^ ]*\) \[\(.*\)\]|\2/\1|p" | tail -1)/*.dll")
+  done
+  mkdir -p "$compiled"
+  for file in "$plain"/{FlameEdge,FlameEdge.{Base,Data,Federated,Collaborative,Live,Control,Mqtt,LiteDb,Onnx,Sdk},flame-edge*}.dll \
+    "$plain"/{LiteDB,MQTTnet*,Polly.Core,System.CommandLine,YamlDotNet,Microsoft.ML.OnnxRuntime,Google.Protobuf}.dll \
+    "$plain"/{ScottPlot,Spectre.Console,xunit.v3.{assert,common,core,runner.common}}.dll; do
+    "$compiler" -O --instruction-set native "${references[@]}" -o "$compiled/${file##*/}" "$file" >"$compiled/log" || cat "$compiled/log"
+  done
+  for file in "$compiled"/*.dll; do
+    cp "$plain/${file##*/}" "$compiled/plain"
+    for copy in {tests,samples}/*/bin/Release/net10.0/"${file##*/}"; do
+      ! cmp -s "$compiled/plain" "$copy" || cp --remove-destination "$file" "$copy"
+    done
+  done
+}
