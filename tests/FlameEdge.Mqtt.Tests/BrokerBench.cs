@@ -13,6 +13,7 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
     private readonly SemaphoreSlim _gate = new(1, 1);
     private readonly Dictionary<AgentId, Agent> _agents = [];
     private readonly List<Agent> _replaced = [];
+    private readonly List<EmbeddedBroker> _elsewhere = [];
 
     public ITestBroker Broker => broker;
 
@@ -43,7 +44,12 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
     public async Task RestartAsync(AgentId agent)
     {
         var old = _agents[agent];
-        old.Cable.Freeze(staysDown: true);
+
+        // The old process lives on in this one. At a broker of its own it disturbs no other, and can end without waiting for a limit.
+        var elsewhere = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
+        _elsewhere.Add(elsewhere);
+        old.Cable.ServerPort = () => elsewhere.Port;
+        old.Cable.CutAtClient();
         _agents.Remove(agent);
         _replaced.Add(old);
         await AgentAsync(agent);
@@ -53,11 +59,6 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
     {
         // The runner shows this only for a failed test.
         TestContext.Current.TestOutputHelper?.WriteLine(string.Join('\n', Log.Lines.TakeLast(30)));
-        foreach (var agent in _replaced)
-        {
-            agent.Cable.Cut(staysDown: true);
-        }
-
         foreach (var agent in _agents.Values.Concat(_replaced))
         {
             // A session that ends waits for a connection to take its leave.
@@ -66,6 +67,7 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
             await agent.Cable.DisposeAsync();
         }
 
+        await Task.WhenAll(_elsewhere.Select(static other => other.DisposeAsync().AsTask()));
         await broker.DisposeAsync();
         _gate.Dispose();
         Assert.All(Log.Errors, static error => Assert.Fail(error));
@@ -79,18 +81,10 @@ internal sealed class BrokerBench(ITestBroker broker, bool isDirect = false) : I
             if (!_agents.TryGetValue(name, out var agent))
             {
                 var cable = new TcpProxy(() => broker.Port);
-                var options = new MqttOptions
-                {
-                    Broker = new Uri($"mqtt://127.0.0.1:{cable.Port}"),
-                    KeepAlive = Eventually.Limit,
-                    ConnectTimeout = Eventually.Limit,
-                    StartTimeout = Eventually.Limit,
-                    ReconnectAfter = TimeSpan.FromMilliseconds(50),
-                    ReconnectAtMost = TimeSpan.FromSeconds(1),
-                };
+                var options = LongLimits.At(new($"mqtt://127.0.0.1:{cable.Port}"));
+                options.ReconnectAfter = TimeSpan.FromMilliseconds(50);
+                options.ReconnectAtMost = TimeSpan.FromSeconds(1);
                 options.Transfer.ChunkBytes = ChunkBytes;
-                options.Presence.LostGrace = HeldLimitClock.Limit;
-                options.Presence.ReturnGrace = Eventually.Limit;
                 Configure(options);
                 agent = _agents[name] = new Agent(await MqttSession.ConnectAsync(options, name, Grace, Log), cable, isDirect);
             }

@@ -135,13 +135,9 @@ public sealed class DirectPathTests : IAsyncLifetime
         var fleet = new Fleet(2);
         var port = FreePort.Find();
         var cable = Kept(new TcpProxy(() => port));
-        var aggregator = await SitAsync(fleet.AggregatorEnd(), Impatient);
-        var stuck = await SitAsync(fleet.TrainerEnd(0), options =>
-        {
-            Impatient(options);
-            ListenBehind(options, port, cable);
-        });
-        var other = await SitAsync(fleet.TrainerEnd(1), Impatient);
+        var aggregator = await SitAsync(fleet.AggregatorEnd());
+        var stuck = await SitAsync(fleet.TrainerEnd(0), options => ListenBehind(options, port, cable));
+        var other = await SitAsync(fleet.TrainerEnd(1));
         await aggregator.Seat.MeetsAsync(Fleet.Trainer(0), Fleet.Trainer(1));
         await SendAsync(aggregator, Fleet.Trainer(0), 1, 1000);
         cable.Freeze(staysDown: true);
@@ -155,9 +151,24 @@ public sealed class DirectPathTests : IAsyncLifetime
         Assert.False(late.IsCompleted);
         await other.Seat.ReceivesAsync(3);
 
-        // The connection is given up; another, or the broker, steps in.
+        cable.Cut(staysDown: true);
         await late;
         await stuck.Seat.ReceivesAsync(2);
+    }
+
+    [Fact]
+    public async Task A_silent_connection_is_given_up_and_the_message_takes_another_way()
+    {
+        var port = FreePort.Find();
+        var cable = Kept(new TcpProxy(() => port));
+        var (aggregator, trainer) = await MeetAsync(Impatient, ofAggregator: options => ListenBehind(options, port, cable));
+        await SendAsync(trainer, Fleet.Aggregator, 1, 1000);
+        cable.Freeze(staysDown: true);
+
+        await SendAsync(trainer, Fleet.Aggregator, 2);
+
+        await aggregator.Seat.ReceivesAsync(2);
+        Assert.Equal(Bytes(2, Size), aggregator.Seat.Messages.Last().Body);
     }
 
     [Fact]
@@ -376,11 +387,11 @@ public sealed class DirectPathTests : IAsyncLifetime
         return needed;
     }
 
-    private Task<Guest> SitAsync(ChannelEndpoint end, Action<MqttOptions> configure)
+    private Task<Guest> SitAsync(ChannelEndpoint end, Action<MqttOptions>? configure = null)
     {
-        var options = new MqttOptions { Broker = Broker };
+        var options = LongLimits.At(Broker);
         options.Transfer.ChunkBytes = 64 * 1024;
-        configure(options);
+        configure?.Invoke(options);
         return SitAsync(end, options);
     }
 

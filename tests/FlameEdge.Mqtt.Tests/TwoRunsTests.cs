@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt.Tests;
 [Trait("group", "broker")]
 public sealed class TwoRunsTests
 {
-    private static readonly TimeSpan s_grace = TimeSpan.FromSeconds(2);
+    private readonly HeldLimitClock _grace = new();
 
     [Theory]
     [InlineData("flameedge", "flameedge")]
@@ -38,26 +38,22 @@ public sealed class TwoRunsTests
             Assert.DoesNotContain(other.Events.Concat(trainer.Events), happened => happened is PeerLeft);
         }
 
-        // The other job took its leave under names that both use. Who was taken for lost by that has left once the grace is over.
-        // Nothing must happen within the grace, so there is no event to wait for. A slow machine cannot fail this.
-        await Task.Delay(s_grace * 1.25, TimeProvider.System, TestContext.Current.CancellationToken);
         await early
             .Channel.SendAsync(Fleet.Aggregator, new Message { Kind = MessageKind.Update, Round = 1 }, CancellationToken.None)
             .WaitAsync(Seat.Bound);
+
+        // The other job took its leave under names that both use. No worker may count as lost by that.
+        await Eventually.HoldsAsync(() => !_grace.IsLimitRunning);
         Assert.DoesNotContain(new PeerLeft(Fleet.Trainer(0)), aggregator.Events);
         Assert.DoesNotContain(new PeerLeft(Fleet.Aggregator), early.Events);
         Assert.Empty(log.Errors.Concat(log.Warnings));
     }
 
-    private static MqttFleet Connect(EmbeddedBroker broker, string prefix, string job, TestLog log)
+    private MqttFleet Connect(EmbeddedBroker broker, string prefix, string job, TestLog log)
     {
-        var options = new MqttOptions
-        {
-            Broker = broker.Uri,
-            Prefix = prefix,
-            Job = job,
-        };
-        options.Presence.LostGrace = s_grace;
-        return new MqttFleet(options, TimeProvider.System, log);
+        var options = LongLimits.At(broker.Uri);
+        options.Prefix = prefix;
+        options.Job = job;
+        return new MqttFleet(options, _grace, log);
     }
 }

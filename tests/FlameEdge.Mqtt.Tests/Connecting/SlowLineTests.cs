@@ -40,7 +40,12 @@ public sealed class SlowLineTests
         var model = new byte[ModelBytes];
         new Random(1).NextBytes(model);
 
-        var update = new Message { Kind = MessageKind.Update, Round = 1, Body = new ReadOnlySequence<byte>(model) };
+        var update = new Message
+        {
+            Kind = MessageKind.Update,
+            Round = 1,
+            Body = new ReadOnlySequence<byte>(model),
+        };
         await trainer.Channel.SendAsync(Fleet.Aggregator, update, CancellationToken.None);
 
         Assert.Equal(connects, line.Connects);
@@ -50,5 +55,10 @@ public sealed class SlowLineTests
     }
 
     private static MqttOptions OptionsOf(int port) =>
-        new() { Broker = new($"mqtt://127.0.0.1:{port}"), KeepAlive = s_keepAlive, ConnectTimeout = Eventually.Limit };
+        new()
+        {
+            Broker = new($"mqtt://127.0.0.1:{port}"),
+            KeepAlive = s_keepAlive,
+            ConnectTimeout = Eventually.Limit,
+        };
 }

@@ -7,7 +7,6 @@ namespace FlameEdge.Testing.Channels;
 public sealed class TcpProxy : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
-    private readonly Func<int> _serverPort;
     private readonly CancellationTokenSource _stopping = new();
     private readonly Lock _gate = new();
     private readonly List<Cable> _cables = [];
@@ -16,11 +15,14 @@ public sealed class TcpProxy : IAsyncDisposable
     /// <param name="serverPort">Where the server listens, asked at every connection.</param>
     public TcpProxy(Func<int> serverPort)
     {
-        _serverPort = serverPort;
+        ServerPort = serverPort;
         _listener.Start();
         Port = ((IPEndPoint)_listener.LocalEndpoint).Port;
         _accepting = AcceptAsync();
     }
+
+    /// <summary>Where new connections lead.</summary>
+    public Func<int> ServerPort { get; set; }
 
     /// <summary>Where clients connect.</summary>
     public int Port { get; }
@@ -98,7 +100,7 @@ public sealed class TcpProxy : IAsyncDisposable
                 try
                 {
                     var server = new TcpClient();
-                    await server.ConnectAsync(IPAddress.Loopback, _serverPort(), _stopping.Token);
+                    await server.ConnectAsync(IPAddress.Loopback, ServerPort(), _stopping.Token);
                     var cable = new Cable(client, server, HidesKeepAlive);
                     lock (_gate)
                     {
