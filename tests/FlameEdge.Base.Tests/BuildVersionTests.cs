@@ -1,6 +1,6 @@
 using FlameEdge.Diagnostics;
 
-namespace FlameEdge.Tests.Diagnostics;
+namespace FlameEdge.Tests;
 
 public sealed class BuildVersionTests
 {

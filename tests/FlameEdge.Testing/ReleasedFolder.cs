@@ -1,11 +1,11 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using FlameEdge.Testing;
+using Xunit;
 
-namespace FlameEdge.Scenarios.Released;
+namespace FlameEdge.Testing;
 
 /// <summary>What a release stored before it was killed, from the folder <c>release</c> of the reference data.</summary>
-internal static class ReleasedFolder
+public static class ReleasedFolder
 {
     /// <summary>Copies the files of such a folder, and unpacks its state beside them.</summary>
     public static TemporaryFolder Unpack(string name)

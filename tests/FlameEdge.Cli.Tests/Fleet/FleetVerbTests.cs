@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
 using FlameEdge.Testing;
@@ -378,6 +379,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         Assert.Contains("BAD  controller: 'nobody' has never connected to this broker", alone.Output, StringComparison.Ordinal);
         Assert.True((await well).Code == 0, (await well).Output);
         Assert.DoesNotContain("BAD", (await well).Output, StringComparison.Ordinal);
+        Assert.Contains($"version: FlameEdge {BuildVersion.Current}\n", alone.Output, StringComparison.Ordinal);
         var file = fleet.PathOf("taken");
         File.WriteAllText(file, "");
         Assert.Equal(ExitCode.BadState, (await Outcome.OfAsync("doctor", "--state", file)).Code);

@@ -39,7 +39,7 @@ internal sealed class ReleasedFleet(Mosquitto broker, PlainClient client, TimePr
     {
         var texts = client
             .Heard.Where(message => message.Topic == $"flameedge/{topic}")
-            .Select(static message => message.Text.Replace('"', '\''));
+            .Select(static message => message.Text.Replace('"', '\'').Replace(@"\u00B0", "°", StringComparison.Ordinal));
         return Eventually.HoldsAsync(
             () => texts.Any(text => parts.All(part => text.Contains(part, StringComparison.Ordinal))),
             () => $"{texts.LastOrDefault()}\n{_output}",

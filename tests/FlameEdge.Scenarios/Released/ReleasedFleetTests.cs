@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Scenarios.Released;
@@ -8,16 +9,37 @@ namespace FlameEdge.Scenarios.Released;
 public sealed class ReleasedFleetTests
 {
     [Fact]
+    public async Task Gateways_of_47035ed8_keep_their_job_rows_incident_place_unit_journal_and_waiting_message()
+    {
+        using var folder = ReleasedFolder.Unpack("47035ed8/watch");
+        await using var webhook = new WebhookServer();
+        await using var fleet = await StartGatewaysAsync(folder, webhook, new(2026, 12, 31, 10, 15, 0, TimeSpan.Zero));
+
+        await fleet.HearAsync("job/mill/controller/state", "'generation':'32f0e25c107f'", "'isLive':true", "'workers':{'running':2}");
+        await fleet.HearAsync("fleet/gw-1/birth", "'rows':{'ok':18,'bearing':20}");
+        await fleet.HearAsync("fleet/gw-2/birth", BuildVersion.Current.Commit is { } commit ? $"'commit':'{commit}'" : "'version'");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/alarm", "'kind':'class'", "'acknowledged':'2026-12-31T10:12:19Z'");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "'incident':{'id':'i1798711938','since':'2026-12-31T10:12:18Z'", "late-shift");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "North mill", "Hall 7", "temp above 90", "Spare bearing is ordered");
+        await fleet.HearAsync("live/gw-1/mill/mill-1/state", "'paused':'2026-12-31T18:12:23Z'");
+        await Eventually.HoldsAsync(() => webhook.Requests.Count > 0);
+        Assert.Contains("looks like bearing", webhook.Requests[0].Body, StringComparison.Ordinal);
+        Assert.Equal(
+            ["acknowledged", "alarm", "answered", "limit", "note", "note", "paused"],
+            await JournalAsync(fleet, "2026-12-31", "10:15")
+        );
+        await Eventually.RepeatAsync(
+            () => fleet.Client.PublishAsync("flameedge/live/gw-2/mill/mill-2/command", "history 1h a1"),
+            fleet.HearAsync("live/gw-2/mill/mill-2/history", "'temp':{'unit':'°C'}")
+        );
+    }
+
+    [Fact]
     public async Task Gateways_of_3d9c7400_keep_their_job_rows_acknowledged_alarm_settings_journal_and_waiting_message()
     {
         using var folder = ReleasedFolder.Unpack("3d9c7400/watch");
         await using var webhook = new WebhookServer();
-        await File.WriteAllTextAsync(folder["gw-2/flame-edge/notify-url"], webhook.Url.AbsoluteUri);
-        await using var fleet = await ReleasedFleet.StartAsync(new(2026, 12, 29, 18, 26, 0, TimeSpan.Zero));
-
-        fleet.Start("controller", "--state", folder["gw-1/flame-edge/controller"]);
-        fleet.Start("serve", "--config", folder["gw-1/flame-edge/agent.json"], "--state", folder["gw-1/flame-edge/state"]);
-        fleet.Start("serve", "--config", folder["gw-2/flame-edge/agent.json"], "--state", folder["gw-2/flame-edge/state"]);
+        await using var fleet = await StartGatewaysAsync(folder, webhook, new(2026, 12, 29, 18, 26, 0, TimeSpan.Zero));
 
         await fleet.HearAsync("job/mill/controller/state", "'generation':'65a8c8c9dc20'", "'isLive':true", "'workers':{'running':2}");
         await fleet.HearAsync("fleet/gw-1/birth", "'rows':{'ok':21,'bearing':22}");
@@ -34,14 +56,9 @@ public sealed class ReleasedFleetTests
         await Eventually.HoldsAsync(() => webhook.Requests.Count > 0);
         Assert.Contains("looks like bearing", webhook.Requests[0].Body, StringComparison.Ordinal);
 
-        var stored = (await fleet.RunAsync("alarms", "--since", "1d", "--csv", "--timeout", "100"))
-            .Split('\n')
-            .Where(static line =>
-                line.StartsWith("2026-12-29", StringComparison.Ordinal) && string.CompareOrdinal(line[11..], "18:26") < 0
-            );
         Assert.Equal(
             ["acknowledged", "alarm", "answered", "limit", "note", "note", "paused"],
-            stored.Select(static line => line.Split(',')[4]).Order(StringComparer.Ordinal)
+            await JournalAsync(fleet, "2026-12-29", "18:26")
         );
     }
 
@@ -50,12 +67,7 @@ public sealed class ReleasedFleetTests
     {
         using var folder = ReleasedFolder.Unpack("7779a861/watch");
         await using var webhook = new WebhookServer();
-        await File.WriteAllTextAsync(folder["gw-2/flame-edge/notify-url"], webhook.Url.AbsoluteUri);
-        await using var fleet = await ReleasedFleet.StartAsync(new(2026, 12, 28, 1, 33, 0, TimeSpan.Zero));
-
-        fleet.Start("controller", "--state", folder["gw-1/flame-edge/controller"]);
-        fleet.Start("serve", "--config", folder["gw-1/flame-edge/agent.json"], "--state", folder["gw-1/flame-edge/state"]);
-        fleet.Start("serve", "--config", folder["gw-2/flame-edge/agent.json"], "--state", folder["gw-2/flame-edge/state"]);
+        await using var fleet = await StartGatewaysAsync(folder, webhook, new(2026, 12, 28, 1, 33, 0, TimeSpan.Zero));
 
         await fleet.HearAsync("job/mill/controller/state", "'generation':'306aab30284c'", "'isLive':true", "'workers':{'running':2}");
         await fleet.HearAsync("fleet/gw-1/birth", "'rows':{'ok':13,'bearing':18}");
@@ -93,4 +105,22 @@ public sealed class ReleasedFleetTests
         Assert.True(code == ExitCode.Ok, error);
         await fleet.HearAsync("job/machines/controller/state", "'state':'completed'", "'run':2");
     }
+
+    private static async Task<ReleasedFleet> StartGatewaysAsync(TemporaryFolder folder, WebhookServer webhook, DateTimeOffset now)
+    {
+        await File.WriteAllTextAsync(folder["gw-2/flame-edge/notify-url"], webhook.Url.AbsoluteUri);
+        var fleet = await ReleasedFleet.StartAsync(now);
+        fleet.Start("controller", "--state", folder["gw-1/flame-edge/controller"]);
+        fleet.Start("serve", "--config", folder["gw-1/flame-edge/agent.json"], "--state", folder["gw-1/flame-edge/state"]);
+        fleet.Start("serve", "--config", folder["gw-2/flame-edge/agent.json"], "--state", folder["gw-2/flame-edge/state"]);
+        return fleet;
+    }
+
+    // The sorted events of a day, up to a time.
+    private static async Task<IEnumerable<string>> JournalAsync(ReleasedFleet fleet, string day, string before) =>
+        (await fleet.RunAsync("alarms", "--since", "1d", "--csv", "--timeout", "100"))
+            .Split('\n')
+            .Where(line => line.StartsWith(day, StringComparison.Ordinal) && string.CompareOrdinal(line[11..], before) < 0)
+            .Select(static line => line.Split(',')[4])
+            .Order(StringComparer.Ordinal);
 }

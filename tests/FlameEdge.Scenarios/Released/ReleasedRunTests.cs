@@ -1,3 +1,4 @@
+using System.Globalization;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;
 
@@ -12,12 +13,20 @@ public sealed class ReleasedRunTests
     [InlineData("6f28c15/federated", ".", 24, 0.85)]
     [InlineData("59fe7813/federated", "federated", 24, 0.98)]
     [InlineData("7779a861/trees", "out", 200, 0.96)]
-    public async Task It_keeps_its_stored_rounds_and_adds_each_later_one_once(string name, string state, int rounds, double accuracy)
+    [InlineData("47035ed8/samples", "pictures-run", 150, 0.95, "pictures.yaml")]
+    [InlineData("47035ed8/samples", "sound-run", 200, 0.95, "sound.yaml")]
+    public async Task It_keeps_its_stored_rounds_and_adds_each_later_one_once(
+        string name,
+        string state,
+        int rounds,
+        double accuracy,
+        string job = "job.yaml"
+    )
     {
         using var folder = ReleasedFolder.Unpack(name);
         var settings = Command.Set(LongRounds.Setting, $"rounds.count={rounds}");
 
-        var (code, output, error) = await Command.CallAsync(["run", folder["job.yaml"], "--out", folder[state], "--resume", .. settings]);
+        var (code, output, error) = await Command.CallAsync(["run", folder[job], "--out", folder[state], "--resume", .. settings]);
 
         Assert.True(code == ExitCode.Ok, error);
         Assert.DoesNotContain($" 2/{rounds} ", output, StringComparison.Ordinal);
@@ -26,6 +35,31 @@ public sealed class ReleasedRunTests
         Assert.Equal(Enumerable.Range(1, rounds), result.Select(static round => round.Round));
         Assert.Equal(result.SkipLast(1).Select(static round => round.Model), result.Skip(1).Select(static round => round.Base));
         Assert.InRange(result[^1].Accuracy ?? 0, accuracy, 1);
+    }
+
+    [Theory]
+    [InlineData("pictures", "cam-1")]
+    [InlineData("sound", "mic-1")]
+    public async Task A_model_of_47035ed8_gives_the_answers_that_it_gave(string name, string files)
+    {
+        using var folder = ReleasedFolder.Unpack("47035ed8/samples");
+        var released = await File.ReadAllLinesAsync(folder[$"{name}.csv"]);
+
+        var (code, output, error) = await Command.CallAsync("model", "predict", folder[$"{name}.onnx"], folder[files]);
+
+        Assert.True(code == ExitCode.Ok, error);
+        var lines = output.Replace($"{folder.Path}/", "", StringComparison.Ordinal).TrimEnd().Split('\n');
+        Assert.Equal(released.Length, lines.Length);
+        Assert.StartsWith(released[0], lines[0], StringComparison.Ordinal);
+        foreach (var (then, now) in released.Zip(lines, static (then, now) => (then.Split(','), now.Split(','))).Skip(1))
+        {
+            // Further columns may follow the confidence. Another processor may round its last digit differently.
+            var last = then.Length - 1;
+            Assert.Equal(then[..last], now[..last]);
+            Assert.Equal(Number(then[last]), Number(now[last]), 0.00015);
+        }
+
+        static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
     }
 
     [Fact]

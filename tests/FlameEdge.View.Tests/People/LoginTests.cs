@@ -27,6 +27,23 @@ public class LoginTests
         Assert.Equal(HttpStatusCode.Unauthorized, await page.GetAsync(anna));
     }
 
+    [Fact]
+    [Trait("Category", "Golden")]
+    public async Task A_person_that_47035ed8_stored_logs_in_and_may_act()
+    {
+        using var folder = ReleasedFolder.Unpack("47035ed8/watch");
+        await using var page = await StartAsync();
+        page.SetPeople(await File.ReadAllLinesAsync(folder["gw-2/flame-edge/people"]));
+        var browser = await page.BrowserAsync();
+
+        await page.LogInAsync(browser, "late-shift", "only-for-this-test");
+
+        Assert.Equal(HttpStatusCode.OK, await page.GetAsync(browser));
+
+        // A viewer gets 403 before the server reads the command.
+        Assert.Equal(HttpStatusCode.BadRequest, (await page.PressAsync(browser, "/api/command", new { })).Code);
+    }
+
     [Theory]
     [InlineData("removed", HttpStatusCode.Unauthorized)]
     [InlineData("password", HttpStatusCode.Unauthorized)]
