@@ -174,12 +174,5 @@ public class RuntimeTests(ITestOutputHelper output)
 
     private static IEnumerable<string> Workers(int[] trainers) => trainers.SelectMany(index => new[] { "--worker", $"trainer_{index}" });
 
-    // Built with the solution, in the configuration of the tests: half a gigabyte that nobody wants to have twice.
-    private static string TorchAgent()
-    {
-        // bin/Release/net10.0
-        var configuration = Path.GetFileName(Path.GetDirectoryName(AppContext.BaseDirectory.TrimEnd(Path.DirectorySeparatorChar)))!;
-        var program = Command.Repository("src", "FlameEdge.Agent.Torch", "bin", configuration, "net10.0", "flame-edge-agent-torch.dll");
-        return File.Exists(program) ? program : throw new InvalidOperationException($"{program} is missing: build the solution first");
-    }
+    private static string TorchAgent() => BuiltProgram.Of("src/FlameEdge.Agent.Torch", "flame-edge-agent-torch.dll");
 }
