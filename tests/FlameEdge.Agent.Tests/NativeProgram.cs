@@ -97,9 +97,7 @@ public sealed class NativeProgram
             .Any(folder => File.Exists(System.IO.Path.Combine(folder, program)));
 
     private static async Task<NativeProgram> AgentOnceAsync() =>
-        NativeAgent.Published is { } agent
-            ? new(agent, NativeAgent.Log)
-            : await PublishAsync("src/FlameEdge.Agent", "flame-edge-agent");
+        NativeAgent.Published is { } agent ? new(agent, NativeAgent.Log) : await PublishAsync("src/FlameEdge.Agent", "flame-edge-agent");
 
     // Below obj: build output of this project, replaced by the next run, and nobody's work.
     private static async Task<NativeProgram> PublishAsync(string project, string name)

@@ -31,7 +31,8 @@ public static class ProcessThreads
     {
         if (OperatingSystem.IsLinux())
         {
-            return !s_servers.Keys.Any(IsServerRunning) && !Directory.EnumerateDirectories("/proc/self/task").Where(IsRunning).Skip(1).Any();
+            return !s_servers.Keys.Any(IsServerRunning)
+                && !Directory.EnumerateDirectories("/proc/self/task").Where(IsRunning).Skip(1).Any();
         }
 
         using var process = Process.GetCurrentProcess();

@@ -32,7 +32,7 @@ prepare_runs() {
 repeat_runs() {
   local run tests
   for run in $(seq "$times"); do
-    FLAMEEDGE_BUILT=yes ./test broker &
+    FLAMEEDGE_BUILT=yes bash test broker &
     tests=$!
     "$1" "$tests"
     wait "$tests" || fail "Run $run of $times has failed."

@@ -17,8 +17,8 @@ all=(
   'libclang-rt-dev=/usr/lib/llvm-*/lib/clang/*/lib/*/libclang_rt.asan*.a'
 )
 release=(
-  "${all[@]}" afl++=afl-fuzz curl haproxy jq socat strace procps=pkill time=/usr/bin/time
-  python3-xlsxwriter=/usr/lib/python3/dist-packages/xlsxwriter
+  "${all[@]}" 'afl++=afl-fuzz' curl haproxy jq socat strace procps=pkill time=/usr/bin/time
+  python3-xlsxwriter=/usr/lib/python3/dist-packages/xlsxwriter lld libstdc++6-arm64-cross=/usr/aarch64-linux-gnu/lib/libstdc++.so.6
   gcc-arm-none-eabi=arm-none-eabi-gcc libnewlib-arm-none-eabi=/usr/lib/arm-none-eabi/newlib qemu-system-arm
   gcc-aarch64-linux-gnu=aarch64-linux-gnu-gcc libc6-dev-arm64-cross=/usr/aarch64-linux-gnu/include/stdio.h qemu-user=qemu-aarch64
   mmdebstrap qemu-system-x86=qemu-system-x86_64 lintian e2fsprogs=mkfs.ext4 buildah bubblewrap=bwrap systemd=systemd-analyze

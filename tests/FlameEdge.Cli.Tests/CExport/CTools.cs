@@ -16,7 +16,10 @@ internal static class CTools
     public static async Task<string> RunAsync(string program, params string[] arguments)
     {
         var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
-        Assert.SkipUnless(folders.Any(folder => File.Exists(Path.Combine(folder, program))), $"{program} is not installed (run ./test setup)");
+        Assert.SkipUnless(
+            folders.Any(folder => File.Exists(Path.Combine(folder, program))),
+            $"{program} is not installed (run ./test setup)"
+        );
 
         // The search for leaks needs ptrace, which containers may forbid.
         await using var running = RunningProgram.Start(program, arguments, static names => names["ASAN_OPTIONS"] = "detect_leaks=0");
