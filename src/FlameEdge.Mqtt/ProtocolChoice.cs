@@ -11,6 +11,7 @@ internal sealed class ProtocolChoice
     private const int DoubtsThatProve = 2;
 
     private int _doubts;
+    private volatile bool _hasTakenNew;
 
     /// <summary>The version to try first.</summary>
     public MqttProtocolVersion First(string wanted) =>
@@ -30,7 +31,11 @@ internal sealed class ProtocolChoice
                 or MqttConnectingFailedException { InnerException: MqttCommunicationException and not MqttCommunicationTimedOutException };
 
     /// <summary>Records that the broker accepted MQTT 5.</summary>
-    public void TookNew() => Volatile.Write(ref _doubts, 0);
+    public void TookNew()
+    {
+        _hasTakenNew = true;
+        Volatile.Write(ref _doubts, 0);
+    }
 
     /// <summary>Records that the broker accepted MQTT 3.1.1 after MQTT 5 ended with this failure.</summary>
     public void TookOldAfter(Exception failure)
@@ -39,8 +44,9 @@ internal sealed class ProtocolChoice
         {
             Volatile.Write(ref _doubts, DoubtsThatProve);
         }
-        else
+        else if (!_hasTakenNew)
         {
+            // A broker that has accepted MQTT 5 hangs up only because it restarts, and that hits both connections of an agent.
             Interlocked.Increment(ref _doubts);
         }
     }
