@@ -12,6 +12,7 @@ internal static class LongLimits
             KeepAlive = Eventually.Limit,
             ConnectTimeout = Eventually.Limit,
             StartTimeout = Eventually.Limit,
+            Transfer = { ReceiptTimeout = Eventually.Limit },
             Presence = { LostGrace = HeldLimitClock.Limit, ReturnGrace = Eventually.Limit },
             Direct =
             {

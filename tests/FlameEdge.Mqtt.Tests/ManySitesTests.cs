@@ -12,7 +12,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace FlameEdge.Mqtt.Tests;
 
 /// <summary>Among many Canoe sites, help needs no more than that the two sites watch each other.</summary>
+/// <remarks>The sites fill the thread pool. Beside them, a transfer of another test could wait for a minute.</remarks>
 [Trait("group", "broker")]
+[Collection(VirtualClock.Alone)]
 public sealed class ManySitesTests
 {
     private const int Sites = ManySites.Few + 1;
