@@ -30,7 +30,7 @@ public sealed class ReleasedFleetTests
         );
         await Eventually.RepeatAsync(
             () => fleet.Client.PublishAsync("flameedge/live/gw-2/mill/mill-2/command", "history 1h a1"),
-            fleet.HearAsync("live/gw-2/mill/mill-2/history", "'temp':{'unit':'°C'}")
+            fleet.HearAsync("live/gw-2/mill/mill-2/history", "['temp',null,'°C']")
         );
     }
 
