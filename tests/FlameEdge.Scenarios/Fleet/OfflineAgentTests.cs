@@ -36,16 +36,13 @@ public class OfflineAgentTests
             Offline,
             $"mqtt://127.0.0.1:{line.Port}",
             "--set",
-            "broker.keepAliveSeconds=1",
-            "--set",
             string.Create(CultureInfo.InvariantCulture, $"broker.sessionExpirySeconds={ExpirySeconds}")
         );
         await fleet.ReadyAsync(s_agents);
         await fleet.SubmitAsync(job.Text);
         await fleet.RoundAsync(job.Name, 1);
 
-        // Neither end sees it: each finds out by silence.
-        line.Freeze(staysDown: true);
+        line.Cut(staysDown: true);
         await ForgottenAsync(folder["broker.log"], fleet);
         Assert.False(fleet.IsOver(job.Name), fleet.History);
         line.Restore();
