@@ -12,7 +12,7 @@ group=${2:-all}
 broker=(mosquitto mosquitto-clients=mosquitto_sub openssl)
 scripts=(shellcheck npm eslint)
 all=(
-  "${broker[@]}" "${scripts[@]}" rabbitmq-server nats-server clang chromium-headless-shell prometheus=promtool gcc g++ ntfy
+  "${broker[@]}" "${scripts[@]}" rabbitmq-server nats-server clang chromium-headless-shell prometheus=promtool gcc g++ git ntfy
   zlib1g-dev=/usr/include/zlib.h libmosquitto-dev=/usr/include/mosquitto.h
   'libclang-rt-dev=/usr/lib/llvm-*/lib/clang/*/lib/*/libclang_rt.asan*.a'
 )
