@@ -16,7 +16,10 @@ public sealed class PausedBrokerTests
         await using var broker = await Mosquitto.StartAsync();
         var options = new MqttOptions { Broker = new($"mqtt://127.0.0.1:{broker.Port}"), ConnectTimeout = Eventually.Limit };
         var script = $"kill -STOP {broker.Id}; echo paused; sleep 1; kill -CONT {broker.Id}";
-        using var pause = new Process { StartInfo = new("sh", ["-c", script]) { RedirectStandardOutput = true } };
+        using var pause = new Process
+        {
+            StartInfo = new("sh", ["-c", script]) { UseShellExecute = false, RedirectStandardOutput = true },
+        };
         pause.Start();
         await pause.StandardOutput.ReadLineAsync();
 

@@ -13,7 +13,7 @@ public class TestKitTests
         Assert.Empty(
             from path in SourceTree.Files(Path.Combine(SourceTree.Root, "tests"), "*.cs")
             where !path.StartsWith(Path.Combine(SourceTree.Root, "tests", "FlameEdge.Testing"), StringComparison.Ordinal)
-            where File.ReadLines(path).Any(static line => Regex.IsMatch(line, Clock, RegexOptions.None, SourceTree.RegexBound))
+            where File.ReadLines(path).Any(static line => Regex.IsMatch(line, Clock, RegexOptions.ExplicitCapture, SourceTree.RegexBound))
             select path
         );
 }
