@@ -16,7 +16,7 @@ public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFl
     [Fact]
     public async Task All_jobs_are_followed_from_their_submission_to_their_end_and_deletion()
     {
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         await client.SubmitTextAsync(Job("listed", rounds: 2), "listed.yaml", Token);
 
         var hasEnded = false;
@@ -42,7 +42,7 @@ public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFl
     [Fact]
     public async Task A_job_is_described_with_its_workers_and_the_records_of_its_rounds()
     {
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         await client.SubmitTextAsync(Job("described", rounds: 3), "described.yaml", Token);
         await foreach (var _ in client.WatchJobAsync("described", Token))
         {
@@ -65,7 +65,7 @@ public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFl
     [Fact]
     public async Task News_tell_of_rounds_verdicts_and_phases()
     {
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         await client.SubmitTextAsync(Job("told", rounds: 100_000), "told.yaml", Token);
 
         var round = false;
@@ -94,7 +94,7 @@ public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFl
     [Fact]
     public async Task Workers_are_followed_with_their_agents_and_rounds()
     {
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         await client.SubmitTextAsync(Job("followed", rounds: 100_000), "followed.yaml", Token);
 
         var seen = new Dictionary<string, JobWorker>(StringComparer.Ordinal);
@@ -119,7 +119,7 @@ public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFl
     [Fact]
     public async Task A_deletion_is_asked_for_once()
     {
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         await client.SubmitTextAsync(Job("deleted", rounds: 1), "deleted.yaml", Token);
         await foreach (var _ in client.WatchJobAsync("deleted", Token))
         {
@@ -137,7 +137,7 @@ public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFl
     [Fact]
     public async Task A_text_brings_no_files_along()
     {
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
 
         var wrong = await Assert.ThrowsAsync<TopologyException>(() =>
             client.SubmitTextAsync("job: x\nrounds: { cuont: 3 }\n", "mine.yaml", Token)

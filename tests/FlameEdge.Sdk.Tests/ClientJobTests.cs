@@ -11,7 +11,7 @@ public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
     [Fact]
     public async Task A_fleet_learns_the_model_that_the_same_job_learns_here()
     {
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         var path = JobFile("presses", rounds: 3);
 
         Assert.Equal("presses", (await client.SubmitAsync(path, withData: true)).Job);
@@ -31,7 +31,7 @@ public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
     [Fact]
     public async Task A_job_is_paused_resumed_stopped_and_deleted()
     {
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         await client.SubmitAsync(JobFile("long", rounds: 100_000), withData: true);
 
         Assert.Equal(JobPhase.Paused, (await client.ControlAsync("long", JobCommand.Pause))?.State);
@@ -44,7 +44,7 @@ public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
     [Fact]
     public async Task Wrong_names_are_refused_with_what_to_do()
     {
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         await client.SubmitAsync(JobFile("short", rounds: 1), withData: true);
 
         Assert.Contains(

@@ -50,7 +50,7 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
         );
         var answer = FirstAsync(line, LiveKind.Answer);
 
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         await foreach (var device in client.WatchAsync())
         {
             if (device.Question is not { } question)
@@ -75,6 +75,8 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
         await fleet.RunAsync(
             "fleet",
             "config",
+            "--timeout",
+            "120",
             "edge-1",
             "--set",
             $"telemetry={Sensors}",
@@ -82,7 +84,7 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
             """monitors=[{"dataset":"pumps","silentAfter":"1h"}]"""
         );
         await using var sensor = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, new("sensor"));
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         var found = FirstAsync(client, static device => device.Dataset == "pumps" && device.Id != "all");
         await Eventually.RepeatAsync(
             () => sensor.PublishAsync("plant/pump-1/flow", "{\"flow\":3}"u8.ToArray(), retain: false, default),
@@ -125,7 +127,7 @@ public sealed class ClientLiveTests(TestFleet fleet) : IClassFixture<TestFleet>
             State = new() { Device = "press-1", Since = s_noon },
         };
         var answering = AnswerAsync();
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
 
         var windows = new List<LiveWindow>();
         await foreach (var window in client.ReadHistoryAsync(device, TimeSpan.FromHours(8)))

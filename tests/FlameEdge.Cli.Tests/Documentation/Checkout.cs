@@ -10,9 +10,17 @@ namespace FlameEdge.Cli.Tests.Documentation;
 /// </summary>
 internal sealed partial class Checkout : IDisposable
 {
+    // A reader gives a controller time to start. Here the next command follows at once, so it gets a minute for an answer.
+    private const string LongTimeout = """
+        case " $* " in
+          *" --timeout "* | *" --help "*) ;;
+          " job submit "* | " job plan "* | " fleet config "*) set -- "$@" --timeout 60 ;;
+        esac
+        """;
+
     // What a page's commands change must not be the repository's; the sources are only read.
     private static readonly string[] s_copied = ["samples", "brokers", "firmware-profiles"];
-    private static readonly string[] s_linked = ["src", "docs", "README.md", "flame-edge"];
+    private static readonly string[] s_linked = ["src", "docs", "README.md"];
     private readonly TemporaryFolder _home = new();
     private readonly string _plain = FreePort.Find().ToString(CultureInfo.InvariantCulture);
     private readonly string _secured = FreePort.Find().ToString(CultureInfo.InvariantCulture);
@@ -32,14 +40,12 @@ internal sealed partial class Checkout : IDisposable
             Copy(Path.Combine(SharedData.RepositoryRoot, name), Path.Combine(Folder, name));
         }
 
-        // A reader gives a controller time to start. Here the next command follows at once, so it gets a minute for an answer.
+        Offer("from-sources", $"{LongTimeout}\nexec '{Path.Combine(SharedData.RepositoryRoot, "flame-edge")}' \"$@\"");
+        File.Move(Path.Combine(Programs, "from-sources"), Path.Combine(Folder, "flame-edge"));
         Offer(
             "flame-edge",
             $$"""
-            case " $* " in
-              *" --timeout "* | *" --help "*) ;;
-              " job submit "* | " job plan "* | " fleet config "*) set -- "$@" --timeout 60 ;;
-            esac
+            {{LongTimeout}}
             exec timeout {{seconds}} dotnet '{{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}}' "$@"
             """
         );

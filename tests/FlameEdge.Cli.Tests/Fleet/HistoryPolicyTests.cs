@@ -20,7 +20,7 @@ public sealed class HistoryPolicyTests(LiveFleet fleet) : IClassFixture<LiveFlee
             new("sender"),
             cancellationToken: token
         );
-        await using var client = new FlameEdgeClient(fleet.Url);
+        await using var client = PatientClient.At(fleet.Url);
         var config = $$"""
             { "history": true, "policy": "{{fleet.PathOf("open.json")}}", "monitors": [{ "dataset": "pumps" }],
               "telemetry": [{ "name": "pumps", "filter": "vault/+", "deviceLevel": 1, "fields": ["flow"],

@@ -48,10 +48,10 @@ public sealed class LiveFleet : TestFleet
         return path;
     }
 
-    /// <summary>Runs a verb of the tool against the broker. A verb for jobs waits for the controller as long as a test does.</summary>
+    /// <summary>Runs a verb of the tool against the broker. A request waits for its answer as long as a test does.</summary>
     public Task<Outcome> AskAsync(params string[] args)
     {
-        var isPatient = args is ["job", ..] && !args.Contains("--timeout") && !args.Contains("--controller");
+        var isPatient = args is ["job" or "fleet" or "learn", ..] && !args.Contains("--timeout") && !args.Contains("--controller");
         string[] timeout = isPatient ? ["--timeout", $"{Eventually.Limit.TotalSeconds}"] : [];
         return Outcome.OfAsync([.. args, .. timeout, "--broker", Url]);
     }

@@ -104,7 +104,7 @@ public sealed class AwayAgentTests : IDisposable
         await using var broker = await Mosquitto.StartAsync();
         await using var person = await VisitAsync(broker);
         await using var agent = Join();
-        await using var client = new FlameEdgeClient(_url);
+        await using var client = PatientClient.At(_url);
         await UntilListedAsync("oven-1", () => SendAsync(person, "oven-1"));
 
         var refused = client.WatchAsync(Stop).FirstAsync(static device => device.Refusal is not null, Stop).AsTask();

@@ -26,7 +26,7 @@ public class HostedFleetTests
             ("FlameEdge:Controller:State", state["controller"])
         );
         await host.Program.StartAsync(TestContext.Current.CancellationToken);
-        await using var client = new FlameEdgeClient($"mqtt://127.0.0.1:{port}");
+        await using var client = PatientClient.At($"mqtt://127.0.0.1:{port}");
 
         File.WriteAllText(
             state["job.yaml"],

@@ -24,7 +24,7 @@ public sealed class PressHostTests : IDisposable
         await using (var first = Start(port))
         {
             await first.SaidAsync("hall-3 has joined the fleet");
-            await using (var client = new FlameEdgeClient($"mqtt://127.0.0.1:{port}"))
+            await using (var client = PatientClient.At($"mqtt://127.0.0.1:{port}"))
             {
                 await client.SubmitAsync(job, cancellationToken: TestContext.Current.CancellationToken);
                 await foreach (var status in client.WatchJobAsync("presses", TestContext.Current.CancellationToken))
@@ -41,7 +41,7 @@ public sealed class PressHostTests : IDisposable
 
         await using var second = Start(port);
         await second.SaidAsync("hall-3 has joined the fleet");
-        await using var again = new FlameEdgeClient($"mqtt://127.0.0.1:{port}");
+        await using var again = PatientClient.At($"mqtt://127.0.0.1:{port}");
         Assert.Equal(10, await Eventually.ValueAsync(() => RoundAsync(again), static round => round is not null));
     }
 

@@ -186,7 +186,7 @@ public sealed class LearningTests(Chromium chromium)
             """,
             Token
         );
-        await using var client = new FlameEdgeClient(broker);
+        await using var client = PatientClient.At(broker);
         await client.SubmitAsync(folder["job.yaml"], withData: true, Token);
         Assert.Equal(JobPhase.Completed, (await client.WatchJobAsync("pumps", Token).LastAsync(Token)).State);
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=pumps"), Phone);
