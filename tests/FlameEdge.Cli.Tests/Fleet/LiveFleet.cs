@@ -51,7 +51,7 @@ public sealed class LiveFleet : TestFleet
     /// <summary>Runs a verb of the tool against the broker. A request waits for its answer as long as a test does.</summary>
     public Task<Outcome> AskAsync(params string[] args)
     {
-        var isPatient = args is ["job" or "fleet" or "learn", ..] && !args.Contains("--timeout") && !args.Contains("--controller");
+        var isPatient = args is ["job" or "fleet", ..] && !args.Contains("--timeout") && !args.Contains("--controller");
         string[] timeout = isPatient ? ["--timeout", $"{Eventually.Limit.TotalSeconds}"] : [];
         return Outcome.OfAsync([.. args, .. timeout, "--broker", Url]);
     }

@@ -75,8 +75,9 @@ internal sealed class Plant : IAsyncDisposable
         _last.TryRemove($"flameedge/fleet/{gateway}/birth", out _);
     }
 
+    /// <remarks>While the sensors are silent, <c>learn</c> waits its whole timeout for the first reports of the sites.</remarks>
     public Task<Outcome> LearnAsync(params string[] arguments) =>
-        _fleet.AskAsync(["learn", .. arguments, "--folder", _fleet.PathOf("jobs")]);
+        _fleet.AskAsync(["learn", .. arguments, "--timeout", "30", "--folder", _fleet.PathOf("jobs")]);
 
     /// <summary>Lets the machines send until the last message on a topic fits.</summary>
     public Task UntilAsync(string topic, Func<JsonNode, bool> fits, Func<Task>? meanwhile = null) =>
