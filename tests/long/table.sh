@@ -35,7 +35,7 @@ publish-profiles    profiles   check        Publishes, installs and removes ever
 same-bits           same-bits  check        Checks that jobs give the same bits as with another version, also after a kill
 service-arm64       service    check        The arm64 tool watches a sensor and serves its page under qemu
 service-figures     service    check        Memory and writes of the native watch with its page and 100 devices
-service-guest       service    check        The packages under systemd in a Debian guest: install, kill, upgrade, reboots on bad disks, purge
+service-guest       service    check        The packages under systemd in a guest: install, kill, upgrade, reboots on bad disks, purge
 service-image       service    check        Builds the image, and runs two containers on one volume
 service-week        service    check        Writes of 100 devices on each of nine simulated days, and the memory of watch with that history
 steady-busy         steady     check        The tests with sockets and processes, beside two busy loops
