@@ -8,6 +8,9 @@ internal sealed partial class ValueTemplate
     private const int Longest = 1000;
     private const string BoolOrFalse = "bool(false)";
 
+    // The first match also compiles a long method, which can take over a second on a busy gateway.
+    private const int MatchMilliseconds = 10_000;
+
     // In the forms, this sign stands for the field.
     private const string Field = "§";
     private const string Literal = """('[^'\\§]*'|"[^"\\§]*"|-?[0-9]+(\.[0-9]+)?|[Tt]rue|[Ff]alse)""";
@@ -97,11 +100,11 @@ internal sealed partial class ValueTemplate
         """\bvalue((?<json>_json)\b(\.get\(\s*['"](?<key>[^'"]+)['"][^()]*\)|\.(?<key>\w+)\b(?!\()"""
             + """|\[\s*['"](?<key>[^'"]+)['"]\s*\]|\[(?<key>[0-9]+)\])*|\b)""",
         RegexOptions.ExplicitCapture,
-        1000
+        MatchMilliseconds
     )]
     private static partial Regex Use();
 
-    [GeneratedRegex($@"^\s*({Inline}|{Block})\s*$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex($@"^\s*({Inline}|{Block})\s*$", RegexOptions.ExplicitCapture, MatchMilliseconds)]
     private static partial Regex Form();
 
     private bool Has(string group) => _form.Groups[group].Success;
