@@ -1,4 +1,5 @@
 using FlameEdge.Control.Jobs;
+using FlameEdge.Testing.Simulation;
 
 namespace FlameEdge.Tests.Control.Month;
 

@@ -1,6 +1,7 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Simulation;
 
 namespace FlameEdge.Tests.Control.Month;
 

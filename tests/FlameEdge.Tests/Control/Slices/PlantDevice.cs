@@ -7,8 +7,8 @@ using FlameEdge.Hosting.Agents;
 using FlameEdge.Models.Loading;
 using FlameEdge.State;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Simulation;
 using FlameEdge.Tests.Control.Jobs;
-using FlameEdge.Tests.Control.Month;
 using FlameEdge.Tests.Hosting.Agents;
 using FlameEdge.Topology;
 

@@ -5,11 +5,10 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Rounds;
 using FlameEdge.State;
-using FlameEdge.Testing;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace FlameEdge.Tests.Control.Month;
+namespace FlameEdge.Testing.Simulation;
 
 /// <summary>A controller and devices as they run, on a clock that goes on as soon as all have done what is due.</summary>
 internal sealed class SimulatedFleet : IAsyncDisposable

@@ -7,11 +7,10 @@ using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
-using FlameEdge.Testing;
 using FlameEdge.Tests.Hosting.Agents;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Tests.Control.Month;
+namespace FlameEdge.Testing.Simulation;
 
 /// <summary>A device with its disk: its agent can be switched off at any moment, and on again.</summary>
 internal sealed class Device(string name, SimulatedFleet month, Device? disk = null) : IDisposable

@@ -1,7 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 
-namespace FlameEdge.Tests.Control.Month;
+namespace FlameEdge.Testing.Simulation;
 
 /// <summary>Channels within this process under the name of those of a broker, which a controller asks for.</summary>
 internal sealed class SharedMemory(MemoryHub hub) : IChannelBackend
