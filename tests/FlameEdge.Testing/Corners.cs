@@ -38,6 +38,7 @@ public static class Corners
     private static IEnumerable<int> Cycle(int[] classes, int batches) =>
         Enumerable.Range(0, 16 * batches).Select(i => classes[i % classes.Length]);
 
-    private static float[] Row(int label, PortableRandom random) =>
+    /// <summary>The two values of a row of this class.</summary>
+    public static float[] Row(int label, PortableRandom random) =>
         [(float)((label % 2 == 0 ? -1 : 1) + (0.3 * random.Normal())), (float)((label < 2 ? -1 : 1) + (0.3 * random.Normal()))];
 }

@@ -1,93 +1,140 @@
-using FlameEdge.Channels;
-using FlameEdge.Channels.InMemory;
-using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Federated;
 using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;
-using FlameEdge.State;
+using FlameEdge.Hosting.Telemetry;
+using FlameEdge.Models;
+using FlameEdge.Models.Loading;
 using FlameEdge.Tasklets;
-using FlameEdge.Tests.Hosting.Agents;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Testing.Simulation;
 
-/// <summary>A device with its disk: its agent can be switched off at any moment, and on again.</summary>
-internal sealed class Device(string name, SimulatedFleet month, Device? disk = null) : IDisposable
+/// <summary>A gateway with a real agent and a real collector of telemetry. It can be switched off at any moment, and on again.</summary>
+internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk disk)
 {
-    private readonly MemoryStateStore _state = disk?._state ?? new();
-    private readonly AgentBench.MemoryFolders _folders = disk?._folders ?? new();
-    private readonly TemporaryFolder _data = disk?._data ?? new();
-    private readonly AgentId _id = new(name);
-    private CancellationTokenSource _stopping = new();
-    private Task _running = Task.CompletedTask;
-    private AgentBench.Contact? _contact;
-    private Line? _line;
-    private FleetAgent? _agent;
-    private int _sessions;
+    private readonly TestFeed _feed = new();
+    private readonly PortableRandom _noise = new(7, name[^1]);
+    private (FleetAgent Agent, BackgroundLoop Running, TelemetryCollector Collector)? _on;
+    private int _boots;
 
     public string Name => name;
 
-    public bool IsOn => _agent is not null;
+    public SimulatedDisk Disk { get; private set; } = disk;
 
-    /// <summary>True where it is on, and the broker there.</summary>
-    public bool IsConnected => _line is { IsCut: false } && IsOn;
+    public DeviceSettings Settings { get; private set; } = new();
 
-    /// <summary>True where it learns.</summary>
-    public bool IsWorking => _agent?.State.Work.Any(work => work.Phase == WorkPhase.Running) == true;
+    /// <summary>Its connection; null while it is off.</summary>
+    public SimulatedLine? Line { get; private set; }
 
-    /// <summary>Notices of figures that it has sent since it was switched on.</summary>
-    public int Beats => _line?.Beats ?? 0;
+    public bool IsOn => _on is not null;
 
-    public void SwitchOn()
+    public AgentState? State => _on?.Agent.State;
+
+    public bool IsWorking => State?.Work.Any(static work => work.Phase == WorkPhase.Running) == true;
+
+    /// <summary>Changes the agent's setup at each start.</summary>
+    public Func<FleetAgentSetup, FleetAgentSetup> Adapt { get; set; } = static setup => setup;
+
+    public async Task SwitchOnAsync()
     {
-        _stopping = new();
-        _contact = new(month.Clock);
-        _line = new(month.Board);
-        month.Board.Alive(_id, new AliveNote($"session-{++_sessions}", 1, AliveNote.Online));
-        _agent = new FleetAgent(
-            new FleetAgentSetup
-            {
-                Facts = Facts(),
-                Bulletin = _line,
-                Contact = _contact,
-                OpenBackends = () => [new SharedMemory(month.Hub)],
-                State = _state,
-                Folders = _folders,
-                Roles = StandardRoles.Catalog().Add("hourly-trainer", context => new HourlyTrainer(context)),
-                Engines = [new SoftmaxEngine()],
-                LoadAsync = (_, _) => Task.FromResult(TestJobs.Rows(new DatasetId(name))),
-                DataFolder = _data.Path,
-                ResultsOf = (_, _) => month.Observer,
-                Time = month.Clock,
-            }
-        );
-        _running = _agent.RunAsync(_stopping.Token);
+        if (IsOn)
+        {
+            return;
+        }
+
+        Line = new(fleet.Broker, new(name), fleet.Clock);
+        Line.Connect();
+        var collector = new TelemetryCollector(_feed, Disk.State, fleet.Clock, static _ => { });
+        await collector.ApplyAsync([Settings.Telemetry()], CancellationToken.None);
+        var agent = new FleetAgent(Adapt(SetupOf(Line, collector)));
+        _on = (agent, new(agent.RunAsync), collector);
     }
 
-    /// <summary>Its power is cut.</summary>
-    public async Task SwitchOffAsync()
+    /// <summary>Cuts its power.</summary>
+    public Task SwitchOffAsync()
     {
-        _line!.IsCut = true; // It was on.
-        await _stopping.CancelAsync();
-        await _running;
-        _agent!.Dispose();
-        _agent = null;
-        month.Board.Alive(_id, new AliveNote($"session-{_sessions}", 1, AliveNote.Lost));
+        _boots++;
+        return KillAsync();
     }
 
-    /// <summary>The broker is gone, or back.</summary>
-    public void Cut(bool isCut)
+    /// <summary>Kills its agent, which stores and publishes nothing more.</summary>
+    public Task KillAsync()
     {
-        _line!.IsCut = isCut; // It is on.
-        (isCut ? (Action)_contact!.Break : _contact!.Mend)();
+        fleet.Clock.Settle();
+        Line?.Cut();
+        Disk = Disk.Copy();
+        return StopAsync();
     }
 
-    public void Dispose()
+    public async Task StopAsync()
     {
-        _data.Dispose();
-        _folders.Dispose();
+        if (_on is not var (agent, running, collector))
+        {
+            return;
+        }
+
+        _on = null;
+        await fleet.Clock.RunAsync(running.DisposeAsync().AsTask());
+        await collector.DisposeAsync();
+        agent.Dispose();
+        Line?.End();
+        Line = null;
     }
+
+    public async Task ConfigureAsync(DeviceSettings settings)
+    {
+        Settings = settings;
+        if (_on is var (agent, _, collector))
+        {
+            await collector.ApplyAsync([settings.Telemetry()], CancellationToken.None);
+            agent.Change(Facts());
+        }
+    }
+
+    /// <summary>Its sensor sends labelled readings, the classes in turn.</summary>
+    public void Measure(int count, params int[] classes)
+    {
+        foreach (var label in Enumerable.Range(0, count).Select(index => classes[index % classes.Length]))
+        {
+            var row = Corners.Row(label, _noise);
+            _feed.Publish("plant/p1/data", FormattableString.Invariant($$"""{"x":{{row[0]}},"y":{{row[1]}},"state":"c{{label}}"}"""));
+        }
+    }
+
+    /// <summary>The complete rows that a job would get from its telemetry.</summary>
+    public async Task<HashSet<(float X, float Y, int Label)>> RowsAsync()
+    {
+        var collector = Assert.NotNull(_on).Collector;
+        var rows = await collector.LoadAsync(new DatasetSpec { Id = new(Settings.Dataset) }, TimeSpan.Zero, CancellationToken.None);
+        return [.. rows.Features.ToArray().Chunk(2).Zip(rows.Labels.ToArray(), static (row, label) => (row[0], row[1], label))];
+    }
+
+    private FleetAgentSetup SetupOf(SimulatedLine line, TelemetryCollector collector) =>
+        new()
+        {
+            Facts = Facts(),
+            Bulletin = line,
+            Contact = line,
+            OpenBackends = () => [new SharedMemory(fleet.Hub)],
+            State = Disk.State,
+            Folders = Disk,
+            Roles = StandardRoles.Catalog().Add("trainer", context => new SlowTrainer(context, fleet.RoundTime)).AsBuiltIn(),
+            Engines = [new SoftmaxEngine()],
+            LoadAsync = (_, _) => Task.FromResult(ReadFile()),
+            Datasets = fleet.LearnsFromSensors ? new TelemetryDatasets(collector, TimeSpan.FromHours(1), new FileDatasets(new())) : null,
+            DataFolder = fleet.Folder,
+            ResultsOf = (_, _) => fleet.Observer,
+            Memory = new(static () => { }),
+            Time = fleet.Clock,
+            Loggers = fleet.Log,
+        };
+
+    // The first gateway meets the third class late, so that a Canoe site there borrows it.
+    private Dataset ReadFile() =>
+        Settings.HasBadFile
+            ? new(name, [3], 3, new float[6], new int[2])
+            : Corners.Stream(name, name.EndsWith('0') ? [0, 1] : [0, 1, 2], after: 50);
 
     private AgentFacts Facts() =>
         new()
@@ -105,42 +152,16 @@ internal sealed class Device(string name, SimulatedFleet month, Device? disk = n
                     FreeStorageBytes = 1L << 30,
                 },
                 Limits = new AgentLimits(),
-                Programs = ["aggregator", "hourly-trainer"],
-                Datasets = [new DatasetOnBoard("room")],
+                Programs = [.. StandardRoles.Catalog().Names],
+                Labels = new Dictionary<string, string> { ["hall"] = name[^1] % 2 == 0 ? "north" : "south" },
+                Datasets = [new DatasetOnBoard(Settings.Dataset, Settings.HasBadFile ? 2 : null)],
             },
-            Collected = new HashSet<DatasetId> { new("room") },
+            Collected = new HashSet<DatasetId> { new(Settings.Dataset) },
         };
 
-    /// <summary>A round takes it an hour.</summary>
-    private sealed class HourlyTrainer(RoleContext context) : SynchronousTrainer(context)
+    private sealed class SlowTrainer(RoleContext context, TimeSpan roundTime) : SynchronousTrainer(context)
     {
         public override Step Compose() =>
-            ((Chain)base.Compose()).InsertAfter(
-                "train",
-                new Tasklet("rest", token => Task.Delay(TimeSpan.FromHours(1), Context.Time, token))
-            );
-    }
-
-    /// <summary>The agent's way to the broker.</summary>
-    private sealed class Line(MemoryBulletin board) : IBulletin
-    {
-        public bool IsCut { get; set; }
-
-        public int Beats { get; private set; }
-
-        public Task PostAsync(BulletinTopic topic, ReadOnlyMemory<byte> json, CancellationToken cancellationToken)
-        {
-            Beats += topic.Kind == BulletinKind.Metrics ? 1 : 0;
-            return IsCut ? Task.CompletedTask : board.PostAsync(topic, json, cancellationToken);
-        }
-
-        public Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken) =>
-            IsCut ? Task.CompletedTask : board.ClearAsync(topic, cancellationToken);
-
-        public IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, CancellationToken cancellationToken) =>
-            board.WatchAsync(topic, cancellationToken);
-
-        public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
-            board.ReadAsync(topic, bound, cancellationToken);
+            ((Chain)base.Compose()).InsertAfter("train", new Tasklet("rest", token => Task.Delay(roundTime, Context.Time, token)));
     }
 }

@@ -1,159 +1,253 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
+using FlameEdge.Collaborative.Roles;
+using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Rounds;
-using FlameEdge.State;
 using FlameEdge.Topology;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Testing.Simulation;
 
-/// <summary>A controller and devices as they run, on a clock that goes on as soon as all have done what is due.</summary>
+/// <summary>A real controller and real agents with one job, on a clock that advances as soon as all have done what is due.</summary>
 internal sealed class SimulatedFleet : IAsyncDisposable
 {
-    /// <summary>Shorter than the time after which an agent without figures counts as lost.</summary>
+    public const string Job = "rooms";
+
+    /// <summary>Shorter than the time after which an agent without metrics counts as lost.</summary>
     public static readonly TimeSpan Step = TimeSpan.FromSeconds(20);
 
     private static readonly AgentId s_controller = new("controller");
-    private readonly MemoryStateStore _state = new();
-    private readonly CancellationTokenSource _watching = new();
-    private readonly Dictionary<string, int> _beats = [];
-    private readonly Task _watch;
-    private CancellationTokenSource _stopping = new();
-    private Task _controlling = Task.CompletedTask;
-    private volatile JobStatus? _status;
-    private int _sessions;
+
+    private readonly TemporaryFolder _folder = new();
+    private (SimulatedLine Line, BackgroundLoop Running)? _controller;
 
     public SimulatedFleet()
     {
-        Board = new(Clock);
+        Broker = new(Note);
         Observer = new() { OnRound = round => Rounds.Add((Now, round)) };
-        _watch = WatchAsync();
     }
+
+    /// <summary>How long a trainer needs for a round.</summary>
+    public TimeSpan RoundTime { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>How far the clock advances at once.</summary>
+    public TimeSpan Tick { get; init; } = TimeSpan.FromSeconds(4);
+
+    /// <summary>True if jobs learn from the gateways' telemetry, and not from their files.</summary>
+    public bool LearnsFromSensors { get; init; }
 
     public VirtualClock Clock { get; } = new(new DateTimeOffset(2026, 3, 1, 0, 0, 0, TimeSpan.Zero));
 
-    public MemoryBulletin Board { get; }
+    public SimulatedBroker Broker { get; }
 
     public MemoryHub Hub { get; } = new();
 
     public RecordingObserver Observer { get; }
 
+    public TestLog Log { get; } = new();
+
     public List<Device> Devices { get; } = [];
+
+    /// <summary>The state with which the controller starts.</summary>
+    public SimulatedStore ControllerState { get; set; } = new();
 
     /// <summary>Rounds that ended, with their times.</summary>
     public List<(TimeSpan At, RoundResult Round)> Rounds { get; } = [];
 
-    /// <summary>Time since the month began.</summary>
+    /// <summary>The events of Canoe sites, with their agents.</summary>
+    public List<(string Agent, CanoeEvent Event)> SiteEvents { get; } = [];
+
+    /// <summary>The generations of the job, in the order in which they began.</summary>
+    public List<string> Generations { get; } = [];
+
+    /// <summary>The generations of the job that any controller has shown as completed.</summary>
+    public HashSet<string> Completed { get; } = [];
+
+    public string Folder => _folder.Path;
+
     public TimeSpan Now => Clock.Elapsed;
 
-    /// <summary>How the controller last said the job stands.</summary>
-    public JobStatus? Status => _status;
+    /// <summary>The job's state, as the controller has published it since its last start.</summary>
+    public JobStatus? Status { get; private set; }
+
+    public JobSummary? Summary { get; private set; }
+
+    /// <summary>Agents whose birth is retained.</summary>
+    public IEnumerable<string> RetainedAgents =>
+        Broker
+            .Retained.Where(static notice => notice.Topic.Kind == BulletinKind.Birth)
+            .Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth)?.Agent)
+            .OfType<string>()
+            .Order(StringComparer.Ordinal);
+
+    /// <summary>Starts the controller and some gateways.</summary>
+    public async Task StartAsync(int devices)
+    {
+        StartController();
+        for (var index = 0; index < devices; index++)
+        {
+            await AddAsync($"room-{index}");
+        }
+
+        Pass(4 * Tick);
+    }
 
     public void StartController()
     {
-        _stopping = new();
-        var options = new ControllerOptions { Session = $"s{_sessions++}" };
-        _controlling = new Controller(Board, new SharedMemory(Hub), _state, options, Clock, NullLogger<Controller>.Instance).RunAsync(
-            _stopping.Token
+        if (_controller is not null)
+        {
+            return;
+        }
+
+        Status = null;
+        var line = new SimulatedLine(Broker, s_controller, Clock);
+        line.Connect();
+        var options = new ControllerOptions { Session = line.Session };
+        var controller = new Controller(line, new SharedMemory(Hub), ControllerState, options, Clock, Log.CreateLogger<Controller>());
+        _controller = (
+            line,
+            new(token => controller.RunAsync(token).ContinueWith(static run => RequireNoFault(run), TaskScheduler.Default))
         );
     }
 
     public async Task StopControllerAsync()
     {
-        await _stopping.CancelAsync();
-        await _controlling.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default);
+        if (_controller is var (line, running))
+        {
+            _controller = null;
+            line.End();
+            await running.DisposeAsync();
+        }
     }
 
-    public Device Add(string name, Device? disk = null)
+    /// <summary>The broker starts again with these retained messages, and all programs reconnect.</summary>
+    public void RestartBroker(IEnumerable<Bulletin> retained)
     {
-        var device = new Device(name, this, disk);
+        Broker.Restart(retained);
+        _controller?.Line.Connect();
+        Devices.ForEach(static device => device.Line?.Connect());
+    }
+
+    /// <param name="former">The gateway whose disk the new one gets; null for an empty disk.</param>
+    public async Task<Device> AddAsync(string name, Device? former = null, DeviceSettings? settings = null)
+    {
+        var device = new Device(name, this, former?.Disk ?? new(_folder[name]));
         Devices.Add(device);
-        device.SwitchOn();
+        await device.ConfigureAsync(settings ?? new());
+        await device.SwitchOnAsync();
         return device;
     }
 
-    /// <summary>What a person does with a tool.</summary>
-    public Task ConfigureAsync(string json) =>
-        Board.PostAsync(BulletinTopic.OfFleet(s_controller, BulletinKind.Config), Encoding.UTF8.GetBytes(json), CancellationToken.None);
+    /// <summary>Posts the controller's configuration, as a tool does.</summary>
+    public void Configure(string json) =>
+        Broker.Publish(new(BulletinTopic.OfFleet(s_controller, BulletinKind.Config), Encoding.UTF8.GetBytes(json)));
 
-    public Task SubmitAsync(string job, string json) =>
-        Board.PostAsync(
-            BulletinTopic.OfJob(new JobId(job), new AgentId("desk"), BulletinKind.Desired),
-            Encoding.UTF8.GetBytes(json),
-            CancellationToken.None
-        );
+    public void Submit(string json)
+    {
+        Broker.Publish(new(BulletinTopic.OfJob(new(Job), new("desk"), BulletinKind.Desired), Encoding.UTF8.GetBytes(json)));
+        Pass(Tick);
+    }
 
-    /// <summary>Lets time pass, in steps of at most <see cref="Step"/>.</summary>
+    /// <summary>Asks for a state of the job, such as <c>deleted</c>.</summary>
+    public void Ask(string state) => Submit($$"""{"state":"{{state}}"}""");
+
+    /// <summary>Content that the controller has stored.</summary>
+    public async Task<byte[]> ContentAsync(string? hash) =>
+        await ControllerState.BlobsOf(ContentEndpoint.Controller).ReadAsync(hash ?? string.Empty, CancellationToken.None)
+        ?? throw new InvalidOperationException($"The controller lacks the content '{hash}'.");
+
     public void Pass(TimeSpan time)
     {
-        for (var left = time; left > TimeSpan.Zero; left -= Step)
+        Clock.Settle();
+        for (var left = time; left > TimeSpan.Zero; left -= Tick)
         {
-            foreach (var device in Devices)
-            {
-                _beats[device.Name] = device.Beats;
-            }
-
-            Clock.Advance(left < Step ? left : Step);
-
-            // After a whole step each connected agent sends its figures.
-            Clock.SettlePool(() => left < Step || !Devices.Exists(device => device.IsConnected && device.Beats == _beats[device.Name]));
-        }
-    }
-
-    /// <summary>Agents whose notices stand at the broker.</summary>
-    public async Task<IReadOnlyList<string>> RetainedAgentsAsync()
-    {
-        SortedSet<string> found = new(StringComparer.Ordinal);
-        await using (new BackgroundLoop(ReadAsync))
-        {
+            Clock.Advance(left < Tick ? left : Tick);
             Clock.Settle();
         }
+    }
 
-        return [.. found];
-
-        async Task ReadAsync(CancellationToken cancellationToken)
+    /// <summary>Ends the pause of a repeating job.</summary>
+    public void SkipToNextRun()
+    {
+        if (Status?.NextRun is { } next && next > Clock.GetUtcNow())
         {
-            await foreach (var notice in Board.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Birth), cancellationToken))
-            {
-                if (!notice.Json.IsEmpty && FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is not null)
-                {
-                    found.Add($"{notice.Topic.Agent}");
-                }
-            }
+            Clock.SetUtcNow(next);
+            Clock.Settle();
         }
     }
+
+    /// <summary>Lets time pass until a condition holds, for at most two hours.</summary>
+    public void PassUntil(Func<bool> holds, [CallerArgumentExpression(nameof(holds))] string what = "")
+    {
+        var end = Now + TimeSpan.FromHours(2);
+        for (Clock.Settle(); !holds(); Clock.Settle())
+        {
+            if (Now > end)
+            {
+                Assert.Fail($"Waited in vain for {what}.\n{this}");
+            }
+
+            Clock.Advance(Tick);
+        }
+    }
+
+    public override string ToString() =>
+        string.Join(
+            '\n',
+            [
+                $"The job {Status?.Generation} is {Status?.State} at round {Status?.Round}, epoch {Status?.Epoch}: {Status?.Reason}",
+                .. from device in Devices
+                let work = device.State?.Work.Select(static one => $"{one.Worker} #{one.Attempt} {one.Phase} {one.Reason}") ?? ["off"]
+                select $"{device.Name}, epoch {device.State?.Epoch}, has {string.Join(' ', device.Disk.List())}: {string.Join("; ", work)}",
+                .. Log
+                    .Entries.Where(static entry => entry.Level >= LogLevel.Warning)
+                    .Select(static entry => entry.Text)
+                    .Distinct()
+                    .TakeLast(8),
+            ]
+        );
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var device in Devices.Where(device => device.IsOn))
+        foreach (var device in Devices)
         {
-            await device.SwitchOffAsync();
+            await device.StopAsync();
         }
 
         await StopControllerAsync();
-        await _watching.CancelAsync();
-        await _watch;
-        Devices.ForEach(device => device.Dispose());
-        await _state.DisposeAsync();
+        _folder.Dispose();
     }
 
-    private async Task WatchAsync()
+    // A controller stops by design if a restored broker shows it a newer one.
+    private static void RequireNoFault(Task run) =>
+        Assert.True(
+            run.Exception?.InnerException is null or Diagnostics.ChannelException { Fault: Diagnostics.ChannelFault.Fenced },
+            $"{run.Exception}"
+        );
+
+    private void Note(Bulletin notice)
     {
-        try
+        if (notice.Topic == BulletinTopic.OfJob(new(Job), s_controller, BulletinKind.State))
         {
-            await foreach (
-                var notice in Board.WatchAsync(BulletinTopic.OfJob(new JobId("rooms"), s_controller, BulletinKind.State), _watching.Token)
-            )
-            {
-                _status = FleetJson.Read(notice.Json.Span, FleetJson.Default.JobStatus);
-            }
+            Status = FleetJson.Read(notice.Json.Span, FleetJson.Default.JobStatus);
+            Generations.AddRange(Status is null || Generations.Contains(Status.Generation) ? [] : [Status.Generation]);
+            Completed.UnionWith(Status is { State: JobPhase.Completed } ? [Status.Generation] : []);
         }
-        catch (OperationCanceledException) when (_watching.IsCancellationRequested)
+        else if (notice.Topic == BulletinTopic.OfJob(new(Job), s_controller, BulletinKind.Spec))
         {
-            // Over.
+            Summary = FleetJson.Read(notice.Json.Span, FleetJson.Default.JobSummary);
+        }
+        else if (
+            notice.Topic.Kind == BulletinKind.Event
+            && notice.Json.Span.IndexOf("\"site\":"u8) > 0
+            && CanoeEvent.Read(notice.Json.Span) is { } happened
+        )
+        {
+            SiteEvents.Add(($"{notice.Topic.Agent}", happened));
         }
     }
 }

@@ -29,7 +29,7 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
     public ComputeGate Compute { get; } = compute;
 
     /// <summary>Releases the memory of workers that have ended.</summary>
-    public MemoryReturn Memory { get; } = MemoryReturn.Shared;
+    public MemoryReturn Memory => Setup.Memory;
 
     /// <summary>How often a task was read in this session.</summary>
     public long TaskReads => Interlocked.Read(ref _taskReads);

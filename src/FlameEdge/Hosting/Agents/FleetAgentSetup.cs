@@ -98,4 +98,7 @@ public sealed record FleetAgentSetup
 
     /// <summary>False if the agent is cancelled because another part of its program has failed.</summary>
     internal Func<bool> IsStopWanted { get; init; } = static () => true;
+
+    /// <summary>Releases the memory of workers that have ended.</summary>
+    internal MemoryReturn Memory { get; init; } = MemoryReturn.Shared;
 }

@@ -23,15 +23,13 @@ internal sealed class Diary(SimulatedFleet month)
             {
                 await Find(name).SwitchOffAsync();
                 _gone[name] = month.Now;
-                At(month.Now + length, () =>
+                At(month.Now + length, async () =>
                 {
                     if (_gone.Remove(name))
                     {
-                        Find(name).SwitchOn();
+                        await Find(name).SwitchOnAsync();
                         _back[name] = month.Now;
                     }
-
-                    return Task.CompletedTask;
                 });
             }
         });

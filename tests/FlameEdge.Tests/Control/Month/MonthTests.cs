@@ -25,17 +25,10 @@ public class MonthTests
 
     private static async Task LiveAsync(double scale, int seed)
     {
-        await using var month = new SimulatedFleet();
+        await using var month = new SimulatedFleet { RoundTime = TimeSpan.FromHours(1), Tick = SimulatedFleet.Step };
         var diary = new Diary(month);
-        month.StartController();
-        month.Pass(SimulatedFleet.Step);
-        for (var index = 0; index < 10; index++)
-        {
-            month.Add($"room-{index}");
-        }
-
-        month.Pass(2 * SimulatedFleet.Step);
-        await month.SubmitAsync("rooms", JobOf((int)(Days * scale * 23)));
+        await month.StartAsync(devices: 10);
+        month.Submit(JobOf((int)(Days * scale * 23)));
         month.Pass(3 * SimulatedFleet.Step);
 
         TimeSpan Day(double day) => TimeSpan.FromDays(day * scale);
@@ -43,30 +36,28 @@ public class MonthTests
         diary.At(Day(9), async () =>
         {
             await diary.EndAsync("room-8");
-            await month.ConfigureAsync("""{"replaced":{"room-8":"room-10"},"forgotten":{"room-8":true}}""");
+            month.Configure("""{"replaced":{"room-8":"room-10"},"forgotten":{"room-8":true}}""");
             month.Pass(SimulatedFleet.Step);
-            diary.RequireWork(month.Add("room-10"));
+            diary.RequireWork(await month.AddAsync("room-10"));
         });
         diary.At(Day(12), async () =>
         {
             var former = await diary.EndAsync("room-7");
-            await month.ConfigureAsync(
-                """{"replaced":{"room-8":"room-10","room-7":"room-11"},"forgotten":{"room-8":true,"room-7":true}}"""
-            );
+            month.Configure("""{"replaced":{"room-8":"room-10","room-7":"room-11"},"forgotten":{"room-8":true,"room-7":true}}""");
             month.Pass(SimulatedFleet.Step);
-            diary.RequireWork(month.Add("room-11", former));
+            diary.RequireWork(await month.AddAsync("room-11", former));
         });
         diary.At(Day(15), () =>
         {
             var there = month.Devices.Where(device => device.IsOn).ToList();
-            there.ForEach(device => device.Cut(true));
+            there.ForEach(device => device.Line?.Cut());
             month.Pass(TimeSpan.FromMinutes(10));
-            there.ForEach(device => device.Cut(false));
+            there.ForEach(device => device.Line?.Connect());
             return Task.CompletedTask;
         });
         diary.At(Day(18), async () =>
         {
-            await month.ConfigureAsync(
+            month.Configure(
                 """{"replaced":{"room-8":"room-10","room-7":"room-11"},"forgotten":{"room-8":true,"room-7":true,"room-6":true}}"""
             );
             month.Pass(SimulatedFleet.Step);
@@ -96,10 +87,7 @@ public class MonthTests
         );
         Assert.Equal(Enumerable.Range(1, month.Rounds.Count), month.Rounds.Select(round => round.Round.Round));
         diary.RequireProgress(TimeSpan.FromHours(3.1)); // A round waits for those that return during it, up to its deadline.
-        Assert.Equal(
-            ["room-0", "room-1", "room-10", "room-11", "room-2", "room-3", "room-4", "room-5", "room-9"],
-            await month.RetainedAgentsAsync()
-        );
+        Assert.Equal(["room-0", "room-1", "room-10", "room-11", "room-2", "room-3", "room-4", "room-5", "room-9"], month.RetainedAgents);
     }
 
     // Each device is away three times: those that leave for good, before they do.
@@ -124,9 +112,9 @@ public class MonthTests
 
     private static string JobOf(int rounds) =>
         $$"""
-            {"job":"rooms","topology":{"roles":[{"name":"trainer","program":"hourly-trainer","isDataConsumer":true},
+            {"job":"rooms","topology":{"roles":[{"name":"trainer","isDataConsumer":true},
             {"name":"aggregator"}],"channels":[{"name":"param","pair":["trainer","aggregator"]}]},
-            "datasets":[{"name":"rooms","onBoard":"room"}],"model":{"kind":"softmax","input":[2],"classes":2},
+            "datasets":[{"name":"rooms","onBoard":"room"}],"model":{"kind":"softmax","input":[2],"classes":3},
               "rounds":{"count":{{rounds}},"deadline":"3h" },"fleet":{"lease":"2m"} }
             """;
 }

@@ -1,0 +1,65 @@
+using System.Threading.Channels;
+using FlameEdge.Channels;
+
+namespace FlameEdge.Testing.Simulation;
+
+/// <summary>The notices of a broker that can lose its retained messages, or return to older ones.</summary>
+/// <param name="seen">Gets each notice that is published.</param>
+internal sealed class SimulatedBroker(Action<Bulletin> seen)
+{
+    private readonly Lock _gate = new();
+    private readonly List<(BulletinTopic Topic, ChannelWriter<Bulletin> Notices)> _watchers = [];
+    private Dictionary<BulletinTopic, Bulletin> _retained = [];
+
+    public IReadOnlyList<Bulletin> Retained
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return [.. _retained.Values];
+            }
+        }
+    }
+
+    /// <summary>Starts again with these retained messages. Clients get them as after a new subscription.</summary>
+    public void Restart(IEnumerable<Bulletin> retained)
+    {
+        lock (_gate)
+        {
+            _retained = retained.ToDictionary(static notice => notice.Topic);
+            _retained.Values.ToList().ForEach(Deliver);
+        }
+    }
+
+    public void Publish(Bulletin notice)
+    {
+        lock (_gate)
+        {
+            if (notice.Json.IsEmpty)
+            {
+                _retained.Remove(notice.Topic);
+            }
+            else if (notice.Topic.IsRetained)
+            {
+                _retained[notice.Topic] = notice;
+            }
+
+            seen(notice);
+            Deliver(notice);
+        }
+    }
+
+    /// <summary>Sends the retained notices of a topic and all later ones, until the writer is completed.</summary>
+    public void Subscribe(BulletinTopic topic, ChannelWriter<Bulletin> notices)
+    {
+        lock (_gate)
+        {
+            _retained.Values.Where(notice => topic.Covers(notice.Topic)).ToList().ForEach(notice => notices.TryWrite(notice));
+            _watchers.Add((topic, notices));
+        }
+    }
+
+    private void Deliver(Bulletin notice) =>
+        _watchers.RemoveAll(watcher => watcher.Topic.Covers(notice.Topic) && !watcher.Notices.TryWrite(notice));
+}

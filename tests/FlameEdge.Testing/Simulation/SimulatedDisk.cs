@@ -1,0 +1,41 @@
+using System.Collections.Concurrent;
+using FlameEdge.Hosting.Agents;
+using FlameEdge.State;
+
+namespace FlameEdge.Testing.Simulation;
+
+/// <summary>A gateway's own state and the folders of its jobs.</summary>
+/// <param name="files">A real folder for the jobs' documents.</param>
+internal sealed class SimulatedDisk(string files) : IJobFolders
+{
+    public SimulatedStore State { get; private init; } = new();
+
+    public ConcurrentDictionary<JobKey, SimulatedStore> Jobs { get; private init; } = [];
+
+    /// <summary>Each folder that was deleted, with its last content.</summary>
+    public ConcurrentQueue<(JobKey Job, SimulatedStore State)> Deleted { get; private init; } = [];
+
+    /// <summary>What a power cut would leave now.</summary>
+    public SimulatedDisk Copy() =>
+        new(files)
+        {
+            State = new(State),
+            Jobs = new(Jobs.Select(static job => KeyValuePair.Create(job.Key, new SimulatedStore(job.Value)))),
+            Deleted = new(Deleted),
+        };
+
+    public IReadOnlyList<JobKey> List() => [.. Jobs.Keys];
+
+    public IStateStore Open(JobKey job) => Jobs.GetOrAdd(job, static _ => new());
+
+    public string FileOf(JobKey job, string name) => Path.Combine(Directory.CreateDirectory(Path.Combine(files, $"{job}")).FullName, name);
+
+    public void Delete(JobKey job)
+    {
+        if (Jobs.TryRemove(job, out var state))
+        {
+            Deleted.Enqueue((job, state));
+            Directory.Delete(FileOf(job, string.Empty), recursive: true);
+        }
+    }
+}

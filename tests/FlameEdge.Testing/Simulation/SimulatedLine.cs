@@ -1,0 +1,89 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Threading.Channels;
+using FlameEdge.Channels;
+using FlameEdge.Channels.Presence;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Testing.Simulation;
+
+/// <summary>The connection of one run of a program. Like the real one, it repeats its retained messages after a reconnect.</summary>
+internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimeProvider time) : IBulletin, IContact
+{
+    private readonly ConcurrentDictionary<BulletinTopic, Bulletin> _retained = [];
+    private long? _cutAt;
+    private int _connections;
+
+    public string Session { get; } = Guid.NewGuid().ToString("N")[..12];
+
+    public bool IsConnected => _cutAt is null;
+
+    public TimeSpan Silence => _cutAt is { } since ? time.GetElapsedTime(since) : TimeSpan.Zero;
+
+    public void Connect()
+    {
+        _cutAt = null;
+        _connections++;
+        PublishAlive(AliveNote.Online);
+        _retained.Values.ToList().ForEach(broker.Publish);
+    }
+
+    public void Cut() => _cutAt ??= time.GetTimestamp();
+
+    /// <summary>Ends the connection. The broker publishes the last will.</summary>
+    public void End()
+    {
+        Cut();
+        PublishAlive(AliveNote.Lost);
+    }
+
+    public Task PostAsync(BulletinTopic topic, ReadOnlyMemory<byte> json, CancellationToken cancellationToken)
+    {
+        topic.RequirePostable(json);
+        var notice = new Bulletin(topic, json.ToArray());
+        if (json.IsEmpty)
+        {
+            _retained.TryRemove(topic, out _);
+        }
+        else if (topic.IsRetained)
+        {
+            _retained[topic] = notice;
+        }
+
+        if (IsConnected)
+        {
+            broker.Publish(notice);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken) => PostAsync(topic, default, cancellationToken);
+
+    public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var notices = Channel.CreateUnbounded<Bulletin>();
+        broker.Subscribe(topic, notices.Writer);
+        try
+        {
+            await foreach (var notice in notices.Reader.ReadAllAsync(cancellationToken))
+            {
+                yield return notice;
+            }
+        }
+        finally
+        {
+            notices.Writer.Complete();
+        }
+    }
+
+    public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
+        this.FirstAsync(topic, bound, time, cancellationToken);
+
+    private void PublishAlive(string state)
+    {
+        var json = JsonSerializer.SerializeToUtf8Bytes(new(Session, _connections, state), PresenceJson.Default.AliveNote);
+        broker.Publish(new(BulletinTopic.OfFleet(name, BulletinKind.Alive), json));
+    }
+}
