@@ -23,7 +23,7 @@ internal static class JobControlVerbs
             Watch("watch", "Show the progress of a job until it is over.", isLog: false),
             Watch("logs", "Write the events of a job, one a line, until it is over.", isLog: true),
             Ask("pause", "Stop the workers of a job for now. They keep their state.", "paused"),
-            Ask("resume", "Continue a paused job.", "running"),
+            Ask("resume", "Continue a paused or failed job.", "running"),
             Ask("stop", "Stop a job for good. Its last checkpoint is kept.", "stopped"),
             Ask("delete", "Stop a job, and delete it with its checkpoint.", "deleted"),
             Ask("revert", "Return to the previous model of a job on all gateways that use it on live data.", "previous"),

@@ -16,7 +16,7 @@ internal sealed class ControllerChoice(IReadOnlyList<Bulletin> notices, AgentId 
 {
     public const string Elsewhere = "The controller runs in another process.";
 
-    /// <summary>The jobs that this gateway's agent has stored. It deletes them if a controller does not know them.</summary>
+    /// <summary>The jobs that this gateway's agent has stored. Their controller may run on another gateway.</summary>
     public IReadOnlyList<JobKey> Stored { get; init; } = [];
 
     /// <summary>True if the broker shows the controller as connected. That can be out of date after a restart of the broker.</summary>

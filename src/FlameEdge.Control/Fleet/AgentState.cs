@@ -43,6 +43,12 @@ public sealed record AgentState
 
     /// <summary>When and why it last lost its connection to the broker.</summary>
     public ConnectionLoss? LastLoss { get; init; }
+
+    /// <summary>Its folders of jobs that the task does not list, each as <c>JOB.GENERATION</c>: the newest 16, if they fit.</summary>
+    public IReadOnlyList<string>? SetAside { get; init; }
+
+    /// <summary>Number of all such folders. Missing if there are none.</summary>
+    public int? SetAsideCount { get; init; }
 }
 
 /// <summary>Condition of an agent.</summary>

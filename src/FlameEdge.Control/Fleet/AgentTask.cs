@@ -26,6 +26,11 @@ public sealed record AgentTask
 
     /// <summary>SHA-256 of the models that the agent uses on live data, by name.</summary>
     public IReadOnlyDictionary<string, string>? Models { get; init; }
+
+    /// <summary>
+    /// Folders that the agent deletes, each as <c>JOB.GENERATION</c>. Other jobs that are not listed keep their state.
+    /// </summary>
+    public IReadOnlyList<string>? Remove { get; init; }
 }
 
 /// <summary>The workers of a job on an agent.</summary>

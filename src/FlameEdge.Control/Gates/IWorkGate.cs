@@ -15,4 +15,8 @@ public interface IWorkGate
 /// <summary>Why a worker may not run.</summary>
 /// <param name="Reason">A text for people, with the limit and the figure.</param>
 /// <param name="IsForGood">True if waiting does not help; false if the hold is temporary.</param>
-public sealed record WorkHold(string Reason, bool IsForGood);
+public sealed record WorkHold(string Reason, bool IsForGood)
+{
+    /// <summary>The room that the worker lacks; null if it waits for something else.</summary>
+    internal StorageLack? Storage { get; init; }
+}

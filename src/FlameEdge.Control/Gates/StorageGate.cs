@@ -33,12 +33,26 @@ public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvid
                 $"storage: {Figures.Megabytes(used)} in use"
                     + $"{(more > 0 ? $" and {Figures.Megabytes(more)} needed" : string.Empty)}, at most {Figures.Megabytes(limitBytes)} here",
                 IsForGood: false
-            );
+            )
+            {
+                Storage = new(used + more - limitBytes, MeasureAgain),
+            };
         }
 
         return FreeBytes() is { } free && more > free
             ? new($"storage: needs {Figures.Megabytes(more)}, {Figures.Megabytes(free)} free on the disk", IsForGood: false)
+            {
+                Storage = new(more - free, MeasureAgain),
+            }
             : null;
+    }
+
+    private void MeasureAgain()
+    {
+        lock (_gate)
+        {
+            _measured = null;
+        }
     }
 
     private long UsedBytes()
@@ -57,7 +71,7 @@ public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvid
     }
 
     // Files may be created or deleted during the count.
-    private static long SizeOf(string folder)
+    internal static long SizeOf(string folder)
     {
         var bytes = 0L;
         var options = new EnumerationOptions

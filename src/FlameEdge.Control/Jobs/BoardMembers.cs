@@ -19,7 +19,8 @@ internal static class BoardMembers
             .Where(dataset => !HasLeft(dataset, record, fleet, isLive) && labels.LackOf(dataset) is null)
             .ToList();
         var names = new DatasetNames(
-            JobText.OwnDatasets(record.Text).Concat(record.UsedNames).Concat(record.Joined.Select(dataset => dataset.Id))
+            JobText.OwnDatasets(record.Text).Concat(record.UsedNames).Concat(record.Joined.Select(dataset => dataset.Id)),
+            record.AbsentDatasets
         );
         // A candidate always has a birth message.
         var births = fleet.Agents.Where(agent => agent.IsCandidate).Select(agent => agent.Birth!);

@@ -19,6 +19,7 @@ internal sealed class ControllerCore
     private readonly ControllerOptions _options;
     private readonly SortedDictionary<string, JobLife> _jobs = new(StringComparer.Ordinal);
     private readonly PostedNotices _posted;
+    private readonly PostedTasks _tasks;
     private readonly Repeater _repeater;
     private readonly ModelTrials _trials;
     private byte[] _stored = [];
@@ -28,7 +29,9 @@ internal sealed class ControllerCore
         _options = options;
         _posted = new(options.Name);
         Fleet = new(options.ReturnGrace);
-        Roster = new(Fleet, _jobs);
+        Removals = new(Fleet);
+        Roster = new(Fleet, _jobs, Removals);
+        _tasks = new(this, options.Name);
         Requests = new(this, _jobs, _posted, options);
         Intake = new(this, options);
         Controllers = new(options);
@@ -42,6 +45,8 @@ internal sealed class ControllerCore
     public FleetView Fleet { get; }
 
     public FleetRoster Roster { get; }
+
+    public FolderRemovals Removals { get; }
 
     public JobRequests Requests { get; }
 
@@ -149,8 +154,8 @@ internal sealed class ControllerCore
         }
 
         _posted.Store(_jobs, effects);
-        _posted.PublishTasks(this, now, effects);
-        _posted.PublishJobs(_jobs, Epoch, now, effects);
+        _tasks.Publish(now, effects);
+        _posted.PublishJobs(_jobs, Epoch, Former.UnknownRuns(), now, effects);
         Former.Post(effects);
         return effects;
     }
@@ -178,6 +183,7 @@ internal sealed class ControllerCore
         foreach (var life in _jobs.Values)
         {
             var agents = life.Record.Workers.Select(worker => worker.Agent).OfType<string>().ToHashSet(StringComparer.Ordinal);
+            agents.UnionWith(life.Tasks.Keepers(Fleet));
             agents.UnionWith(Intake.ReadersOf(life.Record.Job));
             agents.UnionWith(life.Record is { Models.Count: > 0 } or { Runs.Trial.Model: not null } ? users[life.Record.Job] : []);
             peers[life.Record.Job] = agents;
@@ -198,18 +204,25 @@ internal sealed class ControllerCore
         var own = _jobs.Values.SelectMany(life => life.Tasks.ByAgent(Fleet, now));
         var foreign = Fleet
             .Agents.Where(static agent => agent.Foreign.Count > 0)
-            .SelectMany(
-                agent => agent.Foreign.Where(work => !_jobs.ContainsKey(work.Job)),
-                (agent, work) => (Agent: agent.Name, Task: work)
-            );
-        return own.Concat(foreign).ToLookup(static entry => entry.Agent, static entry => entry.Task, StringComparer.Ordinal);
+            .SelectMany(agent => agent.Foreign.Where(IsUnknown), (agent, work) => (Agent: agent.Name, Task: work));
+        return foreign
+            .Concat(own)
+            .DistinctBy(static entry => (entry.Agent, entry.Task.Job))
+            .ToLookup(static entry => entry.Agent, static entry => entry.Task, StringComparer.Ordinal);
     }
+
+    /// <summary>True for work that this controller has no record of, and that no run of its own takes the place of.</summary>
+    public bool IsUnknown(TaskJob work) =>
+        _jobs.GetValueOrDefault(work.Job)?.Record is not { } record
+        || (record.Outcome is not null && record.Generation != work.Generation && !record.EarlierGenerations.Contains(work.Generation));
 
     private void Restore(byte[]? self, IEnumerable<byte[]> records, IReadOnlyDictionary<string, byte[]>? pages)
     {
         if (FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory) is { } memory)
         {
             Claims.Load(memory.Epoch);
+            Claims.Others = [.. memory.OtherEpochs?.OfType<EpochRange>() ?? []];
+            Removals.Runs = memory.EndedRuns?.FindAll(static run => run is { Name: not null, Agents: not null }) ?? [];
             Roster.Load(memory);
             Numbers.Load(memory.Numbers ?? new Dictionary<string, long>());
             Origin = memory.Origin;
@@ -230,6 +243,8 @@ internal sealed class ControllerCore
         var memory = Roster.ToMemory(Epoch) with
         {
             Origin = Origin,
+            OtherEpochs = Claims.Others.Count > 0 ? Claims.Others : null,
+            EndedRuns = Removals.Runs.Count > 0 ? Removals.Runs : null,
             Numbers = Numbers.Highest,
             ConfigNumber = ConfigNumber,
             ConfigSignature = ConfigSignature,
@@ -259,6 +274,11 @@ internal sealed class ControllerCore
                 effects.Due(agent.LostSince.Value - now.Own);
             }
 
+            if (agent is { HasRefusedTask: true, IsUp: true, IsDraining: false } && agent.State?.Epoch >= Epoch)
+            {
+                Claims.NoteShared(BulletinTopic.OfFleet(new(agent.Name), BulletinKind.Task));
+            }
+
             if (Fleet.JudgeSilence(agent, now.Own, effects))
             {
                 effects.Warnings.Add(
@@ -271,7 +291,7 @@ internal sealed class ControllerCore
         foreach (var name in Retired.TakeDue(now.Own, effects))
         {
             Fleet.Remove(name);
-            _posted.Forget(name);
+            _tasks.Forget(name);
             effects.Retired.Add(name);
         }
     }
@@ -289,14 +309,19 @@ internal sealed class ControllerCore
         foreach (var life in _jobs.Values.ToList())
         {
             life.Step(Fleet, load, now, effects);
+            if (life.Record.HasFinalModel)
+            {
+                Removals.RemoveEarlier(life.Record.Job);
+            }
+
             if (life.Record.Wish == DesiredState.Delete && life.IsOver && life.Ending.IsQuiet(Fleet, now))
             {
-                _jobs.Remove(life.Record.Job);
-                Requests.Clear(life.Record.Job);
+                Requests.Delete(life.Record.Job);
                 effects.HasWaste = true;
             }
         }
 
         _trials.Step(_jobs.Values, now, effects);
+        Removals.Confirm();
     }
 }

@@ -11,6 +11,8 @@ internal sealed class EpochClaims
 
     // Each claim resends every task, so an agent must not be able to cause claims in quick succession.
     private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(10);
+    private const int MaxRanges = 32;
+
     private long _remembered;
     private BulletinTopic? _sourceToCheck;
     private TimeSpan? _checkedAt;
@@ -23,6 +25,9 @@ internal sealed class EpochClaims
 
     /// <summary>The highest epoch in a controller's own message, which no agent can raise.</summary>
     public long Proven { get; private set; }
+
+    /// <inheritdoc cref="ControllerMemory.OtherEpochs"/>
+    public List<EpochRange> Others { get; set; } = [];
 
     /// <summary>Why this controller must stop; null unless another controller is in charge.</summary>
     public string? Superseded { get; private set; }
@@ -37,8 +42,26 @@ internal sealed class EpochClaims
     }
 
     /// <summary>Claims the next epoch.</summary>
-    public void Claim() =>
+    public void Claim()
+    {
+        var next = _remembered + 1;
         Epoch = Highest = _remembered = Math.Min(Math.Min(Highest, _remembered + LargestStep), NoticeValues.Largest - 1) + 1;
+        NoteOthers(next, Epoch - 1);
+    }
+
+    /// <summary>True if this controller's state has a record of what agents did in that epoch.</summary>
+    public bool Knows(long epoch) => epoch <= Epoch && !Others.Exists(range => epoch >= range.First && epoch <= range.Last);
+
+    /// <summary>Records that another controller has used the present epoch. Agents refuse tasks until a new one is claimed.</summary>
+    public void NoteShared(BulletinTopic source)
+    {
+        if (Knows(Epoch))
+        {
+            NoteOthers(Epoch, Epoch);
+        }
+
+        _sourceToCheck ??= source;
+    }
 
     /// <summary>Records an epoch that a controller has claimed or used in a task.</summary>
     public void See(long epoch, string by)
@@ -81,4 +104,7 @@ internal sealed class EpochClaims
         _checkedAt = now;
         return source;
     }
+
+    private void NoteOthers(long first, long last) =>
+        Others = first > last ? Others : [.. Others.TakeLast(MaxRanges - 1), new(first, last)];
 }

@@ -1,7 +1,7 @@
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>The agents that operators have drained, replaced or retired.</summary>
-internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, JobLife> jobs)
+internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, JobLife> jobs, FolderRemovals removals)
 {
     private readonly HashSet<string> _drained = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _replaced = new(StringComparer.Ordinal);
@@ -46,9 +46,15 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
             _replaced[former] = agent;
             _replaced.Remove(agent);
             Retired.Remove(agent);
+            removals.Rename(former, agent);
             foreach (var life in jobs.Values.Where(life => !life.IsOver))
             {
                 life.Members.Replace(former, agent, fleet, now);
+            }
+
+            foreach (var life in jobs.Values.Where(life => life.IsOver && FolderRemovals.AgentsOf(life.Record).Contains(former)))
+            {
+                life.Record.FormerAgents.Add(agent);
             }
 
             Retired.Add(former, now.Own);
@@ -65,9 +71,11 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
             if (!isRetired)
             {
                 Retired.Remove(name);
+                removals.KeepOn(name, jobs.Values.Select(static life => life.Record));
             }
             else if (Retired.Add(name, now.Own))
             {
+                removals.RemoveFrom(name, jobs.Values.Select(static life => life.Record));
                 foreach (var life in jobs.Values.Where(life => !life.IsOver))
                 {
                     life.Members.Retire(name, fleet);

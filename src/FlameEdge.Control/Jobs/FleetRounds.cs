@@ -22,10 +22,7 @@ internal static class FleetRounds
     public static JsonElement AddTo(JsonElement text, JobSpec job)
     {
         // Canoe sites use these settings as limits for their requests, so they get no defaults here.
-        if (
-            job.Graph.Channels.Any(channel => channel.FunctionTags.Values.Any(tags => tags.Contains(FunctionTags.Exchange)))
-            || JsonObject.Create(text) is not { } changed
-        )
+        if (HasSites(job) || JsonObject.Create(text) is not { } changed)
         {
             return text;
         }
@@ -49,6 +46,10 @@ internal static class FleetRounds
         rounds.TryAdd("patience", Patience);
         return JsonSerializer.SerializeToElement(changed, FleetJson.Default.JsonObject);
     }
+
+    /// <summary>True for a Canoe job.</summary>
+    public static bool HasSites(JobSpec job) =>
+        job.Graph.Channels.Any(channel => channel.FunctionTags.Values.Any(tags => tags.Contains(FunctionTags.Exchange)));
 
     // In these jobs a lower quorum would end healthy rounds early, or weaken the protection.
     private static bool NeedsAll(JobSpec job) => job.Rounds.Eager || job.Sampler is not null || job.SecureAggregation is not null;

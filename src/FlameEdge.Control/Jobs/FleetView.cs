@@ -162,6 +162,7 @@ internal sealed class FleetView(TimeSpan grace)
         const int longest = 300;
         if (agentEvent is { Event: "refused", Text: { } why } && Find(name) is { } agent)
         {
+            agent.HasRefusedTask = agent.ConfirmedTask is null;
             agent.Refusal = why.Length <= longest ? why : $"{why[..longest]}…";
         }
     }

@@ -89,10 +89,16 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         : Reading.Job is { } job && !ModelDoubts.IsJudged(job) ? []
         : ModelDoubts.Of(record.EvaluationRows, record.Matrix, record.Numbers);
 
+    // The other sites end without one that is refused or keeps failing.
+    private bool IsLeftOut(WorkerRecord worker) =>
+        worker.Phase != WorkPhase.Done
+        && (worker.MissingWhy == "refused" || (worker.MissingWhy == "failed" && worker.Failures > Reading.FleetSettings.Retries))
+        && Reading.HasSites;
+
     private void JudgeDone(Moment now, Effects effects)
     {
-        var last = Tops.ToList() is { Count: > 0 } tops ? tops : record.Workers;
-        if (last.Count == 0 || !last.TrueForAll(worker => worker.Phase == WorkPhase.Done))
+        var last = Tops.ToList() is { Count: > 0 } tops ? tops : record.Workers.FindAll(worker => !IsLeftOut(worker));
+        if (last.Count == 0 || (Reading.HasSites && HasNoPlacedLearner) || !last.TrueForAll(worker => worker.Phase == WorkPhase.Done))
         {
             _doneSince = null;
             return;

@@ -67,7 +67,7 @@ internal sealed class JobLife
             _places.Load(load, worker);
         }
 
-        foreach (var agent in Tasks.Refusers(load.Fleet))
+        foreach (var agent in Tasks.Keepers(load.Fleet))
         {
             load.Keep(agent, Record.Job);
         }
@@ -142,6 +142,25 @@ internal sealed class JobLife
 
         _retries.Forgive(_restarted);
         _restarted.Clear();
+    }
+
+    /// <summary>Continues a failed run with the state that its agents have set aside. Each worker gets a new attempt.</summary>
+    public void Reopen(Moment now)
+    {
+        Record.Outcome = null;
+        Record.OverSince = null;
+        Record.Submitted = now.World;
+        Ending.Report = null;
+        foreach (var worker in Record.Workers)
+        {
+            worker.Tries = 0;
+            worker.Failures = 0;
+            worker.Phase = null;
+            worker.Why = "the job is resumed";
+            worker.RetryAt = worker.Agent is null ? null : DateTimeOffset.MinValue;
+        }
+
+        Members.Refresh();
     }
 
     /// <summary>Replaces the text of the running job. The caller has checked the change with <see cref="JobText.Differences"/>.</summary>

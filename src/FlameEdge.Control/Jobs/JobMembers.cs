@@ -44,6 +44,8 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
     {
         var workers = record.Workers.Where(worker => worker.Agent == agent).ToList();
         record.UsedNames.AddRange(record.Joined.Where(dataset => dataset.Agent == agent).Select(dataset => dataset.Id));
+        record.AbsentDatasets.RemoveAll(dataset => dataset.Agent == agent);
+        record.AbsentWorkers.RemoveAll(worker => worker.Agent == agent);
         var removed = record.Joined.RemoveAll(dataset => dataset.Agent == agent);
         removed += record.OnBoard.RemoveAll(dataset =>
             workers.Exists(worker => worker.Dataset == dataset.Name) && !fleet.Holders(dataset.Name).Any(other => other.Name != agent)
@@ -71,6 +73,8 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
                 .Joined.Where(dataset => !IsDoubled(dataset))
                 .Select(dataset => dataset.Agent == former ? dataset with { Agent = agent, LeavesAfter = null } : dataset),
         ];
+        record.AbsentDatasets = record.AbsentDatasets.ConvertAll(one => one.Agent == former ? one with { Agent = agent } : one);
+        record.AbsentWorkers = record.AbsentWorkers.ConvertAll(one => one.Agent == former ? one with { Agent = agent } : one);
         record.Replaced[former] = agent;
         record.Replaced.Remove(agent);
         Refresh();
@@ -105,7 +109,11 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
             return false;
         }
 
-        record.UsedNames.AddRange(record.Joined.Select(dataset => dataset.Id).Except(joined.Select(dataset => dataset.Id)));
+        record.AbsentDatasets =
+        [
+            .. record.AbsentDatasets.Concat(record.Joined).ExceptBy(joined.Select(static one => one.Id), static one => one.Id),
+        ];
+        record.UsedNames = [.. record.UsedNames.Union(record.AbsentDatasets.Select(static dataset => dataset.Id))];
         record.Joined = joined;
         return true;
     }

@@ -65,6 +65,9 @@ internal sealed class JobReading
     public bool IsBound(WorkerRecord worker) =>
         worker.Dataset is { } dataset && Job?.Datasets.GetValueOrDefault(new(dataset))?.NameOnDevice is not null;
 
+    /// <summary>True for a Canoe job. Its sites need no quorum.</summary>
+    public bool HasSites => Job is { } job && FleetRounds.HasSites(job);
+
     /// <summary>True for a top aggregator.</summary>
     public bool IsTop(WorkerRecord worker) => _tops.Contains(worker.Role);
 

@@ -64,7 +64,7 @@ internal sealed class JobRecord
     /// <summary>The labels that datasets of the job's own entries have taken from their agents; null for none.</summary>
     public Dictionary<string, IReadOnlyDictionary<string, string>>? InheritedLabels { get; set; }
 
-    /// <summary>Names of datasets that have left the job. They are not used again.</summary>
+    /// <summary>Names of datasets that have left the job. No other dataset gets them.</summary>
     public List<string> UsedNames { get; set; } = [];
 
     /// <summary>Maps each replaced agent to its replacement.</summary>
@@ -76,6 +76,18 @@ internal sealed class JobRecord
     public int Revision { get; set; }
 
     public List<WorkerRecord> Workers { get; set; } = [];
+
+    /// <summary>Agents that have had a worker of this run, and may still have its folder.</summary>
+    public HashSet<string> FormerAgents { get; set; } = new(StringComparer.Ordinal);
+
+    /// <summary>Workers whose dataset has left the job. They keep their names, under which their state is stored.</summary>
+    public List<AbsentWorker> AbsentWorkers { get; set; } = [];
+
+    /// <summary>Datasets on board that have left the job. They get the same names when they return.</summary>
+    public List<JoinedDataset> AbsentDatasets { get; set; } = [];
+
+    /// <summary>The generations of the last runs before this one, the newest first.</summary>
+    public List<string> EarlierGenerations { get; set; } = [];
 
     /// <summary>The next index of each role; names are never given twice.</summary>
     public Dictionary<string, int> NextIndex { get; set; } = new(StringComparer.Ordinal);
@@ -119,6 +131,21 @@ internal sealed class JobRecord
     /// <summary>The parts that are stored beside the record; null for a small job.</summary>
     public JobPages? Pages { get; set; }
 
+    /// <summary>True if the run has completed, and the controller has the checkpoint of its last round.</summary>
+    [JsonIgnore]
+    public bool HasFinalModel => Outcome == JobPhase.Completed && Checkpoints is [var newest, ..] && newest.Round >= Round;
+
+    /// <summary>Gives a worker another agent or none, and remembers the one that has its state.</summary>
+    public void Move(WorkerRecord worker, string? agent)
+    {
+        if (worker.Agent is { } former && former != agent)
+        {
+            FormerAgents.Add(former);
+        }
+
+        worker.Agent = agent;
+    }
+
     /// <summary>A copy that shares its lists.</summary>
     public JobRecord Copy() => (JobRecord)MemberwiseClone();
 }
@@ -153,6 +180,12 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
 {
     /// <summary>A random name that all copies of this state share; null if an earlier version wrote the state.</summary>
     public string? Origin { get; init; }
+
+    /// <summary>The last ranges of epochs that other controllers have claimed; null for none.</summary>
+    public List<EpochRange>? OtherEpochs { get; init; }
+
+    /// <summary>Runs whose folders are still on agents; null for none.</summary>
+    public List<EndedRun>? EndedRuns { get; init; }
 
     /// <summary>The agents that were retired; null for none.</summary>
     public IReadOnlyList<string>? Forgotten { get; init; }

@@ -14,6 +14,9 @@ internal sealed class JobRequests(
     ControllerOptions options
 )
 {
+    // A restored broker may show the task of an earlier run, which must not count as unknown work.
+    private const int MaxEarlierGenerations = 16;
+
     private readonly Dictionary<string, Submission> _awaited = new(StringComparer.Ordinal);
     private int _generations;
 
@@ -37,6 +40,10 @@ internal sealed class JobRequests(
             case "running" when known is { IsOver: false }:
                 Turn(known, DesiredState.Run, request);
                 break;
+            case "running" when known is { Record: { Outcome: JobPhase.Failed, Wish: not DesiredState.Delete } }:
+                known.Reopen(now);
+                Turn(known, DesiredState.Run, request);
+                break;
             case "paused" when known is { IsOver: false }:
                 Turn(known, DesiredState.Pause, request);
                 break;
@@ -48,7 +55,7 @@ internal sealed class JobRequests(
                 break;
             case "deleted":
                 // A controller that has lost its state may have left the job's messages at the broker.
-                Clear(job);
+                Delete(job);
                 break;
             case "previous" when known is not null && core.Models.BringBack(job):
                 known.Record.Request = request.Request ?? known.Record.Request;
@@ -90,6 +97,13 @@ internal sealed class JobRequests(
     /// <summary>Starts a run of a job.</summary>
     public void Begin(JobRecord record)
     {
+        if (jobs.GetValueOrDefault(record.Job)?.Record is { } former)
+        {
+            record.EarlierGenerations = [former.Generation, .. former.EarlierGenerations.Take(MaxEarlierGenerations - 1)];
+            core.Removals.Replace(former);
+        }
+
+        ForgetForeign(record.Job);
         jobs[record.Job] = new JobLife(record, options);
         posted.Answered(record.Job);
         posted.AddEvent(
@@ -104,9 +118,11 @@ internal sealed class JobRequests(
         );
     }
 
-    /// <summary>Removes a job from the agents' tasks and from the broker.</summary>
-    public void Clear(string job)
+    /// <summary>Removes a job from the controller, the agents and the broker.</summary>
+    public void Delete(string job)
     {
+        jobs.Remove(job, out var known);
+        core.Removals.RemoveJob(job, known?.Record);
         ForgetForeign(job);
         posted.Clear(job);
     }
@@ -157,11 +173,6 @@ internal sealed class JobRequests(
 
             posted.Answered(job);
             return;
-        }
-
-        if (known is not null)
-        {
-            ForgetForeign(job);
         }
 
         Begin(

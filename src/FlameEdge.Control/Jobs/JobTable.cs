@@ -17,24 +17,38 @@ internal static class JobTable
         var known = record
             .Workers.GroupBy(worker => KeyOf(worker.Role, worker.Dataset, worker.Groups), StringComparer.Ordinal)
             .ToDictionary(alike => alike.Key, alike => new Queue<WorkerRecord>(alike), StringComparer.Ordinal);
+        var absent = record
+            .AbsentWorkers.GroupBy(static worker => (worker.Role, (string?)worker.Dataset))
+            .ToDictionary(static alike => alike.Key, static alike => new Queue<AbsentWorker>(alike));
         var fitted = new List<WorkerRecord>();
         foreach (var plan in Expansion.Expand(job).Workers)
         {
             var groups = plan.Groups.ToDictionary(group => group.Key.Value, group => group.Value.Value, StringComparer.Ordinal);
-            fitted.Add(
-                known.TryGetValue(KeyOf(plan.Role, plan.Dataset?.Value, groups), out var alike) && alike.TryDequeue(out var worker)
-                    ? worker
-                    : new WorkerRecord
-                    {
-                        Id = Next(record, plan.Role).Value,
-                        Dataset = plan.Dataset?.Value,
-                        Groups = groups,
-                    }
-            );
+            if (!known.TryGetValue(KeyOf(plan.Role, plan.Dataset?.Value, groups), out var alike) || !alike.TryDequeue(out var worker))
+            {
+                var back = absent.GetValueOrDefault((plan.Role.Value, plan.Dataset?.Value)) is { Count: > 0 } names
+                    ? names.Dequeue()
+                    : null;
+                worker = new()
+                {
+                    Id = back?.Id ?? Next(record, plan.Role).Value,
+                    Attempt = back?.Attempt ?? 0,
+                    Dataset = plan.Dataset?.Value,
+                    Groups = groups,
+                };
+            }
+
+            fitted.Add(worker);
         }
 
         List<WorkerRecord> left = [.. record.Workers.Except(fitted)];
         record.Workers = fitted;
+        record.FormerAgents.UnionWith(left.Select(static worker => worker.Agent).OfType<string>());
+        record.AbsentWorkers =
+        [
+            .. absent.Values.SelectMany(static workers => workers),
+            .. left.Select(AbsentWorker.Of).OfType<AbsentWorker>(),
+        ];
         return left;
     }
 

@@ -31,7 +31,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             .Workers.Where(worker => worker is { Agent: not null, Attempt: > 0 })
             .Where(worker => !(IsOver && (worker.RetryAt is not null || worker.Phase == WorkPhase.Done)))
             .Select(worker => (Agent: worker.Agent!, Worker: worker is { RetryAt: null, IsLeaving: false } ? worker : null))
-            .Concat(Refusers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
+            .Concat(Keepers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
             .GroupBy(entry => entry.Agent, entry => entry.Worker, StringComparer.Ordinal)
             .Select(group => (Agent: group.Key, Workers: group.OfType<WorkerRecord>().ToList()))
             .Select(part => (part.Agent, TaskFor(fleet.Find(part.Agent), part.Workers, DocumentOf(part.Agent), desired, hasOlderAgent)));
@@ -39,15 +39,15 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
         string DocumentOf(string agent) => Slices?.HashFor(agent, fleet.Find(agent)?.Birth) ?? document;
     }
 
-    /// <summary>Agents that have refused a trainer and may take it again. They keep its state, such as its spent privacy budget.</summary>
-    public IEnumerable<string> Refusers(FleetView fleet) =>
+    /// <summary>Agents with the state of a trainer or site that they have refused, or whose dataset has left.</summary>
+    public IEnumerable<string> Keepers(FleetView fleet) =>
         IsOver
             ? []
             : record
                 .Workers.Where(worker => worker is { Agent: null, Attempt: > 0 } && places.Reading.IsLearner(worker))
-                .SelectMany(worker => worker.Refused.Keys)
-                .Distinct(StringComparer.Ordinal)
-                .Where(agent => fleet.Find(agent) is { IsDraining: false });
+                .SelectMany(static worker => worker.Refused.Keys)
+                .Union(record.AbsentWorkers.Select(static worker => worker.Agent).OfType<string>(), StringComparer.Ordinal)
+                .Where(agent => fleet.Find(agent) is not null);
 
     private static bool Lists(TaskJob task, List<WorkerRecord> workers) =>
         task.Workers.Count == workers.Count

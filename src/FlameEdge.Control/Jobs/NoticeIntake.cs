@@ -43,6 +43,12 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
                 core.Retired.Seen(agent.Value, now.Own);
             }
 
+            if (!notice.Json.IsEmpty && notice.Topic.Kind == BulletinKind.Birth)
+            {
+                // It may have been away when it was retired. Its task then names the folders to delete.
+                core.Fleet.Of(agent.Value, now.Own);
+            }
+
             Ignored.Add(agent.Value, WasRetired);
             return;
         }
@@ -248,7 +254,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         core.Claims.See(task.Epoch, $"controller '{task.Controller}'");
         if (core.Epoch == 0 || task.Epoch < core.Epoch)
         {
-            agent.Foreign = [.. task.Jobs.Where(work => SafeName.IsSafe(work.Job) && work.Workers.Count > 0)];
+            agent.Foreign = [.. task.Jobs.Where(work => SafeName.IsSafe(work.Job))];
             agent.HasTask = true;
             if (agent.SentTask is not null)
             {

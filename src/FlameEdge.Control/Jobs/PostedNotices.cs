@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -18,7 +19,6 @@ internal sealed class PostedNotices(string controller)
 
     private readonly Dictionary<BulletinTopic, byte[]> _published = [];
     private readonly Dictionary<string, StoredJob> _stored = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, (byte[] Body, long Revision)> _tasks = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (string? Request, string Why)> _refusals = new(StringComparer.Ordinal);
     private readonly List<(string Job, JobEvent Event)> _events = [];
     private readonly Dictionary<string, TimeSpan?> _refusedAlone = new(StringComparer.Ordinal);
@@ -98,64 +98,15 @@ internal sealed class PostedNotices(string controller)
         }
     }
 
-    /// <summary>Forgets the task of a retired agent, whose retained task is deleted.</summary>
-    public void Forget(string agent) => _tasks.Remove(agent);
-
-    /// <summary>Publishes the tasks that have changed. An agent that loses a worker gets its task before the agent that gains it.</summary>
-    public void PublishTasks(ControllerCore core, Moment now, Effects effects)
-    {
-        var changed = new List<(int Gained, BulletinTopic Topic, byte[] Json)>();
-        var wanted = core.Tasks(now);
-        foreach (var agent in core.Fleet.Agents)
-        {
-            var jobs = wanted[agent.Name].ToList();
-            jobs.Sort(static (one, other) => string.CompareOrdinal(one.Job, other.Job));
-            if (agent.Birth is null && jobs.Count == 0 && !_tasks.ContainsKey(agent.Name))
-            {
-                continue;
-            }
-
-            var task = new AgentTask
-            {
-                Epoch = core.Epoch,
-                Controller = controller,
-                Revision = 0,
-                Jobs = jobs,
-                IsDraining = agent.IsDraining,
-                Models = core.Models.Of(agent),
-            };
-            if (agent.SentTask is { } last && IsSame(last, task))
-            {
-                continue;
-            }
-
-            var body = FleetJson.Write(task, FleetJson.Default.AgentTask);
-            if (_tasks.TryGetValue(agent.Name, out var known) && known.Body.AsSpan().SequenceEqual(body))
-            {
-                continue;
-            }
-
-            task = task with { Revision = known.Revision + 1 };
-            var json = FleetJson.Write(task, FleetJson.Default.AgentTask);
-            if (json.Length > core.LargestTask)
-            {
-                // Work from another controller has made the task too long. The agent keeps its current task.
-                continue;
-            }
-
-            _tasks[agent.Name] = (body, task.Revision);
-            agent.SentTask = task;
-            changed.Add((body.Length - (known.Body?.Length ?? 0), BulletinTopic.OfFleet(new AgentId(agent.Name), BulletinKind.Task), json));
-        }
-
-        foreach (var (_, topic, json) in changed.OrderBy(change => change.Gained))
-        {
-            effects.Notices.Add((topic, json));
-        }
-    }
-
     /// <summary>Publishes the jobs' events, and the summaries and states that have changed.</summary>
-    public void PublishJobs(IReadOnlyDictionary<string, JobLife> jobs, long epoch, Moment now, Effects effects)
+    /// <param name="unknown">The generations that agents work on without a record here, by job.</param>
+    public void PublishJobs(
+        IReadOnlyDictionary<string, JobLife> jobs,
+        long epoch,
+        IReadOnlyDictionary<string, string> unknown,
+        Moment now,
+        Effects effects
+    )
     {
         Outdate(now, effects);
         foreach (var (name, life) in jobs)
@@ -163,7 +114,12 @@ internal sealed class PostedNotices(string controller)
             _events.AddRange(Bounded(name, life.TakeEvents(), effects).Select(what => (name, what)));
             var (request, why) = _refusals.GetValueOrDefault(name);
             Retain(name, BulletinKind.Spec, FleetJson.Write(JobNotes.Summary(life), FleetJson.Default.JobSummary), effects);
-            var status = JobNotes.Status(life, controller, epoch);
+            var status = unknown.TryGetValue(name, out var generation)
+                ? FormerWork.UnknownStatus(name, generation, controller, epoch) with
+                {
+                    Request = life.Record.Request,
+                }
+                : JobNotes.Status(life, controller, epoch);
             Retain(
                 name,
                 BulletinKind.State,
@@ -202,12 +158,6 @@ internal sealed class PostedNotices(string controller)
         _events.Clear();
         TakeDown(jobs, effects);
     }
-
-    private static bool IsSame(AgentTask one, AgentTask other) =>
-        (one.Epoch, one.IsDraining, one.Models?.Count) == (other.Epoch, other.IsDraining, other.Models?.Count)
-        && one.Jobs.SequenceEqual(other.Jobs)
-        // Both have the same number of models, so the second map is not null either.
-        && (one.Models is null || one.Models.SequenceEqual(other.Models!));
 
     private static List<JobEvent> Bounded(string job, IReadOnlyList<JobEvent> events, Effects effects)
     {

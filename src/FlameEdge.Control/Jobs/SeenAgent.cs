@@ -54,13 +54,29 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     /// <summary>True if the agent is online, has sent its birth message and may get new work.</summary>
     public bool IsCandidate => IsUp && Birth is not null && !IsDraining;
 
+    /// <summary>The latest task, if the agent has confirmed it; otherwise null.</summary>
+    public AgentTask? ConfirmedTask => SentTask is { } task && State?.Epoch == task.Epoch && State.Revision == task.Revision ? task : null;
+
+    /// <summary>True if the agent has refused a task since the latest one was sent.</summary>
+    public bool HasRefusedTask { get; set; }
+
+    /// <summary>The runs that have a folder on the agent, by its state and by the task of an earlier controller.</summary>
+    public IEnumerable<RunName> Runs =>
+        Foreign
+            .Select(static task => $"{task.Job}.{task.Generation}")
+            .Concat(State?.Work.Select(static work => $"{work.Job}.{work.Generation}") ?? [])
+            .Union(State?.SetAside ?? [])
+            .Select(RunName.Read)
+            .OfType<RunName>();
+
     /// <summary>Stores the state that the agent has reported.</summary>
     public void TakeState(AgentState state)
     {
         State = state;
-        if (SentTask is { } task && state.Epoch == task.Epoch && state.Revision == task.Revision)
+        if (ConfirmedTask is not null)
         {
             Refusal = null;
+            HasRefusedTask = false;
         }
 
         _phaseOfRest = RestOf(state);
@@ -94,11 +110,10 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 
     /// <summary>True if the agent has confirmed a task without this worker, and the worker has ended its last step.</summary>
     public bool HasGivenUp(string job, string generation, string worker) =>
-        SentTask is { } task
-        && State?.Epoch == task.Epoch
-        && State.Revision == task.Revision
+        ConfirmedTask is not null
         && Confirmed(job, generation)?.Workers.ContainsKey(worker) != true
-        && !State.Work.Any(report => report.Job == job && report.Generation == generation && report.Worker == worker);
+        && State is { } state
+        && !state.Work.Any(report => report.Job == job && report.Generation == generation && report.Worker == worker);
 
     public bool Announces(string dataset) => Birth?.Datasets.Any(known => known.Name == dataset) == true;
 
@@ -139,7 +154,5 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     /// The job's part of the latest task, if the agent has confirmed that task; otherwise null. An older task may lack some workers.
     /// </summary>
     public TaskJob? Confirmed(string job, string generation) =>
-        SentTask is { } task && State?.Epoch == task.Epoch && State.Revision == task.Revision
-            ? task.Jobs.FirstOrDefault(work => work.Job == job && work.Generation == generation)
-            : null;
+        ConfirmedTask?.Jobs.FirstOrDefault(work => work.Job == job && work.Generation == generation);
 }

@@ -157,7 +157,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     /// <summary>Begins a new placement.</summary>
     public void Begin(WorkerRecord worker, string? agent, FleetView fleet, Moment now)
     {
-        worker.Agent = agent;
+        record.Move(worker, agent);
         worker.Attempt++;
         worker.BeganAt = now.World;
         worker.BeganAfterRound = record.Round;
@@ -174,7 +174,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     /// <summary>Removes a worker from its agent.</summary>
     public void Unplace(WorkerRecord worker)
     {
-        worker.Agent = null;
+        record.Move(worker, null);
         worker.Phase = null;
         HasChanged = true;
     }

@@ -183,7 +183,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
             _ => true,
         };
 
-    // True for a trainer if the other trainers are a quorum without it.
+    // True for a trainer if the other trainers are a quorum without it, and for a site while another one is left.
     private bool IsSpare(WorkerRecord worker, JobReading reading) =>
-        reading.Job is { } job && reading.IsLearner(worker) && _learnersLeft >= job.Rounds.QuorumOf(_learners);
+        reading.Job is { } job && reading.IsLearner(worker) && _learnersLeft >= (reading.HasSites ? 1 : job.Rounds.QuorumOf(_learners));
 }

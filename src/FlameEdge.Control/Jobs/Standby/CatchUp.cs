@@ -34,6 +34,7 @@ internal static class CatchUp
             if (!workers.TryGetValue(id, out var worker))
             {
                 Reserve(record, id);
+                record.FormerAgents.Add(agent);
             }
             else if (attempt > worker.Attempt)
             {
@@ -61,7 +62,7 @@ internal static class CatchUp
 
     private static void Place(JobRecord record, WorkerRecord worker, string agent, int attempt, TaskJob? task, Moment now)
     {
-        worker.Agent = agent;
+        record.Move(worker, agent);
         worker.Attempt = attempt;
         worker.BeganAt = now.World;
         worker.BeganAfterRound = record.Round;

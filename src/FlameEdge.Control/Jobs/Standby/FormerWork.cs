@@ -56,6 +56,25 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
         PostUnknown(effects);
     }
 
+    /// <summary>The generations that agents work on without a record here, by job.</summary>
+    public Dictionary<string, string> UnknownRuns() =>
+        core
+            .Fleet.Agents.SelectMany(static agent => agent.Foreign)
+            .Where(core.IsUnknown)
+            .DistinctBy(static task => task.Job)
+            .ToDictionary(static task => task.Job, static task => task.Generation, StringComparer.Ordinal);
+
+    public static JobStatus UnknownStatus(string job, string generation, string sender, long epoch) =>
+        new()
+        {
+            Job = job,
+            Generation = generation,
+            State = JobPhase.Unknown,
+            Reason = Remedy,
+            Controller = sender,
+            Epoch = epoch,
+        };
+
     private static BulletinTopic TopicOf(string job, string sender, BulletinKind kind) =>
         BulletinTopic.OfJob(new JobId(job), new AgentId(sender), kind);
 
@@ -68,11 +87,7 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
     {
         bool HasOwnState(string job) => core.Lives.ContainsKey(job) || posted.IsRefused(job);
 
-        var worked = core
-            .Fleet.Agents.SelectMany(static agent => agent.Foreign)
-            .Where(task => !HasOwnState(task.Job))
-            .DistinctBy(static task => task.Job)
-            .ToDictionary(static task => task.Job, static task => task.Generation, StringComparer.Ordinal);
+        var worked = UnknownRuns().Where(run => !posted.IsRefused(run.Key)).ToDictionary(StringComparer.Ordinal);
         foreach (var job in _unknown.Keys.Except(worked.Keys).ToList())
         {
             _unknown.Remove(job);
@@ -85,16 +100,12 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
         foreach (var (job, generation) in worked.Where(job => _unknown.GetValueOrDefault(job.Key) != (job.Value, core.Epoch)))
         {
             _unknown[job] = (generation, core.Epoch);
-            JobStatus status = new()
+            if (!HasOwnState(job))
             {
-                Job = job,
-                Generation = generation,
-                State = JobPhase.Unknown,
-                Reason = Remedy,
-                Controller = controller,
-                Epoch = core.Epoch,
-            };
-            effects.Notices.Add((TopicOf(job, controller, BulletinKind.State), JobStatusText.Write(status)));
+                var status = UnknownStatus(job, generation, controller, core.Epoch);
+                effects.Notices.Add((TopicOf(job, controller, BulletinKind.State), JobStatusText.Write(status)));
+            }
+
             effects.Warnings.Add($"job '{job}' is unknown: {Remedy}");
         }
     }

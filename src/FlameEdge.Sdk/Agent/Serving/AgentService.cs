@@ -325,6 +325,7 @@ internal sealed partial class AgentService(
     )
     {
         var settings = local.Settings;
+        var folders = JobFolders.In(settings.State, _logger);
         return new FleetAgentSetup
         {
             Facts = FactsOf(parts, config.Present, datasets),
@@ -333,7 +334,8 @@ internal sealed partial class AgentService(
             OpenBackends = () => [new MqttChannelBackend(session), new MqttChannelBackend(session, isDirect: true)],
             State = new RetryingStateStore(state.Durable, time, _logger, notifier.Alive),
             StartState = new RetryingStateStore(state, time, _logger, notifier.Alive),
-            Folders = JobFolders.In(settings.State, _logger),
+            Folders = folders,
+            SizeOf = folders.SizeOf,
             Roles = host.Roles,
             Engines = host.Engines,
             LoadAsync = datasets.LoadAsync,

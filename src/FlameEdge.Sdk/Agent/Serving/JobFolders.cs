@@ -1,3 +1,5 @@
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Gates;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.LiteDb;
@@ -23,9 +25,9 @@ internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
             [
                 .. Directory
                     .EnumerateDirectories(_root)
-                    .Select(path => Path.GetFileName(path).Split('.'))
-                    .Where(parts => parts.Length == 2)
-                    .Select(parts => new JobKey(new JobId(parts[0]), parts[1])),
+                    .Select(static path => RunName.Read(Path.GetFileName(path)))
+                    .OfType<RunName>()
+                    .Select(static run => new JobKey(new JobId(run.Job), run.Generation)),
             ];
 
     public IStateStore Open(JobKey job) => LiteDbStateStore.Open(Path.Combine(FolderOf(job), "state"), logger);
@@ -47,6 +49,8 @@ internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
 
         return Path.Combine(folder, name);
     }
+
+    public long SizeOf(JobKey job) => StorageGate.SizeOf(FolderOf(job));
 
     public void Delete(JobKey job)
     {

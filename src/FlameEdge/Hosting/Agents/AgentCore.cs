@@ -31,6 +31,9 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
     /// <summary>Releases the memory of workers that have ended.</summary>
     public MemoryReturn Memory => Setup.Memory;
 
+    /// <summary>The folders of its jobs.</summary>
+    public KeptJobs Kept => field ??= new(this);
+
     /// <summary>How often a task was read in this session.</summary>
     public long TaskReads => Interlocked.Read(ref _taskReads);
 

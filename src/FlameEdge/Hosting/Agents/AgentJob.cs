@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>
-/// A job in an agent's task. It fetches the job's text, runs the listed workers, and owns a folder that is deleted when the job is removed.
+/// A job in an agent's task. It fetches the job's text, runs the listed workers, and stores their state in its folder.
 /// </summary>
 internal sealed partial class AgentJob : IAsyncDisposable
 {
@@ -119,11 +119,10 @@ internal sealed partial class AgentJob : IAsyncDisposable
         _stopping.Dispose();
     }
 
-    /// <summary>Stops the job and deletes its folder. Called when the task no longer lists the job's generation.</summary>
+    /// <summary>Stops the job and clears its messages. Called when the task no longer lists the job's generation.</summary>
     public async Task EndAsync()
     {
         await DisposeAsync();
-        _core.Setup.Folders.Delete(Key);
         if (_hasTop)
         {
             await _core.ClearNoticesOfAsync(Key.Job);

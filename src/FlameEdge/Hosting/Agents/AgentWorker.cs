@@ -39,6 +39,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private volatile CheckpointHandover? _handover;
     private DataFaults? _faults;
     private int _overruns;
+    private (long? Bytes, int Folders) _triedLack;
 
     public AgentWorker(AgentCore core, AgentJob job, IStateStore state, WorkerId id, int attempt, WorkOrder order)
     {
@@ -112,6 +113,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 {
                     SetReport(hold.Phase, hold.Reason);
                     await (hold.IsOfMemory ? _core.Memory.GiveBackAgainAsync() : Task.CompletedTask);
+                    await MakeRoomAsync(hold);
                     await Signal.AnyAsync(s_checkInterval, _core.Setup.Time, _stopping.Token, changed);
                 }
                 else if (await RunAndGiveBackAsync())
@@ -280,17 +282,26 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
-    // Much of the used memory may be uncollected garbage, so collect before stopping the worker.
+    // Uncollected garbage and folders that are set aside go before a worker is stopped.
     private async Task<WorkHeld?> HoldAsync()
     {
         var hold = _judge.Judge(_order);
-        if (hold?.IsOfMemory != true)
+        if (hold is null or { IsOfMemory: false, Storage: null })
         {
             return hold;
         }
 
-        await _core.Memory.GiveBackAsync();
+        await (hold.IsOfMemory ? _core.Memory.GiveBackAsync() : MakeRoomAsync(hold));
         return _judge.Judge(_order);
+    }
+
+    // Measuring folders takes time, so each lack is tried once.
+    private Task MakeRoomAsync(WorkHeld hold)
+    {
+        var lack = (hold.Storage?.Bytes, _core.Kept.SetAside.Count);
+        var isNew = hold.Storage is not null && lack != _triedLack;
+        _triedLack = lack;
+        return isNew ? _core.Kept.MakeRoomAsync(() => _judge.Judge(_order), _stopping.Token).IgnoreCancellationAsync() : Task.CompletedTask;
     }
 
     // An engine finishes its current step first, however long that takes. The worker's status shows this.

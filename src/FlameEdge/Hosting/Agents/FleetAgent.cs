@@ -33,6 +33,8 @@ public sealed partial class FleetAgent : IDisposable
 
     // The incarnation is shifted left to make room for the channels' own counters.
     private const long HighestIncarnation = 1L << 38;
+
+    private const int MaxNamedFolders = 16;
     private readonly FleetAgentSetup _setup;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
@@ -118,6 +120,7 @@ public sealed partial class FleetAgent : IDisposable
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         await _memory.LoadAsync(cancellationToken);
+        await _core.Kept.LoadAsync(cancellationToken);
         await KeepAsync(known => Named(known) with { Incarnation = known.Incarnation + 1 }, cancellationToken);
         _core.Incarnation = _memory.Known.Incarnation;
         _reportedBytes = _setup.Bytes?.BytesToday ?? 0;
@@ -339,6 +342,7 @@ public sealed partial class FleetAgent : IDisposable
         var revision = _tasks.Revision;
         IReadOnlyList<WorkReport> work = _tasks.Reports;
         var (condition, reason) = ConditionOf(work);
+        var setAside = _core.Kept.SetAside;
         return new AgentState
         {
             Agent = _core.Agent.Value,
@@ -351,6 +355,8 @@ public sealed partial class FleetAgent : IDisposable
             Config = _core.Facts.Config,
             BytesToday = _reportedBytes,
             LastLoss = _setup.Contact.LastLoss,
+            SetAside = setAside.Count > 0 ? [.. setAside.TakeLast(MaxNamedFolders).Select(static key => $"{key}")] : null,
+            SetAsideCount = setAside.Count > 0 ? setAside.Count : null,
         };
     }
 

@@ -101,4 +101,7 @@ public sealed record FleetAgentSetup
 
     /// <summary>Releases the memory of workers that have ended.</summary>
     internal MemoryReturn Memory { get; init; } = MemoryReturn.Shared;
+
+    /// <summary>Returns the bytes in a job's folder.</summary>
+    internal Func<JobKey, long> SizeOf { get; init; } = static _ => 0;
 }

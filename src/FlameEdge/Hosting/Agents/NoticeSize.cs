@@ -80,7 +80,12 @@ internal static class NoticeSize
             return json;
         }
 
-        // The sites' known classes are dropped first, because the controller needs the rest.
+        if (state.SetAside is not null)
+        {
+            return Fit(state with { SetAside = null });
+        }
+
+        // The sites' known classes are dropped next, because the controller needs the rest.
         var bare = work.ConvertAll(static report => report with { Known = null });
         if (Cut(work, whole => Write(all with { Work = [.. whole, .. bare.Skip(whole.Count)] })) is { } shorter)
         {

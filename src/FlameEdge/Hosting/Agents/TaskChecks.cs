@@ -8,7 +8,7 @@ namespace FlameEdge.Hosting.Agents;
 internal static class TaskChecks
 {
     private const int HashLength = 64;
-    private const int GenerationLength = 12;
+
     private static readonly System.Buffers.SearchValues<char> s_hex = System.Buffers.SearchValues.Create("0123456789abcdef");
 
     /// <summary>Describes the task's first fault; null if it is valid.</summary>
@@ -35,7 +35,7 @@ internal static class TaskChecks
 
     private static string? Fault(TaskJob job)
     {
-        if (!SafeName.IsSafe(job.Job) || job.Generation.Length != GenerationLength || job.Generation.AsSpan().ContainsAnyExcept(s_hex))
+        if (RunName.Read($"{job.Job}.{job.Generation}") is null)
         {
             return "a job's name or generation is not valid";
         }

@@ -13,7 +13,6 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     private readonly Dictionary<JobId, (AgentJob Job, Task Over)> _ending = [];
     private readonly Lock _gate = new();
     private readonly ILogger _logger = core.Setup.Loggers.CreateLogger<TaskReconciler>();
-    private bool _hasSwept;
 
     /// <summary>The revision of the last applied task; 0 if none was applied in this session.</summary>
     public long Revision { get; private set; }
@@ -78,14 +77,17 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             await memory.KeepAsync(obeyed, cancellationToken);
         }
 
-        var swept = Sweep(task);
+        // These jobs ended or moved while the agent was stopped.
+        var left = Controller is null ? core.Kept.SetAside.Select(static key => key.Job).Distinct().ToList() : [];
+        await core.Kept.FollowAsync(task, cancellationToken);
         Act(task);
+        await core.Kept.TidyAsync(cancellationToken);
         Controller = new(task.Controller);
         core.Setup.Models?.Offer(task.Models ?? new Dictionary<string, string>(StringComparer.Ordinal));
         Revision = task.Revision;
         core.TaskWasRead();
         core.Changed();
-        foreach (var job in swept)
+        foreach (var job in left.Except(Jobs.Select(static job => job.Key.Job)))
         {
             await core.ClearNoticesOfAsync(job);
         }
@@ -159,6 +161,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
                 else
                 {
                     _jobs[key] = new AgentJob(core, key, wanted, controller, OverOf(key.Job));
+                    core.Kept.Open(_jobs[key]);
                 }
             }
         }
@@ -173,10 +176,12 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         try
         {
             await Task.WhenAll(before, job.EndAsync());
+            core.Kept.Close(job);
+            await core.Kept.TidyAsync(CancellationToken.None);
         }
         catch (Exception error)
         {
-            LogNotRemoved(job.Key.Job.Value, error);
+            LogNotStopped(job.Key.Job.Value, error);
         }
 
         await core.Memory.GiveBackAsync(); // Releases the memory of the job's store and content.
@@ -189,20 +194,6 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         }
 
         core.Changed();
-    }
-
-    // Deletes the folders of jobs that ended or moved while the agent was offline. Returns the names of the jobs that are gone.
-    private List<JobId> Sweep(AgentTask task)
-    {
-        if (_hasSwept)
-        {
-            return [];
-        }
-
-        _hasSwept = true;
-        var left = core.Setup.Folders.List().Except(task.Jobs.Select(job => new JobKey(new(job.Job), job.Generation))).ToList();
-        left.ForEach(core.Setup.Folders.Delete);
-        return [.. left.Select(key => key.Job).Where(job => task.Jobs.All(listed => listed.Job != job.Value)).Distinct()];
     }
 
     private async Task RefuseAsync(string why, CancellationToken cancellationToken)
@@ -224,6 +215,9 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     [LoggerMessage(Level = LogLevel.Warning, Message = "A task is refused: {Why}")]
     private partial void LogRefused(string why);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Removing job {Job} has failed; its folder may stay until the agent's next start")]
-    private partial void LogNotRemoved(string job, Exception error);
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Stopping job {Job} has failed; its folder stays at least until the agent's next start"
+    )]
+    private partial void LogNotStopped(string job, Exception error);
 }

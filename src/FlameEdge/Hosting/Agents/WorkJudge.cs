@@ -124,7 +124,7 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
         {
             if (gate.Judge(job, own) is { } hold)
             {
-                return new(hold.IsForGood ? WorkPhase.Refused : WorkPhase.Waiting, hold.Reason);
+                return new(hold.IsForGood ? WorkPhase.Refused : WorkPhase.Waiting, hold.Reason) { Storage = hold.Storage };
             }
         }
 
@@ -137,6 +137,9 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
 /// <param name="Reason">An explanation for people; null if the phase is enough.</param>
 internal sealed record WorkHeld(WorkPhase Phase, string? Reason)
 {
+    /// <inheritdoc cref="WorkHold.Storage"/>
+    public StorageLack? Storage { get; init; }
+
     /// <summary>True if the worker waits for memory.</summary>
     public bool IsOfMemory => Phase == WorkPhase.Waiting && Reason?.StartsWith(MemoryGate.ReasonStart, StringComparison.Ordinal) == true;
 }

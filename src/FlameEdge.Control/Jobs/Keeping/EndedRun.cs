@@ -1,0 +1,10 @@
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>A run of a job whose folder is still on some agents.</summary>
+/// <param name="Name">The folder's name.</param>
+/// <param name="Agents">The agents that may have it.</param>
+/// <param name="IsUnwanted">True if they should delete it. Until then it waits for a later run with a model.</param>
+internal sealed record EndedRun(string Name, HashSet<string> Agents, bool IsUnwanted)
+{
+    public bool IsOf(string job) => Name.StartsWith($"{job}.", StringComparison.Ordinal);
+}

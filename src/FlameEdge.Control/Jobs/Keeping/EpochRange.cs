@@ -1,0 +1,4 @@
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>Consecutive epochs, including both ends.</summary>
+internal sealed record EpochRange(long First, long Last);

@@ -1,0 +1,13 @@
+namespace FlameEdge.Hosting.Agents;
+
+/// <summary>What an agent has stored about the folder of a job.</summary>
+internal sealed record KeptJob(string Job, string Generation)
+{
+    /// <summary>True once a worker has finished a round or a batch there.</summary>
+    public bool HasLearned { get; init; }
+
+    /// <summary>True if the controller has asked to delete the folder.</summary>
+    public bool IsUnwanted { get; init; }
+
+    public JobKey Key() => new(new(Job), Generation);
+}

@@ -1,0 +1,175 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Files;
+using FlameEdge.Waiting;
+using Microsoft.Extensions.Logging;
+
+namespace FlameEdge.Hosting.Agents;
+
+/// <summary>Keeps the folders of an agent's jobs. Only this class deletes one. Thread-safe.</summary>
+internal sealed partial class KeptJobs(AgentCore core)
+{
+    private const string Key = "jobs";
+
+    // Released controllers never ask for a deletion, so a repeating job would fill the disk without this bound.
+    private const int MaxSetAsideOfJob = 2;
+
+    private static readonly TimeSpan s_publishTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly ILogger _logger = core.Setup.Loggers.CreateLogger<KeptJobs>();
+    private readonly AsyncLock _gate = new();
+    private readonly ConcurrentDictionary<AgentJob, bool> _open = [];
+    private HashSet<JobKey> _listed = [];
+
+    // In the order in which tasks last listed them.
+    private List<KeptJob> _known = [];
+
+    /// <summary>The folders that no task lists, the oldest first.</summary>
+    public IReadOnlyList<JobKey> SetAside { get; private set; } = [];
+
+    private IJobFolders Folders => core.Setup.Folders;
+
+    public async Task LoadAsync(CancellationToken cancellationToken)
+    {
+        _known = MemoryJson.Default.ListKeptJob.TryRead(await core.Setup.State.ReadAsync(AgentMemory.Collection, Key, cancellationToken))
+            ?? [];
+        _known.RemoveAll(static job => job is not { Job: not null, Generation: not null });
+        SetAside = Folders.List();
+    }
+
+    /// <summary>Stores which folders a task uses and which it removes. Call it before the agent confirms the task.</summary>
+    public async Task FollowAsync(AgentTask task, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        _listed = [.. task.Jobs.Select(static job => new JobKey(new(job.Job), job.Generation))];
+        var present = Folders.List().Concat(_open.Keys.Select(static job => job.Key)).ToHashSet();
+        var jobs = _known.FindAll(job => present.Contains(job.Key()));
+        foreach (var key in present.Union(_listed).Except(jobs.ConvertAll(static job => job.Key())))
+        {
+            // A folder without a record is from an earlier version, or has outlived a damaged database.
+            jobs.Add(new(key.Job.Value, key.Generation) { HasLearned = present.Contains(key) });
+        }
+
+        var marked =
+            from job in jobs
+            let isListed = _listed.Contains(job.Key())
+            orderby isListed
+            select job with
+            {
+                IsUnwanted = !isListed && (job.IsUnwanted || task.Remove?.Contains($"{job.Key()}") == true),
+            };
+        await StoreAsync([.. marked], cancellationToken);
+    }
+
+    public async Task NoteLearnedAsync(JobKey key, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        await StoreAsync(_known.ConvertAll(job => job.Key() == key ? job with { HasLearned = true } : job), cancellationToken);
+    }
+
+    /// <summary>Protects a job's folder until <see cref="Close"/>, because its workers may take long to stop.</summary>
+    public void Open(AgentJob job) => _open[job] = true;
+
+    public void Close(AgentJob job) => _open.TryRemove(job, out _);
+
+    /// <summary>Deletes the folders that the controller has named, and those beyond the bound of their job.</summary>
+    public async Task TidyAsync(CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        var idle = Idle().ToLookup(static job => job.IsUnwanted);
+        foreach (var job in idle[true])
+        {
+            await DeleteAsync(job, bound: null, cancellationToken);
+        }
+
+        foreach (var job in idle[false].GroupBy(static job => job.Job).SelectMany(static runs => runs.SkipLast(MaxSetAsideOfJob)))
+        {
+            await DeleteAsync(job, $"an agent sets aside at most {MaxSetAsideOfJob} runs of a job", cancellationToken);
+        }
+
+        Report();
+    }
+
+    /// <summary>Deletes folders that are set aside, if that ends a lack of storage.</summary>
+    /// <param name="lack">Returns the hold of the worker that needs room. Another worker may have made room meanwhile.</param>
+    public async Task MakeRoomAsync(Func<WorkHeld?> lack, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        if (lack() is not { Storage: { } storage } hold)
+        {
+            return;
+        }
+
+        // A limit with a typo must not cost all folders in vain.
+        var idle = Idle().ConvertAll(job => (Job: job, Bytes: core.Setup.SizeOf(job.Key())));
+        var left = idle.Sum(static folder => folder.Bytes) >= storage.Bytes ? storage.Bytes : 0;
+        foreach (var (job, bytes) in idle.TakeWhile(_ => left > 0))
+        {
+            await DeleteAsync(job, $"work needs room ({hold.Reason})", cancellationToken);
+            storage.MeasureAgain();
+            left -= bytes;
+        }
+
+        Report();
+    }
+
+    // The least valuable first.
+    private List<KeptJob> Idle()
+    {
+        var idle = Folders.List().Except(_listed).Except(_open.Keys.Select(static job => job.Key)).ToHashSet();
+        return [.. _known.Where(job => idle.Contains(job.Key())).OrderBy(static job => job.HasLearned)];
+    }
+
+    private void Report()
+    {
+        List<JobKey> now = [.. Idle().Select(static job => job.Key())];
+        foreach (var key in now.Except(SetAside))
+        {
+            LogSetAside(key.Job.Value, key);
+        }
+
+        SetAside = now;
+        core.Changed();
+    }
+
+    private async Task DeleteAsync(KeptJob job, string? bound, CancellationToken cancellationToken)
+    {
+        var key = job.Key();
+        Folders.Delete(key);
+        if (bound is null)
+        {
+            LogDeleted(key);
+            return;
+        }
+
+        var removed = new AgentEvent
+        {
+            Event = "log",
+            Level = "warning",
+            Text = $"jobs/{key} was set aside and is now deleted, because {bound}",
+        };
+        LogRemoved(removed.Text);
+        await core.PublishEventAsync(BulletinTopic.OfFleet(core.Agent, BulletinKind.Event), removed, s_publishTimeout, cancellationToken);
+    }
+
+    private async Task StoreAsync(List<KeptJob> jobs, CancellationToken cancellationToken)
+    {
+        if (!jobs.SequenceEqual(_known))
+        {
+            var json = JsonSerializer.SerializeToUtf8Bytes(jobs, MemoryJson.Default.ListKeptJob);
+            await core.Setup.State.CommitAsync([new(AgentMemory.Collection, Key, json)], cancellationToken);
+            _known = jobs;
+        }
+    }
+
+    [LoggerMessage(LogLevel.Information, "The task does not list job {Job}. It is stopped, and its state is set aside in jobs/{Folder}.")]
+    private partial void LogSetAside(string job, JobKey folder);
+
+    [LoggerMessage(LogLevel.Information, "jobs/{Folder} is deleted: an operator has asked for that, or a later run has stored its model.")]
+    private partial void LogDeleted(JobKey folder);
+
+    [LoggerMessage(LogLevel.Warning, "{What}.")]
+    private partial void LogRemoved(string what);
+}
