@@ -108,6 +108,9 @@ public sealed record WorkReport
     /// <summary>The last round that it completed.</summary>
     public int? Round { get; init; }
 
+    /// <summary>The last checkpoint of a top aggregator that is done. The job completes when the controller has stored it.</summary>
+    public CheckpointNote? Checkpoint { get; init; }
+
     /// <summary>A live site's knowledge of each class, for at most 16 classes. Missing if it does not fit in the message.</summary>
     public IReadOnlyList<SiteClass>? Known { get; init; }
 }

@@ -5,4 +5,7 @@ namespace FlameEdge.Control.Fleet;
 /// <param name="Hash">SHA-256 of the checkpoint.</param>
 /// <param name="Round">The last round in it; 0 for the first model.</param>
 /// <param name="Run">Name of the run. It stays the same after a restart.</param>
-public sealed record CheckpointNote(string Worker, string Hash, int Round, string Run);
+public sealed record CheckpointNote(string Worker, string Hash, int Round, string Run)
+{
+    internal bool IsValid() => Round >= 0 && Hash.Length == 64 && Hash.All(char.IsAsciiHexDigitLower);
+}

@@ -60,6 +60,7 @@ internal sealed class ControllerContent : IAsyncDisposable
             _work.Start($"files of {submission.Job}", token => FetchFilesAsync(submission, token));
         }
 
+        effects.Checkpoints.ForEach(wanted => Offer(wanted.Job, wanted.Agent, wanted.Note));
         foreach (var order in effects.Models)
         {
             if (_maker is { } maker && _making.Add(order))

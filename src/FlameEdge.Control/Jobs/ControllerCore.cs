@@ -170,6 +170,8 @@ internal sealed class ControllerCore
                     .Concat(life.Record.Models)
                     .Concat(life.Record.PinnedModels ?? [])
                     .Concat(life.Record.Runs?.Content ?? [])
+                    .Concat(life.Record.Earlier is { } earlier ? [earlier.Document, earlier.Checkpoint] : [])
+                    .Concat(life.Record.EarlierFiles ?? [])
                     .Append(life.Record.Document ?? "")
             )
             .Concat(Requests.Awaited.SelectMany(submission => submission.Wish.Files?.Values ?? []))

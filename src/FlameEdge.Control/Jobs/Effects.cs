@@ -1,4 +1,5 @@
 using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.State;
 
@@ -26,6 +27,9 @@ internal sealed class Effects
 
     /// <summary>Files to fetch from an operator.</summary>
     public List<Submission> Fetches { get; } = [];
+
+    /// <summary>Checkpoints to fetch from agents.</summary>
+    public List<(string Job, string Agent, CheckpointNote Note)> Checkpoints { get; } = [];
 
     /// <summary>Models to make.</summary>
     public List<ModelOrder> Models { get; } = [];

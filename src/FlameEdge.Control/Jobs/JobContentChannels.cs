@@ -153,10 +153,7 @@ internal sealed class JobContentChannels(
 
     private void OnCheckpointNote(string job, WorkerId worker, ReadOnlyMemory<byte> note)
     {
-        if (
-            FleetJson.Read(note.Span, FleetJson.Default.CheckpointNote) is { Round: >= 0, Hash.Length: 64 } checkpoint
-            && checkpoint.Hash.All(char.IsAsciiHexDigitLower)
-        )
+        if (FleetJson.Read(note.Span, FleetJson.Default.CheckpointNote) is { } checkpoint && checkpoint.IsValid())
         {
             noted(job, worker.Value[..Math.Max(0, worker.Value.LastIndexOf('_'))], checkpoint);
         }

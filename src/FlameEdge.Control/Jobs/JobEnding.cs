@@ -8,7 +8,10 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
 {
     // The aggregator's report may arrive after its agent's "done", because they have different topics.
     private static readonly TimeSpan s_reportGrace = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_fetchPause = TimeSpan.FromSeconds(10);
+
     private TimeSpan? _doneSince;
+    private TimeSpan _nextFetch;
 
     /// <summary>The top aggregator's latest report of the job's state.</summary>
     public TopAggregatorReport? Report { get; set; }
@@ -20,6 +23,23 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
     // An aggregator knows only the workers that are placed on an agent.
     private bool HasNoPlacedLearner =>
         record.Workers.FindAll(Reading.IsLearner) is { Count: > 0 } learners && learners.TrueForAll(worker => worker.Agent is null);
+
+    /// <summary>The last checkpoint of a job whose aggregators are done, with its agent, while the controller lacks it.</summary>
+    public (string Agent, CheckpointNote Note)? Awaited =>
+        record.LastCheckpoint is { } last
+        && record.Lacks(last)
+        && record.Workers.Find(worker => worker.Id == last.Worker) is { Phase: WorkPhase.Done, Agent: { } agent }
+            ? (agent, last)
+            : null;
+
+    /// <summary>Notes the last checkpoint of a top aggregator. Of several aggregators, one whose checkpoint is stored is enough.</summary>
+    public void NoteLast(CheckpointNote last)
+    {
+        if (record.LastCheckpoint is not { } known || known.Worker == last.Worker || !record.Lacks(last))
+        {
+            record.LastCheckpoint = last;
+        }
+    }
 
     /// <summary>Ends the job, unless it has ended.</summary>
     public void End(JobPhase outcome, string reason, Moment now)
@@ -38,7 +58,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         || !fleet.Agents.Any(agent => agent.IsUp && agent.Works(record.Job, record.Generation));
 
     /// <summary>Ends the job if it was stopped, has passed its deadline, cannot succeed, or is done.</summary>
-    public void Judge(Moment now, Effects effects)
+    public void Judge(Moment now, Effects effects, bool isCheckpointArriving)
     {
         var terms = Reading.FleetSettings;
         if (record.Wish is DesiredState.Stop or DesiredState.Delete)
@@ -65,7 +85,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         {
             End(JobPhase.Failed, JobReasons.WithUnplaced($"nothing was learned within fleet.patience ({terms.Patience:g})", record), now);
         }
-        else
+        else if (!isCheckpointArriving)
         {
             JudgeDone(now, effects);
         }
@@ -109,14 +129,29 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         {
             End(JobPhase.Failed, Report.Reason ?? "by its own stop rules", now);
         }
+        else if (Awaited is var (agent, note))
+        {
+            Fetch(agent, note, now, effects);
+        }
         else if (Report?.State == "completed" || now.Own - _doneSince >= s_reportGrace)
         {
-            var reason = string.Join("; ", Doubts().Prepend($"after round {record.Round}"));
+            var reason = string.Join("; ", Doubts().Prepend(JobReasons.WithModelRound($"after round {record.Round}", record)));
             End(JobPhase.Completed, JobReasons.WithMissing(reason, record), now);
         }
         else
         {
             effects.Due(s_reportGrace - (now.Own - _doneSince.Value));
         }
+    }
+
+    private void Fetch(string agent, CheckpointNote note, Moment now, Effects effects)
+    {
+        if (now.Own >= _nextFetch)
+        {
+            _nextFetch = now.Own + s_fetchPause;
+            effects.Checkpoints.Add((record.Job, agent, note));
+        }
+
+        effects.Due(_nextFetch - now.Own);
     }
 }

@@ -119,8 +119,7 @@ internal sealed class JobLife
 
     /// <summary>True if a checkpoint is new, and comes from the agent that has the aggregator.</summary>
     public bool Wants(CheckpointNote offered, string agent) =>
-        Record.Workers.Exists(worker => worker.Id == offered.Worker && worker.Agent == agent)
-        && Record.Checkpoints.TrueForAll(known => known.Hash != offered.Hash && (known.Run != offered.Run || known.Round < offered.Round));
+        Record.Workers.Exists(worker => worker.Id == offered.Worker && worker.Agent == agent) && Record.Lacks(offered);
 
     /// <summary>Notes that an agent has restarted or has new data. It may then get the workers that it refused or failed before.</summary>
     public void Forget(string agent) => _restarted.Add(agent);
@@ -181,7 +180,14 @@ internal sealed class JobLife
             MissingWorkers.Note(Record, fleet, now);
             _retries.NoteMissing(Reading, now);
             ReadWorkerReports(fleet, now);
-            Ending.Judge(now, effects);
+            Ending.Judge(now, effects, IsCheckpointArriving);
+        }
+
+        if (Record is { Earlier: not null, HasModel: true })
+        {
+            Record.Earlier = null;
+            Record.EarlierFiles = null;
+            effects.HasWaste = true;
         }
 
         if (!IsOver && Job is { } job)
@@ -233,6 +239,11 @@ internal sealed class JobLife
             worker.Why = report.Reason;
             worker.DoneSince = report.Phase == WorkPhase.Done ? worker.DoneSince ?? now.World : null;
             Record.Round = Math.Max(Record.Round, Reading.IsTop(worker) ? Possible(report.Round) : 0);
+            if (report is { Phase: WorkPhase.Done, Checkpoint: { } last } && last.Worker == worker.Id && last.IsValid())
+            {
+                Ending.NoteLast(last);
+            }
+
             if (report.Phase == WorkPhase.Failed && _retries.Fail(worker, Reading, now) && !IsOver)
             {
                 var why = $"{worker.Id} failed {worker.Tries} times, most recently on {agent}: {worker.Why ?? "no reason was reported"}";

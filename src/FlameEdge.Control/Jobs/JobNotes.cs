@@ -63,6 +63,7 @@ internal static class JobNotes
             // People can fetch a model at any time.
             Checkpoint = record.Checkpoints is [var newest, ..] ? newest.Hash : record.Runs?.Start?.Checkpoint,
             CheckpointRound = record.Checkpoints is [var last, ..] ? last.Round : null,
+            Earlier = record.Earlier,
         };
     }
 

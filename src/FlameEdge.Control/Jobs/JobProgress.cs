@@ -19,7 +19,7 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
             {
                 ({ LacksData: true }, { } warning) => warning,
                 ({ Fault: { } fault }, { } warning) => $"{warning}; {fault}",
-                var (reading, warning) => reading.Fault ?? shortage ?? WorkerReasons() ?? warning,
+                var (reading, warning) => reading.Fault ?? shortage ?? AwaitedModel() ?? WorkerReasons() ?? warning,
             };
         }
         else if (now.World - record.OverSince < options.StopGrace)
@@ -45,6 +45,9 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
             { HasRun: true } => JobPhase.Running,
             _ => JobPhase.Deploying,
         };
+
+    private string? AwaitedModel() =>
+        ending.Awaited is var (agent, note) ? $"waiting for the model of round {note.Round} from {agent}" : null;
 
     private string? WorkerReasons()
     {

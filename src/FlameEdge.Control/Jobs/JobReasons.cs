@@ -13,6 +13,13 @@ internal static class JobReasons
     public static string WithMissing(string reason, JobRecord record) =>
         With(reason, Unplaced(record).Concat(MissingWorkers.AtEnd(record)));
 
+    /// <summary>A reason, followed by the round of the controller's model if that is not the last one.</summary>
+    public static string WithModelRound(string reason, JobRecord record) =>
+        record.Checkpoints is [var kept, ..] && kept.Round < record.Round
+            ? $"{reason}; the controller's model is of round {kept.Round}, and the last one is in results/{record.Job} "
+                + $"on {record.Workers.Find(worker => worker.Id == kept.Worker)?.Agent ?? "the aggregator's gateway"}"
+            : reason;
+
     /// <summary>Workers with their reasons; equal reasons are named once.</summary>
     public static string Sentences(IEnumerable<(string Worker, string Why)> found)
     {

@@ -101,6 +101,15 @@ internal sealed class JobRecord
     /// <summary>The last two checkpoints, the newest first.</summary>
     public List<CheckpointNote> Checkpoints { get; set; } = [];
 
+    /// <summary>The checkpoint that a top aggregator has named as its last; null until one is done.</summary>
+    public CheckpointNote? LastCheckpoint { get; set; }
+
+    /// <summary>The model of an earlier run, until this run has one.</summary>
+    public EarlierModel? Earlier { get; set; }
+
+    /// <summary>SHA-256 of the files that <see cref="Earlier"/> needs.</summary>
+    public List<string>? EarlierFiles { get; set; }
+
     /// <summary>SHA-256 of the job's models for live data, newest first. A later submission keeps them.</summary>
     public List<string> Models { get; set; } = [];
 
@@ -134,6 +143,17 @@ internal sealed class JobRecord
     /// <summary>True if the run has completed, and the controller has the checkpoint of its last round.</summary>
     [JsonIgnore]
     public bool HasFinalModel => Outcome == JobPhase.Completed && Checkpoints is [var newest, ..] && newest.Round >= Round;
+
+    /// <summary>True if the controller has a checkpoint of this run that has learned something.</summary>
+    [JsonIgnore]
+    public bool HasModel => Checkpoints is [{ Round: > 0 }, ..] && (HasLearned || Outcome == JobPhase.Completed);
+
+    /// <summary>True if a checkpoint has news. An aggregator stores its last round again with its score, or with the best model.</summary>
+    public bool Lacks(CheckpointNote offered) =>
+        Checkpoints.TrueForAll(known =>
+            known.Hash != offered.Hash
+            && (known.Run != offered.Run || known.Round < offered.Round || (known.Round, known.Worker) == (offered.Round, offered.Worker))
+        );
 
     /// <summary>Gives a worker another agent or none, and remembers the one that has its state.</summary>
     public void Move(WorkerRecord worker, string? agent)

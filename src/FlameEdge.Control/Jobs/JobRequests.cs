@@ -15,7 +15,7 @@ internal sealed class JobRequests(
 )
 {
     // A restored broker may show the task of an earlier run, which must not count as unknown work.
-    private const int MaxEarlierGenerations = 16;
+    private const int MaxEarlierGenerations = 3;
 
     private readonly Dictionary<string, Submission> _awaited = new(StringComparer.Ordinal);
     private int _generations;
@@ -101,6 +101,7 @@ internal sealed class JobRequests(
         {
             record.EarlierGenerations = [former.Generation, .. former.EarlierGenerations.Take(MaxEarlierGenerations - 1)];
             core.Removals.Replace(former);
+            KeepModel(former, record);
         }
 
         ForgetForeign(record.Job);
@@ -193,6 +194,20 @@ internal sealed class JobRequests(
                 Runs = NextRun.RunsAfter(known?.Record, text),
             }
         );
+    }
+
+    // A run without a model of its own passes on the one before it.
+    private static void KeepModel(JobRecord former, JobRecord next)
+    {
+        if (former is { Document: { } document, Checkpoints: [{ Round: > 0 } last, ..], Earlier: null })
+        {
+            next.Earlier = new(document, next.Runs?.Start?.Checkpoint ?? last.Hash);
+            next.EarlierFiles = [.. former.Files.Values];
+            return;
+        }
+
+        next.Earlier = former.Earlier;
+        next.EarlierFiles = former.EarlierFiles;
     }
 
     private void Turn(JobLife life, DesiredState state, DesiredJob request)

@@ -29,4 +29,7 @@ public sealed record JobSummary
 
     /// <summary>Round of the last checkpoint.</summary>
     public int? CheckpointRound { get; init; }
+
+    /// <summary>The model of an earlier run. Missing once this run has a model.</summary>
+    public EarlierModel? Earlier { get; init; }
 }

@@ -159,6 +159,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     {
         record.Move(worker, agent);
         worker.Attempt++;
+        record.LastCheckpoint = record.LastCheckpoint?.Worker == worker.Id ? null : record.LastCheckpoint;
         worker.BeganAt = now.World;
         worker.BeganAfterRound = record.Round;
         worker.DoneSince = null;

@@ -30,7 +30,13 @@ internal static class JobResults
             job,
             timeout,
             async (summary, fetch) =>
-                await WriteAsync(folder, await DocumentAsync(summary, fetch), await SnapshotAsync(session, summary, fetch), fetch),
+            {
+                var model = WithModel(summary);
+                var lines = await WriteAsync(folder, await DocumentAsync(model, fetch), await SnapshotAsync(session, model, fetch), fetch);
+                return summary.Earlier is null
+                    ? lines
+                    : [.. lines, "this is the model of an earlier run, because the present one has none"];
+            },
             cancellationToken
         );
 
@@ -48,7 +54,11 @@ internal static class JobResults
             job,
             timeout,
             async (summary, fetch) =>
-                await LearnedModel.PredictorAsync(await DocumentAsync(summary, fetch), await SnapshotAsync(session, summary, fetch), fetch),
+                await LearnedModel.PredictorAsync(
+                    await DocumentAsync(WithModel(summary), fetch),
+                    await SnapshotAsync(session, WithModel(summary), fetch),
+                    fetch
+                ),
             cancellationToken
         );
 
@@ -94,7 +104,7 @@ internal static class JobResults
     {
         var notices = await session.ReadAsync([BulletinTopic.OfJob(job, session.Controller, BulletinKind.Spec)], cancellationToken);
         var summary = notices.Values.Select(notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.JobSummary)).FirstOrDefault();
-        if (summary is not ({ Checkpoint: not null } or { Document: not null }))
+        if (summary is not ({ Checkpoint: not null } or { Document: not null } or { Earlier: not null }))
         {
             throw NoCheckpoint(session, job.Value);
         }
@@ -113,6 +123,9 @@ internal static class JobResults
             await exchange.FetchAsync(ContentEndpoint.Controller, content, timeout, cancellationToken)
         );
     }
+
+    private static JobSummary WithModel(JobSummary summary) =>
+        summary.Earlier is { } earlier ? summary with { Document = earlier.Document, Checkpoint = earlier.Checkpoint } : summary;
 
     private static async Task<JobDocument?> DocumentAsync(JobSummary summary, Func<string, Task<ReadOnlyMemory<byte>>> fetch) =>
         summary.Document is { } name ? FleetJson.Read((await fetch(name)).Span, FleetJson.Default.JobDocument) : null;

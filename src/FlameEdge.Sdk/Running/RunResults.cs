@@ -41,6 +41,9 @@ internal sealed class RunResults(
     /// <inheritdoc cref="RunRequest.Doubts"/>
     public Func<DataDescription?, IEnumerable<string>>? Doubts { get; init; }
 
+    /// <summary>True if a failed run writes to <c>failed/</c> when the folder has an earlier run's model.</summary>
+    public bool KeepsEarlierModel { get; init; }
+
     /// <summary>Files written, by name.</summary>
     public IReadOnlyList<string> Files { get; private set; } = [];
 
@@ -98,6 +101,11 @@ internal sealed class RunResults(
         {
             var files = new List<string>();
             var place = experiment is null ? string.Empty : $"{worker}/";
+            if (KeepsEarlierModel && end.State != "completed" && File.Exists(Path.Combine(folder, place, "model.parameters")))
+            {
+                place += "failed/";
+            }
+
             Directory.CreateDirectory(Path.Combine(folder, place));
             WriteModel(
                 end.Model,

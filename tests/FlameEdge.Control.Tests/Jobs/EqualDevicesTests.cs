@@ -35,9 +35,9 @@ public class EqualDevicesTests
         fleet.Review();
         fleet.Up(Birth("b"));
         fleet.Review();
-        Assert.Equal([("room-c", "c"), ("room-a", "a"), ("room-b", "b")], Trainers(fleet));
+        Assert.Equal([("room-c", "c"), ("room-a", "a"), ("room", "b")], Trainers(fleet));
         fleet.Restart();
-        Assert.Equal([("room-c", "c"), ("room-a", "a"), ("room-b", "b")], Trainers(fleet));
+        Assert.Equal([("room-c", "c"), ("room-a", "a"), ("room", "b")], Trainers(fleet));
     }
 
     [Fact]

@@ -59,12 +59,13 @@ public class RetiringTests
 
         fleet.Up("a");
         fleet.Review();
-        Assert.Null(fleet.Core.Fleet.Find("a"));
+        Assert.Empty(fleet.WorkersOf("a"));
+        Assert.Null(fleet.Core.Fleet.Find("a")?.Birth);
 
         // Released tools write this text without the key.
         Configure(fleet, """{"draining":[]}""");
         fleet.Restart();
-        Assert.Null(fleet.Core.Fleet.Find("a"));
+        Assert.Null(fleet.Core.Fleet.Find("a")?.Birth);
         Assert.Equal(["a"], fleet.Core.Retired.Names);
 
         Configure(fleet, """{"forgotten":{"a":false}}""");

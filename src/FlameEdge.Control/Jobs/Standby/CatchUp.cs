@@ -21,8 +21,10 @@ internal static class CatchUp
         {
             record.Outcome = former.State;
             record.OverSince = now.World;
-            record.Reason = former.Reason;
             record.Round = former.Round;
+            record.Reason = former is { State: JobPhase.Completed, Reason: { } why }
+                ? JobReasons.WithModelRound(why, record)
+                : former.Reason;
             record.Workers.ForEach(static worker => worker.Phase = WorkPhase.Done);
             return;
         }

@@ -344,7 +344,8 @@ internal sealed partial class AgentService(
             Gates = () => gates.Present,
             Bytes = budget,
             Senders = () => rules.Present,
-            ResultsOf = (plan, worker) => ResultsOf(plan, worker),
+            ResultsOf = ResultsOf,
+            PersonalResultsOf = ResultsOf,
             Telemetry = datasets.TakeDue,
             Live = () => datasets.Live,
             Models = datasets.Models,
@@ -359,7 +360,10 @@ internal sealed partial class AgentService(
     {
         var folder = Path.Combine(local.Settings.State, "results", plan.Job.Name.Value);
         Directory.CreateDirectory(folder);
-        return new RunResults(folder, plan, () => RuntimeText.Of(plan, [worker.Id], host.Engines), plots: null);
+        return new RunResults(folder, plan, () => RuntimeText.Of(plan, [worker.Id], host.Engines), plots: null)
+        {
+            KeepsEarlierModel = true,
+        };
     }
 
     private static string StatusOf(FleetAgent agent, MqttSession session, AgentDisk? disk)

@@ -72,7 +72,11 @@ internal sealed record RememberedAgent
 }
 
 /// <summary>How a worker ended here, so that the same work is not started twice.</summary>
-internal sealed record EndedWork(int Attempt, Control.Fleet.WorkPhase Phase, string? Reason, int? Round);
+internal sealed record EndedWork(int Attempt, Control.Fleet.WorkPhase Phase, string? Reason, int? Round)
+{
+    /// <summary>True if the worker has completed a model that the controller should have.</summary>
+    public bool HasModel { get; init; }
+}
 
 /// <summary>Source-generated JSON for an agent's stored values.</summary>
 [JsonSourceGenerationOptions(

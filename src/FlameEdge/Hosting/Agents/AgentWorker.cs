@@ -38,6 +38,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private volatile WorkReport _report;
     private volatile CheckpointHandover? _handover;
     private DataFaults? _faults;
+    private EndedWork? _ended;
     private int _overruns;
     private (long? Bytes, int Folders) _triedLack;
 
@@ -100,14 +101,10 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         await Task.Yield();
         try
         {
-            if (await EndedBeforeAsync() is { } before)
+            _ended = await EndedBeforeAsync();
+            while (_ended is null)
             {
-                SetReport(_report with { Phase = before.Phase, Reason = before.Reason, Round = before.Round });
-                return;
-            }
-
-            while (!_stopping.IsCancellationRequested)
-            {
+                _stopping.Token.ThrowIfCancellationRequested();
                 var changed = _pulse.Next;
                 if (_core.Start(_job.Key.Job, Id, () => _judge.Judge(_order)) is { } hold)
                 {
@@ -116,11 +113,13 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                     await MakeRoomAsync(hold);
                     await Signal.AnyAsync(s_checkInterval, _core.Setup.Time, _stopping.Token, changed);
                 }
-                else if (await RunAndGiveBackAsync())
+                else
                 {
-                    return;
+                    await RunAndGiveBackAsync();
                 }
             }
+
+            await ReportEndAsync(_ended);
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
@@ -134,30 +133,45 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
+    // "Done" means that the controller has the model. A restored controller may lack it again, so the handover stays.
+    private async Task ReportEndAsync(EndedWork ended)
+    {
+        CheckpointNote? last = null;
+        if (ended.HasModel)
+        {
+            var handover = _handover ??= new(_state, Id, _job.OfferCheckpointAsync, _core.Setup.Time);
+            last = await handover.FinishAsync(
+                () => SetReport(WorkPhase.Running, "its last model waits for the controller"),
+                _stopping.Token
+            );
+        }
+
+        SetReport(_report with { Phase = ended.Phase, Reason = ended.Reason, Round = ended.Round, Checkpoint = last });
+    }
+
     // The worker counts as running until its memory is released, so the next worker is judged by the real usage. This is a separate method
     // because RunOnceAsync refers to the model until it has returned.
-    private async Task<bool> RunAndGiveBackAsync()
+    private async Task RunAndGiveBackAsync()
     {
         var before = _overruns;
         var start = _core.Setup.Time.GetTimestamp();
         try
         {
-            var isOver = await RunOnceAsync();
+            await RunOnceAsync();
             if (_overruns == before || _core.Setup.Time.GetElapsedTime(start) > s_soon)
             {
                 _overruns = 0;
             }
 
-            if (isOver || _overruns < MaxOverruns)
+            if (_ended is not null || _overruns < MaxOverruns)
             {
-                return isOver;
+                return;
             }
 
             await EndAsync(
                 WorkPhase.Failed,
                 $"{_report.Reason}; it was stopped {_overruns} times for that. Make its model, batch or data smaller, or raise limits.memoryBytes"
             );
-            return true;
         }
         finally
         {
@@ -166,8 +180,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
-    // True if the worker has ended.
-    private async Task<bool> RunOnceAsync()
+    private async Task RunOnceAsync()
     {
         var started = _order;
         var plan = started.Plan!; // The judge has checked that there is a plan.
@@ -186,12 +199,11 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             SetReport(WorkPhase.Running, null);
             var run = ReadingBudget.Within(_core.Facts.Birth.Limits.MemoryBytes, () => runner.RunAsync(stop.Token), stop.Token);
             await GuardAsync(run, runner, plan, stop);
-            return await OutcomeAsync(run, watch, stop.Token);
+            await OutcomeAsync(run, watch, stop.Token);
         }
         catch (ChannelException exception) when (exception.IsTemporary)
         {
             await WaitForBrokerAsync(exception.Message);
-            return false;
         }
         catch (ChannelException exception)
             when (_handover is null
@@ -203,7 +215,6 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             // Without its checkpoint or model, the worker would start from the beginning. So wait for the controller to return.
             SetReport(WorkPhase.Starting, $"waiting for its {(started.Checkpoint is null ? "model" : "checkpoint")}: {exception.Message}");
             await Signal.AnyAsync(s_checkInterval, _core.Setup.Time, _stopping.Token);
-            return false;
         }
         catch (StateException exception) when (MayWaitForDisk(plan))
         {
@@ -215,11 +226,10 @@ internal sealed partial class AgentWorker : IAsyncDisposable
 
             SetReport(WorkPhase.Waiting, exception.Message);
             await Signal.AnyAsync(s_diskPause, _core.Setup.Time, _stopping.Token);
-            return false;
         }
         finally
         {
-            _handover = null;
+            _handover = _ended is { HasModel: true } ? _handover : null;
             foreach (var backend in backends)
             {
                 await backend.DisposeAsync();
@@ -321,30 +331,25 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
-    private async Task<bool> OutcomeAsync(Task run, RunWatch watch, CancellationToken cancellationToken)
+    private async Task OutcomeAsync(Task run, RunWatch watch, CancellationToken cancellationToken)
     {
         try
         {
             await run;
-            await watch.FinishAsync(isDone: true, _stopping.Token);
             await EndAsync(WorkPhase.Done, null);
-            return true;
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            await watch.FinishAsync(isDone: false, CancellationToken.None);
-            return false;
+            await watch.StopAsync(_core.Setup.Time);
         }
         catch (QuorumMissingException exception)
         {
             LogWaits(Id.Value, exception.Message);
-            return false;
         }
         catch (Exception exception) when (exception is not (StateException or ChannelException { IsTemporary: true }))
         {
             LogFailed(Id.Value, exception.Message);
             await EndAsync(WorkPhase.Failed, ReasonOf(exception));
-            return true;
         }
     }
 
@@ -463,7 +468,10 @@ internal sealed partial class AgentWorker : IAsyncDisposable
 
     private async Task EndAsync(WorkPhase phase, string? reason)
     {
-        var ended = new EndedWork(Attempt, phase, NoticeSize.Short(reason), _report.Round);
+        var ended = new EndedWork(Attempt, phase, NoticeSize.Short(reason), _report.Round)
+        {
+            HasModel = phase == WorkPhase.Done && _handover is not null,
+        };
         await _state.CommitAsync(
             [
                 new StateChange(
@@ -475,7 +483,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             ],
             CancellationToken.None
         );
-        SetReport(phase, reason);
+        _ended = ended;
     }
 
     /// <summary>

@@ -31,6 +31,9 @@ internal sealed class CheckpointHandover(
 
     // Several sent snapshots are remembered. If a reply is lost, the controller still has an earlier snapshot.
     private const int Remembered = 4;
+
+    // A controller that has this round already, as from another member of a ring, receives offers and does not answer.
+    private const int MaxDeclinedOffers = 20;
     private readonly SnapshotSource _source = new(state, worker);
     private readonly Signal _pulse = new();
     private readonly Lock _gate = new();
@@ -108,30 +111,29 @@ internal sealed class CheckpointHandover(
         }
     }
 
-    /// <summary>
-    /// Delivers the last checkpoint within a time limit. Afterwards the agent reports the work as finished, and its folder may be deleted.
-    /// </summary>
-    public async Task FinishAsync(TimeSpan atMost, CancellationToken cancellationToken)
+    /// <summary>Offers the last checkpoint until the controller has fetched it, or has shown that it does not want it.</summary>
+    /// <param name="waiting">Called while the controller is away.</param>
+    /// <returns>The checkpoint; null if the worker has stored none.</returns>
+    public async Task<CheckpointNote?> FinishAsync(Action waiting, CancellationToken cancellationToken)
     {
-        using var deadline = new Deadline(atMost, time, cancellationToken);
-        try
+        await TakeAsync(cancellationToken);
+        for (var declined = 0; declined < MaxDeclinedOffers && !IsFetched(); )
         {
-            await TakeAsync(deadline.Token);
-            while (!await OfferAsync(deadline.Token) || !IsFetched())
+            var next = _pulse.Next;
+            declined = await OfferAsync(cancellationToken) ? declined + 1 : 0;
+            if (declined == 0)
             {
-                var next = _pulse.Next;
-                if (!IsFetched())
-                {
-                    await Signal.AnyAsync(s_checkInterval, time, deadline.Token, next);
-                    deadline.Token.ThrowIfCancellationRequested();
-                }
+                waiting();
             }
+
+            await Signal.AnyAsync(s_checkInterval, time, cancellationToken, next);
+            cancellationToken.ThrowIfCancellationRequested();
         }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-        {
-            // A controller that is offline for this long continues from the checkpoint that it has.
-        }
+
+        return _newest is { } last ? NoteOf(last) : null;
     }
+
+    private CheckpointNote NoteOf(TakenSnapshot snapshot) => new(worker.Value, snapshot.Hash, snapshot.Round, snapshot.Run);
 
     private void Commit()
     {
@@ -213,7 +215,7 @@ internal sealed class CheckpointHandover(
 
         try
         {
-            await notify(new CheckpointNote(worker.Value, offered.Hash, offered.Round, offered.Run), cancellationToken);
+            await notify(NoteOf(offered), cancellationToken);
             return true;
         }
         catch (ChannelException)

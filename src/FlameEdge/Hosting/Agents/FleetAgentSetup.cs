@@ -104,4 +104,7 @@ public sealed record FleetAgentSetup
 
     /// <summary>Returns the bytes in a job's folder.</summary>
     internal Func<JobKey, long> SizeOf { get; init; } = static _ => 0;
+
+    /// <summary>Returns an observer that stores a trainer's personal model, or null to store none.</summary>
+    internal Func<JobPlan, WorkerPlan, IJobObserver?> PersonalResultsOf { get; init; } = static (_, _) => null;
 }

@@ -12,12 +12,12 @@ namespace FlameEdge.Hosting.Agents;
 /// </summary>
 internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
 {
-    private static readonly TimeSpan s_finishTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_restartAfter = TimeSpan.FromSeconds(10);
     private readonly AgentWorker _worker;
     private readonly JobNotices? _notices;
     private readonly JobEvents? _events;
+    private readonly IJobObserver? _personal;
     private readonly TaskGroup _handing;
 
     public RunWatch(AgentCore core, AgentJob job, AgentWorker worker, JobPlan plan, IStateStore state, WorkerLog log)
@@ -33,6 +33,10 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
             {
                 all.Add(results);
             }
+        }
+        else if (plan.Find(worker.Id) is { Dataset: not null } trainer && plan.Job.Personal is not null)
+        {
+            _personal = core.Setup.PersonalResultsOf(plan, trainer);
         }
 
         if (plan.Find(worker.Id) is { } publisher && JobEvents.AreToldBy(plan, publisher))
@@ -68,19 +72,20 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
         // Progress changes too often to be reported.
     }
 
+    public void PersonalModelEnded(WorkerId worker, PersonalModel end) => _personal?.PersonalModelEnded(worker, end);
+
     public void JobEnded(WorkerId speaker, JobEnd end)
     {
         // The runner's task completes when the job ends, so nothing is needed here.
     }
 
-    /// <summary>Delivers the last checkpoint within a time limit.</summary>
-    /// <param name="isDone">False if the run was stopped. The limit is then shorter, because the caller waits for the stop.</param>
-    public async Task FinishAsync(bool isDone, CancellationToken cancellationToken)
+    /// <summary>Delivers the last checkpoint of a stopped run. The time is short, because the caller waits for the stop.</summary>
+    public async Task StopAsync(TimeProvider time)
     {
         await _handing.DisposeAsync();
-        if (Handover is not null)
+        if (Handover is { } handover)
         {
-            await Handover.FinishAsync(isDone ? s_finishTimeout : s_stopTimeout, cancellationToken);
+            await Deadline.TryAsync(s_stopTimeout, time, token => handover.FinishAsync(static () => { }, token), CancellationToken.None);
         }
     }
 
