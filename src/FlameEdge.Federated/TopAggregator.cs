@@ -475,8 +475,8 @@ public abstract class TopAggregator : IRole
                             : $"no round had a quorum: the last of {_rounds.Count} ended {Shortage}"
                     )
             : _budget is not null && _rounds.Count < Rounds.Count
-                ? $"the privacy budget allows no further round: ε is {SpentWith(false):0.###} of {_context.Job.Privacy?.Epsilon:0.###} "
-                    + $"after {_rounds.Count} of {Rounds.Count}"
+                ? $"the privacy budget allows no further round: ε is {_budget.EpsilonOf(_budget.ReleasesOf(_rounds)):0.###} "
+                    + $"of {_context.Job.Privacy?.Epsilon:0.###} after {_rounds.Count} of {Rounds.Count}"
             : _stop!.Reason;
         IReadOnlyList<string> doubts =
             hasFailed ? []

@@ -78,6 +78,9 @@ public sealed record RoleContext
     /// <summary>Durable documents and blobs; keys begin with the worker's id.</summary>
     public required IStateStore State { get; init; }
 
+    /// <summary>The agent's own store; null outside a fleet.</summary>
+    internal LastingState? Lasting { get; init; }
+
     /// <summary>Clock and timers.</summary>
     public required TimeProvider Time { get; init; }
 

@@ -53,6 +53,8 @@ public sealed class PrivacyBudget
     /// <summary>True if another round would exceed the budget.</summary>
     public bool IsSpent(IEnumerable<RoundResult> rounds) => LargestReleases < long.MaxValue && ReleasesOf(rounds) >= LargestReleases;
 
+    internal double Noise => _spec.Noise;
+
     /// <summary>Releases of a run so far.</summary>
     internal int ReleasesOf(RoundHistory rounds) => _spec.Kind == PrivacySpec.Client ? rounds.Count : rounds.Completed;
 

@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Training;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -12,7 +13,7 @@ internal sealed class PrivacyPart(RoleContext context, PrivacySpec spec) : Train
 {
     private readonly UpdateGuard _guard = new(spec);
     private readonly PrivacyLedger? _ledger =
-        spec.Kind == PrivacySpec.Client ? new(context.State, context.Worker.Id, new PrivacyBudget(spec)) : null;
+        spec.Kind == PrivacySpec.Client ? new(context.State, context.Worker.Id, new PrivacyBudget(spec), context.Lasting) : null;
 
     /// <summary>Creates the part; null if the job has no privacy settings.</summary>
     public static PrivacyPart? For(RoleContext context) => context.Job.Privacy is { } spec ? new(context, spec) : null;
@@ -22,6 +23,15 @@ internal sealed class PrivacyPart(RoleContext context, PrivacySpec spec) : Train
     {
         if (_ledger is not null && !await _ledger.TrySpendAsync($"{round.Head.Run} {round.Number} {round.Head.Ticket}", cancellationToken))
         {
+            if (context.Lasting is { } lasting)
+            {
+                // The aggregator counts only this run, and would wait for the trainer without a reason.
+                throw new JobFailedException(
+                    $"dataset '{lasting.Dataset}' has used up its privacy budget over all runs of this job; only a higher privacy.epsilon "
+                        + "allows more rounds"
+                );
+            }
+
             context.Observer.Say(context.Worker.Id, "it has used up its privacy budget and takes no further part");
             return false;
         }

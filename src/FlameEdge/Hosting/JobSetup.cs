@@ -76,6 +76,9 @@ public sealed record JobSetup
     /// <summary>Called with a live site's knowledge of each class.</summary>
     internal Action<IReadOnlyList<SiteClass>> Knows { get; init; } = static _ => { };
 
+    /// <summary>The agent's own store; null outside a fleet.</summary>
+    internal LastingState? Lasting { get; init; }
+
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 

@@ -34,6 +34,9 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
     /// <summary>The folders of its jobs.</summary>
     public KeptJobs Kept => field ??= new(this);
 
+    /// <summary>Lets one worker at a time change the agent's own store.</summary>
+    public AsyncLock LastingGate { get; } = new();
+
     /// <summary>How often a task was read in this session.</summary>
     public long TaskReads => Interlocked.Read(ref _taskReads);
 

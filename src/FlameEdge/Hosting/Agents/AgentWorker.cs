@@ -5,6 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.State;
+using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -369,6 +370,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Lacks = Lacks,
             Knows = known => SetReport(_report with { Known = known }),
             State = _state,
+            Lasting = LastingOf(plan, data),
             Backends = backends.ToDictionary(backend => backend.Name, StringComparer.Ordinal),
             Observer = watch.Observer,
             Compute = _core.Compute,
@@ -379,6 +381,11 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Loggers = log,
         };
     }
+
+    private LastingState? LastingOf(JobPlan plan, DataAccess data) =>
+        plan.Find(Id)?.Dataset is { } id && plan.Job.Datasets.TryGetValue(id, out var dataset)
+            ? new(_core.Setup.State, _job.Key.Job.Value, data.OwnOf(dataset).Value, _core.LastingGate)
+            : null;
 
     private void Lacks(string? need)
     {

@@ -112,7 +112,8 @@ internal sealed class DataAccess(
         facts().Collected.Contains(own)
         || (dataset.IsLive && facts().Birth.Unlabelled?.Contains(own.Value, StringComparer.Ordinal) == true);
 
-    private DatasetId OwnOf(DatasetSpec dataset) => names?.GetValueOrDefault(dataset.Id.Value) is { } own ? new(own) : dataset.Id;
+    /// <summary>The dataset's name on this agent.</summary>
+    public DatasetId OwnOf(DatasetSpec dataset) => names?.GetValueOrDefault(dataset.Id.Value) is { } own ? new(own) : dataset.Id;
 
     private StandardizeSpec Pooled(DatasetSpec dataset) =>
         dataset.Standardize with

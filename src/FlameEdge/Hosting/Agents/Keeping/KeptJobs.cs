@@ -2,6 +2,8 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Privacy;
 using FlameEdge.Files;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -49,6 +51,7 @@ internal sealed partial class KeptJobs(AgentCore core)
         foreach (var key in present.Union(_listed).Except(jobs.ConvertAll(static job => job.Key())))
         {
             // A folder without a record is from an earlier version, or has outlived a damaged database.
+            await (present.Contains(key) ? MigrateAsync(key, cancellationToken) : Task.CompletedTask);
             jobs.Add(new(key.Job.Value, key.Generation) { HasLearned = present.Contains(key) });
         }
 
@@ -115,6 +118,19 @@ internal sealed partial class KeptJobs(AgentCore core)
         Report();
     }
 
+    private async Task MigrateAsync(JobKey key, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await using var folder = Folders.Open(key);
+            await PrivacyLedger.MigrateAsync(folder, core.Setup.State, key.Job.Value, cancellationToken);
+        }
+        catch (Exception error) when (error is FlameEdgeException or IOException or UnauthorizedAccessException)
+        {
+            LogUnreadable(key, error.Message);
+        }
+    }
+
     // The least valuable first.
     private List<KeptJob> Idle()
     {
@@ -172,4 +188,7 @@ internal sealed partial class KeptJobs(AgentCore core)
 
     [LoggerMessage(LogLevel.Warning, "{What}.")]
     private partial void LogRemoved(string what);
+
+    [LoggerMessage(LogLevel.Warning, "jobs/{Folder} cannot be read, so a privacy budget that it has spent counts only there: {Cause}")]
+    private partial void LogUnreadable(JobKey folder, string cause);
 }
