@@ -202,6 +202,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
                 Loss = double.IsFinite(result.Loss) ? result.Loss : null,
                 Traceparent = trace?.Id,
             };
+            await Context.LearnedAsync(cancellationToken);
             CrashPoint.Reach("trained");
             return true;
         }

@@ -423,6 +423,7 @@ public abstract class TopAggregator : IRole
             await SaveAsync(round, forgotten, cancellationToken);
             traced?.Dispose();
             _context.Observer.RoundEnded(_context.Worker.Id, round);
+            await _context.LearnedAsync(cancellationToken);
         }
     }
 

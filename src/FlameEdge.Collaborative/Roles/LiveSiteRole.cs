@@ -169,6 +169,8 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             await ReportAsync(await context.Compute.RunAsync(1, () => _site.Learn(due), cancellationToken), cancellationToken);
         }
 
+        // A site without labels may never get a batch, so its first turn counts.
+        await context.LearnedAsync(cancellationToken);
         _messages.Ask(_site.TakeRequests());
         if (batch is null && (_reportedAt is not { } last || context.Time.GetElapsedTime(last) >= s_reportEvery))
         {

@@ -123,6 +123,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         _site!.IsAsking = _source!.MayAsk(index);
         var batch = _source.At(index);
         _step = await context.Compute.RunAsync(1, () => _site.Learn(batch), cancellationToken);
+        await context.LearnedAsync(cancellationToken);
     }
 
     // A decision is saved before it is reported, so other workers can rely on a report that a specialist is in use.

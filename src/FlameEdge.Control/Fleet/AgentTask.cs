@@ -71,6 +71,10 @@ public sealed record TaskJob
     /// <summary><c>true</c> if the job also learns the tensors of its ONNX file that older agents keep fixed, such as those of an LSTM.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool LearnsWholeFile { get; init; }
+
+    /// <summary>How often the job was submitted again while workers were refused. Each time gives them a new try.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Submission { get; init; }
 }
 
 /// <summary>What workers should do.</summary>

@@ -143,6 +143,14 @@ internal sealed class JobLife
         _restarted.Clear();
     }
 
+    /// <summary>Gives refused workers a new try, because an operator has submitted the job again.</summary>
+    public void RetryRefused()
+    {
+        var refused = Record.Workers.FindAll(static worker => worker.Refused.Count > 0);
+        refused.ForEach(static worker => worker.Refused.Clear());
+        Record.Submission += refused.Count > 0 ? 1 : 0;
+    }
+
     /// <summary>Continues a failed run with the state that its agents have set aside. Each worker gets a new attempt.</summary>
     public void Reopen(Moment now)
     {
@@ -150,6 +158,7 @@ internal sealed class JobLife
         Record.OverSince = null;
         Record.Submitted = now.World;
         Ending.Report = null;
+        RetryRefused();
         foreach (var worker in Record.Workers)
         {
             worker.Tries = 0;

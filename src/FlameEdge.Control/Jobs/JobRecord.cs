@@ -25,6 +25,9 @@ internal sealed class JobRecord
 
     public DateTimeOffset Submitted { get; set; }
 
+    /// <inheritdoc cref="TaskJob.Submission"/>
+    public int Submission { get; set; }
+
     public DesiredState Wish { get; set; }
 
     /// <summary>The job's outcome; null until the job has ended.</summary>

@@ -167,6 +167,7 @@ internal sealed class JobRequests(
         {
             record.Request = request.Request ?? record.Request;
             record.Wish = DesiredState.Run;
+            known.RetryRefused();
             if (!SubmissionChecks.IsSame(record, request))
             {
                 known.Change(text, files);

@@ -62,6 +62,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
         agent?.SentTask?.Jobs.FirstOrDefault(work => work.Job == record.Job) is { } known
         && (known.Generation, known.Document, known.Desired) == (record.Generation, document, desired)
         && known.HasCurrentRules == !hasOlderAgent
+        && known.Submission == record.Submission
         && known.LeaseSeconds.Equals(places.Reading.FleetSettings.Lease.TotalSeconds)
         && Lists(known, workers)
             ? known
@@ -86,6 +87,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             Checkpoints = checkpoints.Count > 0 ? checkpoints : null,
             HasCurrentRules = !hasOlderAgent,
             LearnsWholeFile = record.LearnsWholeFile,
+            Submission = record.Submission,
         };
     }
 

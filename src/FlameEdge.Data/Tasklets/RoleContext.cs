@@ -81,6 +81,9 @@ public sealed record RoleContext
     /// <summary>The agent's own store; null outside a fleet.</summary>
     internal LastingState? Lasting { get; init; }
 
+    /// <summary>Called after each round or batch that the worker has finished.</summary>
+    internal Func<CancellationToken, Task> LearnedAsync { get; init; } = static _ => Task.CompletedTask;
+
     /// <summary>Clock and timers.</summary>
     public required TimeProvider Time { get; init; }
 

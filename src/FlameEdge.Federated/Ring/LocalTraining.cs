@@ -51,6 +51,7 @@ internal sealed class LocalTraining : IDisposable
             cancellationToken
         );
         TrainingMetrics.Record(context, context.Time.GetElapsedTime(began));
+        await context.LearnedAsync(cancellationToken);
         return new(change, _local.WeightOf(result.Samples), double.IsFinite(result.Loss) ? result.Loss : null)
         {
             Statistics = Layout.Statistics,

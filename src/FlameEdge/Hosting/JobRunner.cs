@@ -303,6 +303,7 @@ public sealed class JobRunner(JobSetup setup)
             HasFormerTensors = _hasFormerTensors,
             Lacks = setup.Lacks,
             Knows = setup.Knows,
+            LearnedAsync = setup.LearnedAsync,
             Lasting = setup.Lasting,
         };
 

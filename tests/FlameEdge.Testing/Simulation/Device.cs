@@ -126,6 +126,7 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
             DataFolder = fleet.Folder,
             ResultsOf = (_, _) => fleet.Observer,
             Memory = new(static () => { }),
+            Boot = $"{_boots}",
             Time = fleet.Clock,
             Loggers = fleet.Log,
         };

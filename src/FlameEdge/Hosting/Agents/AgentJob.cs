@@ -269,6 +269,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
                     Checkpoint = task.Checkpoints?.GetValueOrDefault(name),
                     HasFormerRules = !task.HasCurrentRules,
                     HasFormerTensors = !task.LearnsWholeFile,
+                    Submission = task.Submission,
                 };
                 if (_workers.TryGetValue(name, out var worker))
                 {

@@ -86,5 +86,6 @@ internal sealed record EndedWork(int Attempt, Control.Fleet.WorkPhase Phase, str
 )]
 [JsonSerializable(typeof(RememberedAgent))]
 [JsonSerializable(typeof(EndedWork))]
+[JsonSerializable(typeof(StartMark))]
 [JsonSerializable(typeof(List<KeptJob>))]
 internal sealed partial class MemoryJson : JsonSerializerContext;

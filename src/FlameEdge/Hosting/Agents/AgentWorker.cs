@@ -32,6 +32,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private readonly IStateStore _state;
     private readonly ILogger _logger;
     private readonly WorkerOutages _outages;
+    private readonly WorkerDeaths _deaths;
     private readonly CancellationTokenSource _stopping = new();
     private readonly Signal _pulse = new();
     private readonly Task _running;
@@ -54,6 +55,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         _judge = new WorkJudge(core, id, () => job.LeaseOf(id));
         _logger = core.Setup.Loggers.CreateLogger<AgentWorker>();
         _outages = new WorkerOutages(core.Setup.Time);
+        _deaths = new(state, id, core.Setup.Boot);
         _report = new WorkReport
         {
             Job = job.Key.Job.Value,
@@ -103,11 +105,17 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         try
         {
             _ended = await EndedBeforeAsync();
+            await _deaths.LoadAsync(_stopping.Token);
+            if (_deaths.Refusal(_order)?.Reason is { } refusal)
+            {
+                LogWaits(Id.Value, refusal);
+            }
+
             while (_ended is null)
             {
                 _stopping.Token.ThrowIfCancellationRequested();
                 var changed = _pulse.Next;
-                if (_core.Start(_job.Key.Job, Id, () => _judge.Judge(_order)) is { } hold)
+                if (_core.Start(_job.Key.Job, Id, () => _deaths.Refusal(_order) ?? _judge.Judge(_order)) is { } hold)
                 {
                     SetReport(hold.Phase, hold.Reason);
                     await (hold.IsOfMemory ? _core.Memory.GiveBackAgainAsync() : Task.CompletedTask);
@@ -192,6 +200,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             backends = _core.Setup.OpenBackends();
             await TakeCheckpointAsync(started);
             var start = await StartOfAsync(started, plan);
+            await (ReportsLearning(plan) ? _deaths.BeginAsync(started) : Task.CompletedTask);
             await using var log = new WorkerLog(_core, _job.Key.Job, Id);
             await using var watch = new RunWatch(_core, _job, this, plan, _state, log);
             _handover = watch.Handover;
@@ -230,6 +239,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
         finally
         {
+            await _deaths.EndAsync();
             _handover = _ended is { HasModel: true } ? _handover : null;
             foreach (var backend in backends)
             {
@@ -368,6 +378,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             LoadAsync = (spec, token) => shared.GuardAsync(() => _core.Setup.LoadAsync(data.Resolve(spec), token)),
             Datasets = _core.Setup.Datasets is { } datasets ? new DeviceDatasets(datasets, data, shared) { Lacks = LacksData } : null,
             Lacks = Lacks,
+            LearnedAsync = LearnedAsync,
             Knows = known => SetReport(_report with { Known = known }),
             State = _state,
             Lasting = LastingOf(plan, data),
@@ -386,6 +397,21 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         plan.Find(Id)?.Dataset is { } id && plan.Job.Datasets.TryGetValue(id, out var dataset)
             ? new(_core.Setup.State, _job.Key.Job.Value, data.OwnOf(dataset).Value, _core.LastingGate)
             : null;
+
+    // Other workers report no round or batch, so any three deaths of their agent would count against them.
+    private bool ReportsLearning(JobPlan plan) =>
+        plan.Find(Id) is { } own
+        && (own.Dataset is not null || plan.IsTop(own))
+        && !_core.Setup.Roles.IsOwn(plan.Job.Graph.Roles.First(role => role.Name == own.Role).Program);
+
+    private async Task LearnedAsync(CancellationToken cancellationToken)
+    {
+        if (!_deaths.HasLearned)
+        {
+            await _core.Kept.NoteLearnedAsync(_job.Key, cancellationToken);
+            await _deaths.NoteLearnedAsync();
+        }
+    }
 
     private void Lacks(string? need)
     {

@@ -107,4 +107,7 @@ public sealed record FleetAgentSetup
 
     /// <summary>Returns an observer that stores a trainer's personal model, or null to store none.</summary>
     internal Func<JobPlan, WorkerPlan, IJobObserver?> PersonalResultsOf { get; init; } = static (_, _) => null;
+
+    /// <summary>Identifies the gateway's present boot.</summary>
+    internal string Boot { get; init; } = WorkerDeaths.ReadBoot();
 }

@@ -32,4 +32,7 @@ internal sealed record WorkOrder
 
     /// <summary>True if the job's text is invalid, so that waiting does not help.</summary>
     public bool IsRefused { get; init; }
+
+    /// <inheritdoc cref="TaskJob.Submission"/>
+    public int Submission { get; init; }
 }
