@@ -35,7 +35,9 @@ public sealed record LearnedModelName(string Job, string? Version = null)
     internal bool Means(string hash) => Version is null || hash.StartsWith(Version, StringComparison.Ordinal);
 
     /// <summary>The name of a specific version, with a shortened hash.</summary>
-    public static string Of(string job, string hash) => $"{job}@{hash[..ShortestVersion]}";
+    public static string Of(string job, string hash) => $"{job}@{VersionOf(hash)}";
+
+    internal static string VersionOf(string hash) => hash[..ShortestVersion];
 
     /// <summary>The name as it is written.</summary>
     public override string ToString() => Version is null ? Job : $"{Job}@{Version}";

@@ -31,6 +31,11 @@ public sealed record AgentTask
     /// Folders that the agent deletes, each as <c>JOB.GENERATION</c>. Other jobs that are not listed keep their state.
     /// </summary>
     public IReadOnlyList<string>? Remove { get; init; }
+
+    /// <summary>
+    /// Versions of the last models that were taken back, for the jobs in <see cref="Models"/>. Missing from older controllers.
+    /// </summary>
+    public IReadOnlyList<string>? Withdrawn { get; init; }
 }
 
 /// <summary>The workers of a job on an agent.</summary>

@@ -10,6 +10,9 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
     private const int Kept = 2;
     private const int MaxLeft = 16;
     private const int MaxPinned = 8;
+
+    // More would not fit into the room that a task has for each model.
+    private const int MaxWithdrawn = 4;
     private const string TakenBack = "an operator has taken it back";
 
     /// <summary>The agents that use each job's models.</summary>
@@ -42,6 +45,18 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
 
         return found.Count > 0 ? found : null;
     }
+
+    /// <summary>The versions that an agent must leave at once; null if it uses no model of a job.</summary>
+    public IReadOnlyList<string>? WithdrawnFrom(SeenAgent agent) =>
+        agent.Birth?.Uses is null
+            ? null
+            :
+            [
+                .. NamesOf(agent)
+                    .SelectMany(name => jobs.GetValueOrDefault(name.Job)?.Record.LeftModels.Take(MaxWithdrawn) ?? [])
+                    .Select(LearnedModelName.VersionOf)
+                    .Distinct(),
+            ];
 
     /// <summary>The models to build, for completed jobs whose result an agent uses and that have no model file yet.</summary>
     public IEnumerable<ModelOrder> Due()

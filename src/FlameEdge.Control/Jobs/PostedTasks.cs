@@ -65,6 +65,7 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
             Jobs = jobs,
             IsDraining = agent.IsDraining,
             Models = core.Models.Of(agent),
+            Withdrawn = core.Models.WithdrawnFrom(agent),
             Remove = removals.Take(isRetired ? int.MaxValue : MaxRemovals).ToList() is { Count: > 0 } folders ? folders : null,
         };
     }
@@ -91,5 +92,6 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         (last.Epoch, last.IsDraining, last.Models?.Count) == (next.Epoch, next.IsDraining, next.Models?.Count)
         && last.Jobs.SequenceEqual(next.Jobs)
         && (last.Models is null || next.Models?.SequenceEqual(last.Models) == true)
+        && (last.Withdrawn ?? []).SequenceEqual(next.Withdrawn ?? [])
         && next.Remove?.Except(last.Remove ?? []).Any() != true;
 }

@@ -78,14 +78,19 @@ internal sealed class JobModelWatch(
             { Current: null } => await SwitchAsync(newest, cancellationToken),
             // Any model is better than one that knows a single class.
             _ when _namesOneClass && newest is not null => await SwitchAsync(newest, cancellationToken),
-            // An operator has restored the previous model.
-            { Previous: { } previous } when previous == newest => await SwitchAsync(newest, cancellationToken),
+            // After "job revert". A restored controller also offers the previous model, which then needs a trial like any other.
+            { Previous: { } previous, Current: { } used } when previous == newest && IsWithdrawn(used) != false => await SwitchAsync(
+                newest,
+                cancellationToken
+            ),
             { Trial: { } trial, Current: { } used } => await JudgeAsync(trial, used, cancellationToken),
             _ => newest is null ? null : await TryAsync(newest, cancellationToken),
         };
     }
 
     private string NameOf(string hash) => LearnedModelName.Of(name.Job, hash);
+
+    private bool? IsWithdrawn(string hash) => models.Withdrawn?.Contains(LearnedModelName.VersionOf(hash));
 
     private ModelMismatchException Missing()
     {
@@ -120,7 +125,9 @@ internal sealed class JobModelWatch(
         if (model is not null)
         {
             _namesOneClass = model.Classes.Count == 1;
-            await RememberAsync(_memory!.With(hash), cancellationToken); // PollAsync has loaded the record.
+            var memory = _memory!.With(hash); // PollAsync has loaded the record.
+            var isReverted = memory.Previous is { } left && IsWithdrawn(left) == true;
+            await RememberAsync(isReverted ? memory.WithoutPrevious() : memory, cancellationToken);
         }
 
         return model;
@@ -172,9 +179,12 @@ internal sealed class JobModelWatch(
 
     private async Task DropTrialAsync(CancellationToken cancellationToken)
     {
-        if (_memory is { Trial: not null })
+        if (_memory is { Trial: { } trial })
         {
-            await RememberAsync(_memory.WithoutTrial(), cancellationToken);
+            await RememberAsync(
+                IsWithdrawn(trial.Hash) == true ? _memory.WithoutTrial() : _memory with { Trial = null },
+                cancellationToken
+            );
         }
     }
 

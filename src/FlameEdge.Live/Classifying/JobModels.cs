@@ -38,6 +38,9 @@ public sealed class JobModels(IStateStore state)
     public async Task KeepAsync(ReadOnlyMemory<byte> file, CancellationToken cancellationToken) =>
         await _blobs.PutAsync(new ReadOnlySequence<byte>(file), cancellationToken);
 
+    /// <summary>The versions that the controller has taken back; null if it is too old to name them.</summary>
+    internal IReadOnlyList<string>? Withdrawn { get; set; }
+
     /// <summary>The newest version of a model that is offered; null for none.</summary>
     internal string? NewestOf(string model) => _offered.GetValueOrDefault(model);
 

@@ -31,21 +31,10 @@ internal sealed record ModelMemory
     public IEnumerable<string> Needed => new[] { Current, Previous, Trial?.Hash }.OfType<string>();
 
     /// <summary>Returns the record after a change to another model.</summary>
-    public ModelMemory With(string hash) =>
-        hash == Previous
-            ? this with
-            {
-                Current = hash,
-                Previous = null,
-                Trial = null,
-                Left = LeftWith(Current),
-            }
-            : this with
-            {
-                Current = hash,
-                Previous = Current,
-                Trial = null,
-            };
+    public ModelMemory With(string hash) => this with { Current = hash, Previous = Current, Trial = null };
+
+    /// <summary>Returns the record after the previous model was taken back.</summary>
+    public ModelMemory WithoutPrevious() => this with { Previous = null, Left = LeftWith(Previous) };
 
     /// <summary>Returns the record after the model on trial is rejected.</summary>
     public ModelMemory WithoutTrial() => this with { Trial = null, Left = LeftWith(Trial?.Hash) };

@@ -83,6 +83,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         Act(task);
         await core.Kept.TidyAsync(cancellationToken);
         Controller = new(task.Controller);
+        core.Setup.Models?.Withdrawn = task.Withdrawn;
         core.Setup.Models?.Offer(task.Models ?? new Dictionary<string, string>(StringComparer.Ordinal));
         Revision = task.Revision;
         core.TaskWasRead();

@@ -94,12 +94,37 @@ public class JobModelTests
         await PlayAsync(TimeSpan.FromHours(25));
         Assert.Equal(NameOf(s_second), Told().Model);
 
+        _run.Models.Withdrawn = [ContentExchange.HashOf(s_second)[..8]];
         await OfferAsync(s_first);
         await PlayAsync(s_minute);
         Assert.Equal(NameOf(s_first), Told().Model);
         await OfferAsync(s_second);
         await PlayAsync(TimeSpan.FromHours(25));
         Assert.Equal((NameOf(s_first), null), (Told().Model, Told().Trial));
+    }
+
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(false, 25)]
+    [InlineData(true, 1)]
+    [InlineData(true, 25)]
+    [Trait("group", "all")]
+    public async Task A_restored_controller_bans_no_model(bool isOlderRelease, int hoursOfSecond)
+    {
+        _run.Models.Withdrawn = isOlderRelease ? null : [];
+        await OfferAsync(s_first);
+        await PlayAsync(TimeSpan.FromHours(1));
+        await OfferAsync(s_second);
+        await PlayAsync(TimeSpan.FromHours(hoursOfSecond));
+        var used = Told().Model;
+
+        await OfferAsync(s_first);
+        await PlayAsync(TimeSpan.FromHours(1));
+        Assert.Equal(isOlderRelease ? NameOf(s_first) : used, Told().Model);
+
+        await OfferAsync(s_second);
+        await PlayAsync(TimeSpan.FromHours(25));
+        Assert.Equal(NameOf(s_second), Told().Model);
     }
 
     [Fact]
