@@ -67,6 +67,8 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     /// <summary>True if packets go directly to the peers' agents.</summary>
     public bool IsDirect => _direct is not null;
 
+    public bool IsDisposed => _isDisposed != 0;
+
     public ChannelTraffic Traffic => _exchange.Traffic;
 
     public ChannelDrops Drops => _exchange.Drops;
@@ -156,7 +158,11 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         string[] fresh = [.. _presenceFilters.Except(former, StringComparer.Ordinal)];
         try
         {
-            await _session.Control.SubscribeOrRetryAsync(fresh, cancellationToken);
+            await (
+                Endpoint.ReportsRefusals
+                    ? _session.Control.SubscribeAsync(fresh, cancellationToken)
+                    : _session.Control.SubscribeOrRetryAsync(fresh, cancellationToken)
+            );
         }
         finally
         {

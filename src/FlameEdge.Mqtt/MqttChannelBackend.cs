@@ -32,6 +32,8 @@ public sealed class MqttChannelBackend(MqttSession session, bool isDirect = fals
         var channel = new MqttChannel(session, endpoint, isDirect);
         lock (_gate)
         {
+            // A controller opens a channel for each run of a job.
+            _opened.RemoveAll(static opened => opened.IsDisposed);
             _opened.Add(channel);
         }
 

@@ -57,6 +57,9 @@ public interface IChannelBackend : IAsyncDisposable
 /// <summary>Identifies the worker at one end of a channel, and the peers that the plan lets it meet.</summary>
 public sealed record ChannelEndpoint
 {
+    /// <summary>True if a new placement fails when the broker refuses it. Otherwise the channel keeps trying.</summary>
+    internal bool ReportsRefusals { get; init; }
+
     /// <summary>The job that the channel belongs to.</summary>
     public required JobId Job { get; init; }
 

@@ -52,6 +52,11 @@ internal static class BrokerProbeVerb
                     await parsed.InvocationConfiguration.Error.WriteLineAsync($"note: {WithoutDots}");
                 }
 
+                if (BrokerNeeds.FleetSizeOf(findings) is { } size)
+                {
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync($"note: {size}");
+                }
+
                 foreach (var need in findings.UnmetNeeds)
                 {
                     await parsed.InvocationConfiguration.Error.WriteLineAsync($"does not fit: {need}");

@@ -48,8 +48,15 @@ internal sealed class ControllerContent : IAsyncDisposable
     }
 
     /// <summary>Opens and closes the jobs' <c>spec</c> channels.</summary>
-    public Task OpenChannelsAsync(CancellationToken cancellationToken) =>
-        _channels.OpenAsync(_parts.Core.ContentPeers(), _parts.Core.Epoch, cancellationToken);
+    public async Task OpenChannelsAsync(Effects effects, CancellationToken cancellationToken)
+    {
+        var members = _parts.Core.ChannelMembers;
+        var wanted = members.Wanted(_parts.Inbox.Now, effects);
+        foreach (var (job, refusal) in await _channels.OpenAsync(wanted, _parts.Core.Epoch, cancellationToken))
+        {
+            members.Opened(job, refusal, _parts.Inbox.Now, effects);
+        }
+    }
 
     /// <summary>Starts the fetches and models that a review asks for, and deletes unused content.</summary>
     /// <param name="kept">Content that a standby may still fetch.</param>

@@ -34,6 +34,7 @@ internal sealed class ControllerCore
         _tasks = new(this, options.Name);
         Requests = new(this, _jobs, _posted, options);
         Intake = new(this, options);
+        ChannelMembers = new(this, options);
         Controllers = new(options);
         Former = new(this, _posted, options.Name);
         IsStandby = options.IsStandby;
@@ -47,6 +48,8 @@ internal sealed class ControllerCore
     public FleetRoster Roster { get; }
 
     public FolderRemovals Removals { get; }
+
+    public ChannelMembers ChannelMembers { get; }
 
     public JobRequests Requests { get; }
 
@@ -176,29 +179,6 @@ internal sealed class ControllerCore
             )
             .Concat(Requests.Awaited.SelectMany(submission => submission.Wish.Files?.Values ?? []))
             .ToHashSet(StringComparer.Ordinal);
-
-    /// <summary>The agents on each job's <c>spec</c> channel: those that work on it, submit it, or use its models.</summary>
-    public IReadOnlyDictionary<string, HashSet<string>> ContentPeers()
-    {
-        var peers = new SortedDictionary<string, HashSet<string>>(StringComparer.Ordinal);
-        var users = Models.Users();
-        foreach (var life in _jobs.Values)
-        {
-            var agents = life.Record.Workers.Select(worker => worker.Agent).OfType<string>().ToHashSet(StringComparer.Ordinal);
-            agents.UnionWith(life.Tasks.Keepers(Fleet));
-            agents.UnionWith(Intake.ReadersOf(life.Record.Job));
-            agents.UnionWith(life.Record is { Models.Count: > 0 } or { Runs.Trial.Model: not null } ? users[life.Record.Job] : []);
-            peers[life.Record.Job] = agents;
-        }
-
-        foreach (var submission in Requests.Awaited)
-        {
-            peers.TryAdd(submission.Job, new(StringComparer.Ordinal));
-            peers[submission.Job].Add(submission.Operator);
-        }
-
-        return peers;
-    }
 
     /// <summary>The jobs and workers that each agent should run. Agents without work are left out.</summary>
     public ILookup<string, TaskJob> Tasks(Moment now)

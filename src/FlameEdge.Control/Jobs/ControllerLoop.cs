@@ -180,7 +180,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
             CrashPoint.Reach("controller-after-commit");
         }
 
-        await _content.OpenChannelsAsync(cancellationToken);
+        await _content.OpenChannelsAsync(effects, cancellationToken);
         var offered = _standbys.Copies.Offered;
         await _standbys.FollowAsync(effects, cancellationToken);
         if (_standbys.Copies.Offered != offered)

@@ -39,35 +39,33 @@ internal sealed class JobContentChannels(
     public void Serve(string job, JobSlices? latest) => _slices[job] = latest;
 
     /// <summary>Opens, updates and closes channels, so that they connect exactly these agents for exactly these jobs.</summary>
-    public async Task OpenAsync(IReadOnlyDictionary<string, HashSet<string>> wanted, long epoch, CancellationToken cancellationToken)
+    /// <returns>The jobs whose channel was opened or changed, each with the broker's refusal if there was one.</returns>
+    public async Task<List<(string Job, ChannelException? Refusal)>> OpenAsync(
+        IReadOnlyDictionary<string, HashSet<string>> wanted,
+        long epoch,
+        CancellationToken cancellationToken
+    )
     {
-        foreach (var job in _exchanges.Keys.Where(job => !wanted.ContainsKey(job)).ToList())
+        foreach (var job in _slices.Keys.Where(job => !wanted.ContainsKey(job)))
         {
             _slices.TryRemove(job, out _);
+        }
+
+        foreach (var job in _exchanges.Keys.Where(job => wanted.GetValueOrDefault(job) is not { Count: > 0 }).ToList())
+        {
             await CloseAsync(job);
         }
 
+        List<(string, ChannelException?)> changed = [];
         foreach (var (job, agents) in wanted)
         {
-            if (_exchanges.TryGetValue(job, out var open) && open.Agents.SetEquals(agents))
+            if (agents.Count > 0 && !(_exchanges.TryGetValue(job, out var open) && open.Agents.SetEquals(agents)))
             {
-                continue;
-            }
-
-            if (open.Exchange?.Placed is { } placed)
-            {
-                await placed.PlaceAsync(
-                    agents.Select(agent => new AgentId(agent)).ToDictionary(ContentEndpoint.WorkerOf, agent => agent),
-                    cancellationToken
-                );
-                _exchanges[job] = (open.Exchange, agents);
-            }
-            else
-            {
-                await CloseAsync(job);
-                _exchanges[job] = (await JoinAsync(job, agents, epoch, cancellationToken), agents);
+                changed.Add((job, await TryOpenAsync(job, agents, epoch, cancellationToken)));
             }
         }
+
+        return changed;
     }
 
     /// <summary>Fetches content from an agent and stores it.</summary>
@@ -84,7 +82,10 @@ internal sealed class JobContentChannels(
 
         if (!_exchanges.TryGetValue(job, out var open))
         {
-            throw new ChannelException($"job '{job}' is no longer here") { Fault = ChannelFault.PeerLeft };
+            throw new ChannelException($"job '{job}' is deleted, or the broker refuses the controller its subscriptions")
+            {
+                Fault = ChannelFault.PeerLeft,
+            };
         }
 
         using var former = _last.TryGetValue((job, agent), out var name) ? await blobs.OpenAsync(name, cancellationToken) : null;
@@ -107,7 +108,33 @@ internal sealed class JobContentChannels(
         }
     }
 
-    private async Task<ContentExchange> JoinAsync(string job, HashSet<string> agents, long epoch, CancellationToken cancellationToken)
+    // A refused channel is closed, so that its subscriptions are free for other jobs.
+    private async Task<ChannelException?> TryOpenAsync(string job, HashSet<string> agents, long epoch, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (_exchanges.TryGetValue(job, out var open) && open.Exchange.Placed is { } placed)
+            {
+                await placed.PlaceAsync(
+                    agents.Select(agent => new AgentId(agent)).ToDictionary(ContentEndpoint.WorkerOf),
+                    cancellationToken
+                );
+                _exchanges[job] = (open.Exchange, agents);
+                return null;
+            }
+
+            await CloseAsync(job);
+            await JoinAsync(job, agents, epoch, cancellationToken);
+            return null;
+        }
+        catch (ChannelException refusal) when (refusal.Fault != ChannelFault.Fenced)
+        {
+            await CloseAsync(job);
+            return refusal;
+        }
+    }
+
+    private async Task JoinAsync(string job, HashSet<string> agents, long epoch, CancellationToken cancellationToken)
     {
         // Epochs only grow, so the channel's members can distinguish this controller from the previous one.
         var endpoint = ContentEndpoint.OfController(
@@ -116,15 +143,15 @@ internal sealed class JobContentChannels(
             agents.Select(agent => new AgentId(agent)),
             epoch
         );
-        var channel = await backend.OpenAsync(endpoint, cancellationToken);
+        var channel = await backend.OpenAsync(endpoint with { ReportsRefusals = true }, cancellationToken);
         var exchange = new ContentExchange(
             channel,
             time,
             (hash, token) => FindAsync(job, hash, token),
             (worker, note) => OnCheckpointNote(job, worker, note)
         );
+        _exchanges[job] = (exchange, agents);
         await exchange.JoinAsync(cancellationToken);
-        return exchange;
     }
 
     private async Task CloseAsync(string job)

@@ -15,7 +15,6 @@ internal sealed class JobLife
     private readonly WorkerPlaces _places;
     private readonly WorkerRetries _retries;
     private readonly DrainedWorkers _drained;
-    private readonly JobProgress _progress;
     private readonly ReportedRounds _rounds;
     private bool _hasNewRounds;
 
@@ -30,7 +29,7 @@ internal sealed class JobLife
         Members = new(record, patterns, _places, _events);
         Ending = new(record, _places, options);
         Tasks = new(record, _places, Ending, options);
-        _progress = new(record, _places, Members, Ending, options);
+        Progress = new(record, _places, Members, Ending, options);
     }
 
     public JobRecord Record { get; }
@@ -40,6 +39,8 @@ internal sealed class JobLife
     public JobEnding Ending { get; }
 
     public JobTasks Tasks { get; }
+
+    public JobProgress Progress { get; }
 
     /// <inheritdoc cref="JobReading.Job"/>
     public JobSpec? Job => Reading.Job;
@@ -215,7 +216,7 @@ internal sealed class JobLife
             WriteDocument(effects);
         }
 
-        if (_progress.Update(fleet, now, effects))
+        if (Progress.Update(fleet, now, effects))
         {
             _events.Add(
                 new()

@@ -5,6 +5,9 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>The phase and the reason that a job shows to operators.</summary>
 internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMembers members, JobEnding ending, ControllerOptions options)
 {
+    /// <summary>Why the controller cannot serve the job; null if it can.</summary>
+    public string? Obstacle { get; set; }
+
     /// <summary>Updates the job's phase and reason. Returns true if the phase has changed.</summary>
     public bool Update(FleetView fleet, Moment now, Effects effects)
     {
@@ -19,7 +22,7 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
             {
                 ({ LacksData: true }, { } warning) => warning,
                 ({ Fault: { } fault }, { } warning) => $"{warning}; {fault}",
-                var (reading, warning) => reading.Fault ?? shortage ?? AwaitedModel() ?? WorkerReasons() ?? warning,
+                var (reading, warning) => reading.Fault ?? Obstacle ?? shortage ?? AwaitedModel() ?? WorkerReasons() ?? warning,
             };
         }
         else if (now.World - record.OverSince < options.StopGrace)

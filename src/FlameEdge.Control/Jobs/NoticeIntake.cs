@@ -24,9 +24,6 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
     /// <summary>Messages that had no effect.</summary>
     public IgnoredNotices Ignored { get; } = new();
 
-    /// <summary>Operators that have asked to meet the controller on a job's <c>spec</c> channel.</summary>
-    public IReadOnlyList<string> ReadersOf(string job) => _operators.ReadersOf(job);
-
     /// <summary>Handles a received message.</summary>
     public void Take(Bulletin notice, Moment now)
     {

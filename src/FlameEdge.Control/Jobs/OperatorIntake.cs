@@ -8,13 +8,8 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Reads the operators' requests to the controller and to its jobs.</summary>
 internal sealed class OperatorIntake(ControllerCore core)
 {
-    private const int MaxReaders = 64;
     private const string NoOperator = "it was sent as an operator, but the policy lists no operator of this name";
     private const string Repeated = "it was sent before, or it is older than the last request";
-    private readonly Dictionary<string, List<string>> _readers = new(StringComparer.Ordinal);
-
-    /// <summary>Operators that have asked to meet the controller on a job's <c>spec</c> channel.</summary>
-    public IReadOnlyList<string> ReadersOf(string job) => _readers.GetValueOrDefault(job) ?? [];
 
     /// <summary>Handles a message with the controller's configuration.</summary>
     /// <returns>Why the message is ignored; null if it was accepted.</returns>
@@ -101,22 +96,10 @@ internal sealed class OperatorIntake(ControllerCore core)
         }
         else if (core.Lives.ContainsKey(job))
         {
-            Admit(job, from);
+            core.ChannelMembers.Admit(job, from, now);
         }
 
         return null;
-    }
-
-    // Keeps only the latest readers, because an operator that fetches a job's results stays for only seconds.
-    private void Admit(string job, string reader)
-    {
-        var known = _readers.TryGetValue(job, out var list) ? list : _readers[job] = [];
-        known.Remove(reader);
-        known.Add(reader);
-        if (known.Count > MaxReaders)
-        {
-            known.RemoveAt(0);
-        }
     }
 
     private static DesiredJob? ReadRequest(ReadOnlySpan<byte> json)

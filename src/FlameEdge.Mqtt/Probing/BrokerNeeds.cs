@@ -15,6 +15,22 @@ internal static class BrokerNeeds
     // An agent with two jobs needs this number of subscriptions if it uses wildcards.
     private const int Subscriptions = 20;
 
+    // The controller's own subscriptions, with room for its certificate renewal, trials of models, and one tool.
+    private const int ControllerSubscriptions = 16;
+
+    // On a channel, with wildcards for its members. Without them, each member costs two.
+    private const int ChannelSubscriptions = 2;
+
+    /// <summary>Describes the fleet that the broker's limit on subscriptions allows; null if the probe has found no limit.</summary>
+    public static string? FleetSizeOf(BrokerFindings found)
+    {
+        var room = Math.Max(0, found.Subscriptions - ControllerSubscriptions) / ChannelSubscriptions;
+        var limit = $"a client may have {found.Subscriptions} subscriptions";
+        return !found.FewSubscriptions ? null
+            : found.ExactRetained ? $"{limit}, and wildcards bring no retained messages: all running jobs together can have {room} agents"
+            : $"{limit}: {room} jobs can run at once, with any number of agents";
+    }
+
     /// <summary>Returns each need that a broker does not meet, with its consequence.</summary>
     public static IEnumerable<string> UnmetBy(BrokerFindings found)
     {

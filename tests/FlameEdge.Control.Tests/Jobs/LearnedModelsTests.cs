@@ -26,7 +26,7 @@ public class LearnedModelsTests
         Assert.Empty(_fleet.Review().Last.Models);
         Assert.Equal([("demo", s_first), ("demo@11111111", s_first)], Models());
         Assert.Null(_fleet.TaskOf("a")!.Models);
-        Assert.Contains("user", _fleet.Core.ContentPeers()["demo"]);
+        Assert.Contains("user", _fleet.Core.ChannelMembers.Wanted(default, new())["demo"]);
         Assert.Contains(s_first, _fleet.Core.Used());
     }
 
