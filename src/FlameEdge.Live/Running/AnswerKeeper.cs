@@ -15,6 +15,10 @@ namespace FlameEdge.Live.Running;
 /// <param name="usual">Passes answers on to a live site.</param>
 internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory history, AnswerRows rows, UsualFeed usual, MonitorHost host)
 {
+    private const string NoSamples =
+        "the answer counts for alarms, but gives no row to learn from: raw samples are kept only in memory, "
+        + "and those of that time are gone. Answer while the state lasts, or label it by a topic";
+
     // A week of all devices takes long to read, and alarms must not wait for it.
     private static readonly TimeSpan s_longestTurn = TimeSpan.FromSeconds(1);
 
@@ -81,7 +85,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
 
         var known = await history.ReadAsync(answer.Level, answer.From, answer.To, cancellationToken);
         var shown = monitor.Recent.With(answer.Windows.Concat(known), answer.Level, answer.From, answer.To);
-        if (shown.Count == 0)
+        if (shown.Count == 0 && !await HasStoredRowsAsync(answer, cancellationToken))
         {
             return "nothing is known of the device at that time; "
                 + "the agent has every window of the last hours since its start, and one of each minute of the last 7 days";
@@ -114,14 +118,15 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             }
         }
 
+        var length = shown.Count == 0 ? TimeSpan.Zero : shown[^1].Time - shown[0].Time;
         if (!answer.IsByTime && _editors is not null)
         {
-            var labelledFrom = answer.Before is null ? answer.From : PeriodBefore(answer, shown[^1].Time - shown[0].Time).From;
+            var labelledFrom = answer.Before is null ? answer.From : PeriodBefore(answer, length).From;
             await _editors.Undo.RememberAsync(answer, labelledFrom, shown, cancellationToken);
         }
 
         var kept = answer.IsByTime ? 0 : await PutAsync(answer, shown, cancellationToken);
-        var keptBefore = await KeepBeforeAsync(answer, shown[^1].Time - shown[0].Time, cancellationToken);
+        var keptBefore = await KeepBeforeAsync(answer, length, cancellationToken);
         var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
 
         // Only windows that were unusual become a new mode. A mode made from a whole day would accept everything.
@@ -130,8 +135,14 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
         var compared = await ComparedAsync(answer, judged, cancellationToken);
         monitor.Requests.Judge(answer, compared, isMarked, answer.Class is null ? shown.Count : kept, keptBefore);
         usual.Take(answer, TimeSpread.Of(shown, AnswerRows.MaxPerClass));
-        return null;
+        return answer is { Class: not null, IsByTime: false } && kept == 0 ? NoSamples : null;
     }
+
+    private async Task<bool> HasStoredRowsAsync(GivenAnswer answer, CancellationToken cancellationToken) =>
+        answer is { Class: not null, IsByTime: false, IsAboutLast: false }
+        && (await rows.OfDeviceAsync(answer.Level, cancellationToken))
+            .SelectMany(static earlier => earlier.Times)
+            .Any(time => time >= answer.From.ToUnixTimeMilliseconds() && time <= answer.To.ToUnixTimeMilliseconds());
 
     private async Task<bool> TryAcceptAsync(GivenAnswer answer, CancellationToken cancellationToken) =>
         monitor.Requests.TryAccept(

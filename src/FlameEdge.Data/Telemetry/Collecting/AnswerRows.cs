@@ -48,7 +48,7 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
     public async Task<IReadOnlyList<StoredAnswer>> OfDeviceAsync(string level, CancellationToken cancellationToken) =>
         [.. (await LoadAsync(cancellationToken)).Answers.Where(answer => answer.Device == level)];
 
-    /// <summary>Stores an answer durably. It replaces earlier answers for the same time.</summary>
+    /// <summary>Stores an answer durably. It replaces earlier answers for the same time, and takes over their rows.</summary>
     /// <param name="answer">The answer. Without a class, it only removes earlier answers.</param>
     /// <param name="rows">The device's windows of that time.</param>
     /// <param name="cancellationToken">Cancels the operation.</param>
@@ -71,28 +71,22 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
             .Answers.Select(earlier => replaced.Contains(earlier) ? earlier.Only(time => !IsMeant(time)) : earlier)
             .Where(static earlier => earlier.Times.Length > 0)
             .ToList();
+        var number = stored.LastNumber(answer.Class ?? string.Empty) + 1;
         if (answer.Class is { } name)
         {
-            var number = stored.LastNumber(name) + 1;
-
             // Rows that were learned must not be used for scoring, so a replaced answer stays in its set.
             var isHeldAside = replaced.Count > 0 ? replaced.TrueForAll(static earlier => earlier.IsHeldAside) : number % HeldAside == 0;
-            answers.Add(
-                new(
-                    answer.Level,
-                    name,
-                    number,
-                    isHeldAside,
-                    form.Key(),
-                    [.. rows.Select(static row => row.Time.ToUnixTimeMilliseconds())],
-                    [.. rows.SelectMany(static row => MemoryMarshal.AsBytes(row.Values.AsSpan()).ToArray())]
+            var parts = PartsOf(rows, replaced.Select(earlier => earlier.Only(IsMeant)));
+            answers.AddRange(
+                parts.Select(
+                    (part, index) => new StoredAnswer(answer.Level, name, number + index, isHeldAside, part.Form, part.Times, part.Rows)
                 )
             );
         }
 
         var corrected = replaced.Select(static earlier => earlier.Class).Where(earlier => earlier != answer.Class);
         var saved = await SaveAsync(stored.TakingBack(corrected, answer.ReceivedAt), answers, cancellationToken);
-        return saved.FindLast(kept => kept.Class == answer.Class)?.Times.Length ?? 0;
+        return saved.Where(kept => kept.Class == answer.Class && kept.Number >= number).Sum(static kept => kept.Times.Length);
 
         bool IsMeant(long time) => time >= from && time <= to;
     }
@@ -133,6 +127,28 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
         var json = JsonSerializer.SerializeToUtf8Bytes(stored.With(forms, answers), StoredAnswerJson.Default.StoredAnswers);
         await state.CommitAsync([new(Collection, dataset, json, IsManifest: true)], cancellationToken);
         return answers;
+    }
+
+    // Stored rows may be all that is left of their time. Those of other settings keep their form, and return with these settings.
+    private IEnumerable<(string Form, long[] Times, byte[] Rows)> PartsOf(
+        IEnumerable<HistoryRow> windows,
+        IEnumerable<StoredAnswer> earlier
+    )
+    {
+        var key = form.Key();
+        var fresh = windows.Select(row => (Form: key, Time: row.Time.ToUnixTimeMilliseconds(), row.Values)).ToList();
+        var times = fresh.Select(static row => row.Time).ToHashSet();
+        var stored = earlier.SelectMany(static answer =>
+            answer.Times.Select((time, row) => (answer.Form, Time: time, Values: answer.Row(row).ToArray()))
+        );
+        return from row in fresh.Concat(stored.Where(row => !times.Contains(row.Time)))
+            orderby row.Time
+            group row by row.Form into part
+            select (
+                part.Key,
+                part.Select(static row => row.Time).ToArray(),
+                MemoryMarshal.AsBytes(part.SelectMany(static row => row.Values).ToArray().AsSpan()).ToArray()
+            );
     }
 
     // The answers with the most rows are thinned first, so that each keeps some. Only then are the oldest answers removed.
