@@ -28,4 +28,7 @@ public sealed record TelemetryFigures
 
     /// <summary>The progress towards the dataset's first window or row. Missing if it does not wait for time or samples.</summary>
     public string? Waiting { get; init; }
+
+    /// <summary>Rows that do not fit the present settings, and return with their own. Missing if there are none.</summary>
+    public int? SetAside { get; init; }
 }

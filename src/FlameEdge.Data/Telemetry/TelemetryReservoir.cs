@@ -13,12 +13,16 @@ internal sealed class TelemetryReservoir
     private readonly long[] _seen;
     private readonly int[] _counts;
 
+    // For each part, no place before this one is free.
+    private readonly int[] _filled;
+
     public TelemetryReservoir(TelemetryReservoirSettings settings, int classCount)
     {
         _settings = settings;
         _rows = new TelemetryRow?[settings.Capacity];
         _seen = new long[settings.Balanced ? classCount : 1];
         _counts = new int[classCount];
+        _filled = new int[_seen.Length];
     }
 
     /// <summary>The number of rows offered so far, per class if the reservoir is balanced.</summary>
@@ -45,8 +49,7 @@ internal sealed class TelemetryReservoir
         var number = _seen[part]++;
 
         // The draw depends on the row's number alone, so that a restart goes on with the same choices.
-        var place =
-            number < length ? number : (long)(new PortableRandom(_settings.Seed, (ulong)part, (ulong)number).NextDouble() * (number + 1));
+        var place = FreePlaceOf(part) ?? (long)(new PortableRandom(_settings.Seed, (ulong)part, (ulong)number).NextDouble() * (number + 1));
         if (place >= length)
         {
             return null;
@@ -71,22 +74,32 @@ internal sealed class TelemetryReservoir
         }
     }
 
-    /// <summary>
-    /// Assigns new places to rows after classes were added or removed. If a class's share of a balanced reservoir has shrunk, a random
-    /// subset stays.
-    /// </summary>
-    public IEnumerable<(int Place, TelemetryRow Row)> Places(IEnumerable<(int Place, TelemetryRow Row)> kept) =>
-        !_settings.Balanced
-            ? kept
-            : from entry in kept
-            group entry by entry.Row.Label into one
-            let part = PartOf(one.Key)
-            from placed in one.OrderBy(entry => new PortableRandom(_settings.Seed, (ulong)one.Key, (ulong)entry.Place).NextDouble())
-                .Take(part.Length)
-                .OrderBy(entry => entry.Row.Number)
-                .ThenBy(entry => entry.Place)
-                .Index()
-            select (part.Start + placed.Index, placed.Item.Row);
+    /// <summary>Takes a row that was stored with other settings. Returns its place, or null if its part is full.</summary>
+    public int? TryAdd(TelemetryRow row)
+    {
+        var part = _settings.Balanced ? row.Label : 0;
+        if (FreePlaceOf(part) is not { } free)
+        {
+            return null;
+        }
+
+        var place = PartOf(part).Start + free;
+        Put(place, row);
+        _seen[part] = Math.Max(_seen[part], Math.Max(row.Number, free) + 1);
+        return place;
+    }
+
+    // A reservoir whose capacity was raised has free places, however many rows it has seen.
+    private int? FreePlaceOf(int part)
+    {
+        var (start, length) = PartOf(part);
+        while (_filled[part] < length && _rows[start + _filled[part]] is not null)
+        {
+            _filled[part]++;
+        }
+
+        return _filled[part] < length ? _filled[part] : null;
+    }
 
     private void Put(int place, TelemetryRow row)
     {

@@ -55,7 +55,10 @@ public sealed class LiveMonitors : IAsyncDisposable
         _removed = new(_host, _store, journal);
         _replies = new(journal, host);
         _retained = new(host, _board);
-        _requests = new(host, () => _monitors.Select(static run => run.Monitor), _turned.Task, _replies);
+        _requests = new(host, () => _monitors.Select(static run => run.Monitor), _turned.Task, _replies)
+        {
+            DiscardAsync = collector.DiscardAsync,
+        };
     }
 
     /// <summary>How long a turn has neither ended nor published anything. Waiting for a missing broker does not count.</summary>
@@ -96,6 +99,8 @@ public sealed class LiveMonitors : IAsyncDisposable
             var added = wanted.Where(terms => kept.TrueForAll(monitor => !terms.IsSame(monitor.Monitor.Terms))).ToList();
             if (_isBegun && added.Count == 0 && kept.Count == _monitors.Length)
             {
+                ListenIfNeeded();
+
                 // The datasets may have been opened again.
                 await _collector.ObserveAsync(Of, cancellationToken);
                 return;
@@ -137,10 +142,7 @@ public sealed class LiveMonitors : IAsyncDisposable
             }
         }
 
-        if (_monitors.Length > 0)
-        {
-            _needed.TrySetResult();
-        }
+        ListenIfNeeded();
 
         _hurry.Send();
     }
@@ -292,7 +294,15 @@ public sealed class LiveMonitors : IAsyncDisposable
         }
     }
 
-    // Subscribes only if there are monitors, so that other agents need no rights for these topics.
+    // Only monitors and rows that are set aside take commands, so other agents need no rights for these topics.
+    private void ListenIfNeeded()
+    {
+        if (_monitors.Length > 0 || _collector.HasRowsAside)
+        {
+            _needed.TrySetResult();
+        }
+    }
+
     private async Task ListenAsync(CancellationToken cancellationToken)
     {
         await _needed.Task.WaitAsync(cancellationToken);

@@ -23,6 +23,10 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
     private readonly TaskCompletionSource _listening = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile Action? _confirm;
 
+    /// <summary>Deletes the rows that a dataset has set aside. Returns why it cannot, or null.</summary>
+    public Func<string, CancellationToken, Task<string?>> DiscardAsync { get; init; } =
+        static (_, _) => Task.FromResult<string?>("this program collects no rows");
+
     /// <summary>Completes when subscribing has begun, so that later messages are published after the subscription.</summary>
     public Task Listening => _listening.Task;
 
@@ -92,7 +96,13 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
         }
 
         var (by, bare) = isAnswer ? new SignedCommand(null, text) : SignedCommand.Read(text);
-        if ((by is null || PersonName.IsValid(by) ? Pass(message, bare, by) : PersonName.Form) is { } why)
+        var isDiscard = !isAnswer && message.Topic.Device == LiveTopic.All && CommandText.WordsOf(bare) is ["discard"];
+        var why =
+            by is not null && !PersonName.IsValid(by) ? PersonName.Form
+            : !isDiscard ? Pass(message, bare, by)
+            : message.IsLate ? "other rows may have been set aside since the command was sent; send it again"
+            : await DiscardAsync(message.Topic.Dataset, cancellationToken);
+        if (why is not null)
         {
             await host.RefuseAsync(message.Topic, why, isAnswer ? null : bare, cancellationToken);
         }

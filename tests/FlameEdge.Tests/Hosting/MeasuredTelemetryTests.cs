@@ -71,7 +71,7 @@ public sealed class MeasuredTelemetryTests
 
         settings.Label.Unit = "W";
         await using var collector = await StartAsync(settings);
-        Assert.Contains("25 rows were deleted, because they were collected with other settings", _told[^1], StringComparison.Ordinal);
+        Assert.Contains("0 rows are in use, and 25 are set aside", _told[^1], StringComparison.Ordinal);
     }
 
     [Fact]

@@ -304,11 +304,7 @@ public sealed class TelemetryCollectorTests
 
         await using var collector = await StartAsync(settings);
 
-        Assert.Contains(
-            "3 rows were deleted, because they were collected with other settings",
-            Assert.Single(_told),
-            StringComparison.Ordinal
-        );
+        Assert.Contains("0 rows are in use, and 3 are set aside", Assert.Single(_told), StringComparison.Ordinal);
         Assert.Empty(await _state.ListAsync("telemetry", TestContext.Current.CancellationToken));
     }
 
@@ -371,11 +367,7 @@ public sealed class TelemetryCollectorTests
         settings.Classes = ["worn", "bad"];
         await using (var collector = await StartAsync(settings))
         {
-            Assert.Contains(
-                "1 rows were deleted, because they were collected with other settings; 2 are kept",
-                Assert.Single(_told),
-                StringComparison.Ordinal
-            );
+            Assert.Contains("2 rows are in use, and 1 are set aside", Assert.Single(_told), StringComparison.Ordinal);
             Say("plant/a/label", "worn");
             Measure("a", 4, 4);
             await collector.UntilAsync(status => status.Rows == 3);
@@ -398,11 +390,7 @@ public sealed class TelemetryCollectorTests
 
         await using var collector = await StartAsync(settings);
 
-        Assert.Contains(
-            "3 rows were deleted, because they were collected with other settings; it starts afresh",
-            Assert.Single(_told),
-            StringComparison.Ordinal
-        );
+        Assert.Contains("0 rows are in use, and 3 are set aside", Assert.Single(_told), StringComparison.Ordinal);
     }
 
     [Fact]

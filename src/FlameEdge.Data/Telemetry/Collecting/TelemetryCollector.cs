@@ -201,6 +201,30 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// <summary>False while a dataset's subscription has failed. Missing messages then do not mean that its devices are silent.</summary>
     internal bool IsReading(string dataset) => Array.Find(_running, one => one.Source.Settings.Name == dataset)?.Source.IsReading != false;
 
+    /// <summary>True if a dataset has rows that are set aside.</summary>
+    internal bool HasRowsAside => Array.Exists(_running, static one => one.Source.SetAside > 0);
+
+    /// <summary>Deletes the rows that a dataset has set aside. Returns why it cannot, or null.</summary>
+    internal async Task<string?> DiscardAsync(string dataset, CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        if (Find(new(dataset)) is not { SetAside: > 0 and var count } source)
+        {
+            return $"'{dataset}' has no rows that are set aside";
+        }
+
+        try
+        {
+            await source.DiscardAsync(cancellationToken);
+            tell($"telemetry '{dataset}': the command 'discard' has deleted {count} rows that were set aside");
+            return null;
+        }
+        catch (StateException error)
+        {
+            return error.Message;
+        }
+    }
+
     /// <summary>True if a dataset of this name is collected here.</summary>
     public bool Has(DatasetId dataset) => Find(dataset) is not null;
 

@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <summary>The meaning of the values in stored rows.</summary>
 /// <param name="Features">The name of each value.</param>
 /// <param name="Classes">The name of each class. For measured labels, a single text that describes them.</param>
-/// <param name="Sampling">How windows were cut and rows chosen; rows of another sampling cannot be compared.</param>
+/// <param name="Sampling">How windows were cut and rows chosen. Rows of other windows cannot be compared.</param>
 internal sealed record TelemetryForm(string[] Features, string[] Classes, string Sampling)
 {
     /// <inheritdoc cref="RowForm.Samples"/>
@@ -17,6 +17,9 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
     /// <inheritdoc cref="RowForm.Length"/>
     [JsonIgnore]
     public int Length => Features.Length * Math.Max(1, Samples);
+
+    // The last three parts are the reservoir's settings, which do not change what a row means.
+    private string Windows => string.Join('|', Sampling.Split('|').SkipLast(3));
 
     /// <summary>The form of rows that these settings make.</summary>
     public static TelemetryForm Of(TelemetrySettings settings) =>
@@ -31,7 +34,10 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
             Samples = settings.RawSamples,
         };
 
-    /// <summary>True if each value of a row has the same meaning in both forms.</summary>
+    /// <summary>True if rows of both forms have the same values and classes, whatever their reservoirs.</summary>
+    public bool MeansSame(TelemetryForm other) => Windows == other.Windows && (this with { Sampling = other.Sampling }).Matches(other);
+
+    /// <summary>True if each value of a row has the same meaning in both forms, and each row the same place.</summary>
     public bool Matches(TelemetryForm other) =>
         Sampling == other.Sampling
         && Samples == other.Samples
@@ -40,7 +46,7 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
 
     /// <summary>True if rows of this form can be read as rows of the other.</summary>
     public bool CanBecome(TelemetryForm other) =>
-        Sampling == other.Sampling
+        Windows == other.Windows
         && Samples == other.Samples
         && Features.Any(name => PlaceOf(name, other.Features) >= 0)
         && Classes.Any(name => PlaceOf(name, other.Classes) >= 0);
@@ -60,11 +66,11 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
             select (entry.Place, entry.Row with { Features = features, Label = labels[entry.Row.Label] });
     }
 
-    /// <summary>Reorders the counts per class for the other form. A single count for all classes stays unchanged.</summary>
-    public long[] Convert(long[] seen, TelemetryForm other) =>
-        seen.Length != Classes.Length || seen.Length == 1
-            ? seen
-            : [.. other.Classes.Select(name => PlaceOf(name, Classes) is var at and >= 0 ? seen[at] : 0)];
+    /// <summary>Reorders the counts per class for the other form. An unbalanced reservoir has one count for all classes.</summary>
+    public long[] Convert(long[] seen, TelemetryForm other, bool isBalanced = true) =>
+        !isBalanced ? [seen.Aggregate(0L, static (sum, count) => sum + count)]
+        : seen.Length != Classes.Length ? []
+        : [.. other.Classes.Select(name => PlaceOf(name, Classes) is var at and >= 0 ? seen[at] : 0)];
 
     // An editor may save the settings in another Unicode form.
     private static int PlaceOf(string name, string[] names) =>

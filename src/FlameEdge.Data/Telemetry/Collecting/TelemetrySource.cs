@@ -55,6 +55,17 @@ internal sealed class TelemetrySource : IAsyncDisposable
     /// <summary>False while its subscription has failed.</summary>
     public bool IsReading => _faults.IsReading;
 
+    /// <inheritdoc cref="TelemetryStore.AsideCount"/>
+    public int SetAside => _store.AsideCount;
+
+    /// <inheritdoc cref="TelemetryStore.DiscardAsync"/>
+    public async Task DiscardAsync(CancellationToken cancellationToken)
+    {
+        using var held = await _gate.EnterAsync(cancellationToken);
+        await _store.SaveAsync(_reservoir.Seen, _intake.Taken, cancellationToken);
+        await _store.DiscardAsync(_reservoir.Seen, _intake.Taken, cancellationToken);
+    }
+
     /// <summary>The settings with the added classes: all of them, or those that a job has.</summary>
     public TelemetrySettings WithAdded(Predicate<string>? isOfJob = null) =>
         _settings.With(
@@ -133,10 +144,9 @@ internal sealed class TelemetrySource : IAsyncDisposable
     )
     {
         var source = new TelemetrySource(settings, added, state, time, report);
-        if (await source._store.LoadAsync(source._reservoir, source._intake.Taken, cancellationToken) is > 0 and var count)
+        if (await source._store.LoadAsync(source._reservoir, source._intake.Taken, cancellationToken) is { } change)
         {
-            var rest = source._reservoir.Count == 0 ? "it starts afresh" : $"{source._reservoir.Count} are kept";
-            report($"telemetry '{settings.Name}': {count} rows were deleted, because they were collected with other settings; {rest}");
+            report($"telemetry '{settings.Name}': {change}");
         }
 
         await source._intakeStore.LoadAsync(source._reservoir.Seen.Sum(), cancellationToken);
@@ -268,6 +278,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
             Overflow = _intake.Health.Overflow,
             DroppedPercent = _intake.Health.DroppedPercent,
             Waiting = _intake.Waiting,
+            SetAside = SetAside,
         };
     }
 

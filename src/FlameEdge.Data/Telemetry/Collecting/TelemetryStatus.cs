@@ -35,4 +35,7 @@ public sealed record TelemetryStatus(
 
     /// <summary>The counts of <see cref="Dropped"/> by reason and field, such as <c>malformed temperature</c>.</summary>
     public IReadOnlyDictionary<string, long> DroppedByField { get; init; } = new Dictionary<string, long>(StringComparer.Ordinal);
+
+    /// <summary>Rows that are set aside, because they do not fit the settings.</summary>
+    internal int SetAside { get; init; }
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -14,11 +13,17 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settings)
 {
     private const string Collection = "telemetry";
+    private const string AsideCollection = "telemetry_aside";
     private readonly Dictionary<int, TelemetryRow> _changed = [];
     private readonly TelemetryForm _form = TelemetryForm.Of(settings);
 
     // The number of measured labels; 0 if labels are classes.
     private readonly int _labels = NumberLabelRules.Of(settings)?.Labels.Count ?? 0;
+
+    private RowSet[] _aside = [];
+
+    /// <summary>Rows that are set aside, because they do not fit the settings.</summary>
+    public int AsideCount => _aside.Sum(static set => set.Count);
 
     /// <summary>Rows that are not on disk yet.</summary>
     public int UnsavedCount => _changed.Count;
@@ -27,23 +32,60 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     /// Restores the reservoir and the hashes of received readings from an earlier run. Rows are read by the names of their features and
     /// classes.
     /// </summary>
-    /// <returns>How many rows were deleted, because their windows, features or classes are of other settings.</returns>
+    /// <returns>A line for the log if other settings have set rows aside or brought them back; otherwise null.</returns>
     /// <exception cref="Diagnostics.StateException">The stored state is damaged.</exception>
-    public async Task<int> LoadAsync(TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
+    public async Task<string?> LoadAsync(TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
     {
         if (await state.ReadAsync(Collection, HeadKey, cancellationToken) is not { } json)
         {
-            return 0;
+            return null;
         }
 
-        var documents = await RowsAsync(cancellationToken);
-        var changes = StoredContent.Read($"telemetry '{settings.Name}'", () => Restore(json, documents, reservoir, taken));
-        if (changes.All.Count > 0)
+        var owner = $"telemetry '{settings.Name}'";
+        var documents = await RowsAsync(Collection, cancellationToken);
+        var (head, stored) = StoredContent.Read(owner, () => ReadHead(json, taken));
+        if (StoredContent.Read(owner, () => stored.Matches(_form)))
         {
-            await state.CommitAsync(changes.All, cancellationToken);
+            StoredContent.Read(owner, () => reservoir.Restore(head.Seen, documents.Select(Read).OfType<(int, TelemetryRow)>()));
+            await (head.Form is null ? state.CommitAsync([Head(head.Seen, taken)], cancellationToken) : default);
+            return null;
         }
 
-        return changes.Deleted;
+        var before = AsideCount;
+        var aside = await RowsAsync(AsideCollection, cancellationToken);
+        var refit = new RowRefit(_form, settings.Reservoir, reservoir, _labels);
+        StoredContent.Read(owner, () =>
+        {
+            reservoir.Restore(stored.CanBecome(_form) ? stored.Convert(head.Seen, _form, settings.Reservoir.Balanced) : [], []);
+            refit.Run(SetsOf(stored, documents, aside));
+        });
+        _aside = [.. refit.Aside.Select(static one => one.Set)];
+
+        // All rows are rewritten in one commit, so a kill leaves either the old rows or the new ones.
+        await state.CommitAsync(
+            [
+                Head(reservoir.Seen, taken),
+                .. Replace(Collection, documents, refit.Placed.Select(row => (KeyOf(row.Key), row.Value))),
+                .. Replace(
+                    AsideCollection,
+                    aside,
+                    refit.Aside.SelectMany(one => one.Rows.Select((row, index) => ($"{KeyOf(one.Set.Id)}.{index}", row)))
+                ),
+            ],
+            cancellationToken
+        );
+        return before + AsideCount == 0
+            ? null
+            : $"its settings have changed; {reservoir.Count} rows are in use, and {AsideCount} are set aside until their settings return"
+                + (refit.Removed > 0 ? $"; {refit.Removed} rows were deleted, because at most {RowRefit.MaxSets} sets stay aside" : "");
+    }
+
+    /// <summary>Deletes the rows that are set aside.</summary>
+    public async Task DiscardAsync(IReadOnlyList<long> seen, TakenReadings taken, CancellationToken cancellationToken)
+    {
+        var aside = await RowsAsync(AsideCollection, cancellationToken);
+        await state.CommitAsync([Head(seen, taken, aside: []), .. Replace(AsideCollection, aside, [])], cancellationToken);
+        _aside = [];
     }
 
     /// <summary>Notes a change.</summary>
@@ -58,7 +100,10 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
         }
 
         await state.CommitAsync(
-            [Head(seen, taken), .. _changed.Select(entry => new StateChange(Collection, KeyOf(entry.Key), Write(entry.Value)))],
+            [
+                Head(seen, taken),
+                .. _changed.Select(entry => new StateChange(Collection, KeyOf(entry.Key), Write(TelemetryDocument.Of(entry.Value)))),
+            ],
             cancellationToken
         );
         _changed.Clear();
@@ -66,68 +111,57 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
 
     private string HeadKey => settings.Name;
 
-    private string KeyOf(int place) => string.Create(CultureInfo.InvariantCulture, $"{settings.Name}.{place}");
+    private string KeyOf(long place) => string.Create(CultureInfo.InvariantCulture, $"{settings.Name}.{place}");
 
-    private StateChange Head(IReadOnlyList<long> seen, TakenReadings taken) =>
+    private StateChange Head(IReadOnlyList<long> seen, TakenReadings taken, RowSet[]? aside = null) =>
         new(
             Collection,
             HeadKey,
             JsonSerializer.SerializeToUtf8Bytes(
-                new TelemetryHead(Meaning(), [.. seen], taken.ToBytes(), _form),
+                new TelemetryHead(Meaning(), [.. seen], taken.ToBytes(), _form, aside ?? _aside),
                 TelemetryStoreJson.Default.TelemetryHead
             )
         );
 
-    // All rows are rewritten in one commit, so a kill leaves either the old rows or the new ones.
-    private List<StateChange> Rewritten(
-        IReadOnlyList<KeyValuePair<string, byte[]>> documents,
-        TelemetryReservoir reservoir,
-        TakenReadings taken
-    )
+    private (TelemetryHead Head, TelemetryForm Form) ReadHead(byte[] json, TakenReadings taken)
     {
-        var rows = reservoir.Placed.ToDictionary(entry => KeyOf(entry.Place), entry => entry.Row, StringComparer.Ordinal);
-        return
+        var head = JsonSerializer.Deserialize(json, TelemetryStoreJson.Default.TelemetryHead) ?? new(string.Empty, []);
+
+        // Heads of version 6f28c15 have their features and classes only in one text.
+        var stored = head.Form
+            ?? (
+                head.Meaning == Meaning() ? _form
+                : head.Meaning.Split('|', 3) is [var features, var classes, var sampling]
+                    ? new(features.Split(','), classes.Split(','), sampling)
+                : new([], [], head.Meaning)
+            );
+        _aside = [.. (head.Aside ?? []).Where(static set => set.Count is > 0 and < int.MaxValue / RowRefit.MaxSets).Take(RowRefit.MaxSets)];
+        taken.Restore(stored.CanBecome(_form) ? head.Taken : null);
+        return (head, stored);
+    }
+
+    private List<(RowSet, List<TelemetryDocument>)> SetsOf(
+        TelemetryForm stored,
+        IReadOnlyList<KeyValuePair<string, byte[]>> used,
+        IReadOnlyList<KeyValuePair<string, byte[]>> aside
+    ) =>
         [
-            Head(reservoir.Seen, taken),
-            .. documents.Where(document => !rows.ContainsKey(document.Key)).Select(Deletion),
-            .. rows.Select(row => new StateChange(Collection, row.Key, Write(row.Value))),
+            .. _aside.Select(set => (set, Parse(aside.Where(row => row.Key.StartsWith($"{KeyOf(set.Id)}.", StringComparison.Ordinal))))),
+            (new(_aside.Select(static set => set.Id).DefaultIfEmpty().Max() + 1, stored, used.Count), Parse(used)),
         ];
-    }
 
-    // Returns the changes that adapt the store to the current settings, and how many rows they delete.
-    private (List<StateChange> All, int Deleted) Restore(
-        byte[] json,
-        IReadOnlyList<KeyValuePair<string, byte[]>> documents,
-        TelemetryReservoir reservoir,
-        TakenReadings taken
-    )
-    {
-        var head = JsonSerializer.Deserialize(json, TelemetryStoreJson.Default.TelemetryHead);
+    private static IEnumerable<StateChange> Replace(
+        string collection,
+        IEnumerable<KeyValuePair<string, byte[]>> before,
+        IEnumerable<(string Key, TelemetryDocument Row)> after
+    ) =>
+        after
+            .Select(row => new StateChange(collection, row.Key, Write(row.Row)))
+            .UnionBy(before.Select(row => new StateChange(collection, row.Key, null)), static change => change.Key);
 
-        // Heads of version 6f28c15 name no features and classes, so they are compared as a whole.
-        var stored = head?.Form ?? (head?.Meaning == Meaning() ? _form : null);
-        if (head is null || stored?.CanBecome(_form) != true)
-        {
-            return ([new(Collection, HeadKey, null), .. documents.Select(Deletion)], documents.Count);
-        }
-
-        taken.Restore(head.Taken);
-        var rows = documents.Select(row => Read(row, stored)).OfType<(int Place, TelemetryRow Row)>().ToList();
-        if (stored.Matches(_form))
-        {
-            reservoir.Restore(head.Seen, rows);
-            return (head.Form is null ? [Head(head.Seen, taken)] : [], 0);
-        }
-
-        reservoir.Restore(stored.Convert(head.Seen, _form), reservoir.Places(stored.Convert(rows, _form)));
-        return (Rewritten(documents, reservoir, taken), documents.Count - reservoir.Count);
-    }
-
-    private static StateChange Deletion(KeyValuePair<string, byte[]> document) => new(Collection, document.Key, null);
-
-    private async Task<IReadOnlyList<KeyValuePair<string, byte[]>>> RowsAsync(CancellationToken cancellationToken) =>
+    private async Task<IReadOnlyList<KeyValuePair<string, byte[]>>> RowsAsync(string collection, CancellationToken cancellationToken) =>
         [
-            .. (await state.ListAsync(Collection, cancellationToken)).Where(entry =>
+            .. (await state.ListAsync(collection, cancellationToken)).Where(entry =>
                 entry.Key.StartsWith($"{settings.Name}.", StringComparison.Ordinal)
             ),
         ];
@@ -137,72 +171,25 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
         $"{string.Join(',', _form.Features)}|{string.Join(',', _form.Classes)}|{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|"
         + $"{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}";
 
-    private (int Place, TelemetryRow Row)? Read(KeyValuePair<string, byte[]> document, TelemetryForm stored)
-    {
-        var row = JsonSerializer.Deserialize(document.Value, TelemetryStoreJson.Default.TelemetryDocument);
-        return
-            row is not null
-            && row.Label >= 0
-            && row.Label < stored.Classes.Length
-            && row.Features.Length == stored.Length * sizeof(float)
-            && (_labels == 0 || (row.Values?.Length / sizeof(double)) is { } values && (values == _labels || values == 2 * _labels))
-            ? (
-                int.Parse(document.Key.AsSpan(settings.Name.Length + 1), CultureInfo.InvariantCulture),
-                WithValues(
-                    new TelemetryRow(MemoryMarshal.Cast<byte, float>(row.Features).ToArray(), row.Label) { Number = row.Number },
-                    row
-                )
-            )
+    private (int Place, TelemetryRow Row)? Read(KeyValuePair<string, byte[]> document) =>
+        Parse(document.Value)?.ToRow(_form, _labels) is { } row
+            ? (int.Parse(document.Key.AsSpan(settings.Name.Length + 1), CultureInfo.InvariantCulture), row)
             : null;
-    }
 
-    private TelemetryRow WithValues(TelemetryRow row, TelemetryDocument stored)
-    {
-        if (_labels == 0)
-        {
-            return row;
-        }
+    private static List<TelemetryDocument> Parse(IEnumerable<KeyValuePair<string, byte[]>> documents) =>
+        [.. documents.Select(static document => Parse(document.Value)).OfType<TelemetryDocument>()];
 
-        var values = MemoryMarshal.Cast<byte, double>(stored.Values);
-        return row with
-        {
-            Values = values[.._labels].ToArray(),
-            Last = values.Length > _labels ? values[_labels..].ToArray() : null,
-            Waited = stored.Waited,
-        };
-    }
+    private static TelemetryDocument? Parse(byte[] json) => JsonSerializer.Deserialize(json, TelemetryStoreJson.Default.TelemetryDocument);
 
-    // JSON of floats would be four times as long.
-    private static byte[] Write(TelemetryRow row) =>
-        JsonSerializer.SerializeToUtf8Bytes(
-            new TelemetryDocument(row.Label, MemoryMarshal.AsBytes(row.Features.AsSpan()).ToArray(), row.Number)
-            {
-                Values = row.Values is { } values ? MemoryMarshal.AsBytes<double>([.. values, .. row.Last ?? []]).ToArray() : null,
-                Waited = row.Waited,
-            },
-            TelemetryStoreJson.Default.TelemetryDocument
-        );
+    private static byte[] Write(TelemetryDocument row) =>
+        JsonSerializer.SerializeToUtf8Bytes(row, TelemetryStoreJson.Default.TelemetryDocument);
 }
 
 /// <summary>
-/// The head of a stored reservoir: the meaning of its rows, the counts of offered rows, the readings taken and the form. Older heads lack
-/// the last two.
+/// The head of a stored reservoir: the meaning of its rows, the counts of offered rows, the readings taken, the form, and the sets
+/// that are aside. Older heads lack the last three.
 /// </summary>
-internal sealed record TelemetryHead(string Meaning, long[] Seen, byte[]? Taken = null, TelemetryForm? Form = null);
-
-/// <summary>A stored row; the features are little-endian floats. Older ones lack the number.</summary>
-internal sealed record TelemetryDocument(int Label, byte[] Features, long Number = 0)
-{
-    /// <summary>
-    /// The row's measured labels, followed by the last known values, as little-endian doubles; null if labels are classes.
-    /// </summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public byte[]? Values { get; init; }
-
-    /// <summary>The number of rows that got their label while this row waited for its own.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public long Waited { get; init; }
-}
+internal sealed record TelemetryHead(string Meaning, long[] Seen, byte[]? Taken = null, TelemetryForm? Form = null, RowSet[]? Aside = null);
 
 /// <summary>JSON of stored reservoirs, source-generated.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

@@ -201,6 +201,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
             Fault = status.Fault,
             DroppedPercent = status.DroppedPercent,
             Waiting = status.Waiting,
+            SetAside = status.SetAside > 0 ? status.SetAside : null,
         };
 
     // Limits the number of names, because a thousand classes would fill the message.

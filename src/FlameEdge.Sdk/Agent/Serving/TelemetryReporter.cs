@@ -95,6 +95,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
         || (before.Messages == 0 && now.Messages > 0)
         || now.Fault != before.Fault
         || now.Blind != before.Blind
+        || now.SetAside != before.SetAside
         || (now.DroppedPercent > 50) != (before.DroppedPercent > 50)
         || (now.Waiting is null) != (before.Waiting is null)
         || (CountsMessages(before, now) && HasChanged(before.Messages, now.Messages))
