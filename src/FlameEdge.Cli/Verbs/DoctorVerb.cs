@@ -157,6 +157,7 @@ internal static class DoctorVerb
                 new(true, "clocks", "may differ, because each program measures leases with its own clock"),
                 .. await CertificateFindings.ReadAsync(session.Session, notices.Values, asking.Timeout(parsed), cancellationToken),
                 .. LostStateFindings.Of(agents.Select(agent => agent.Birth)),
+                .. SetAsideFindings.Of(agents),
                 .. AlertFindings.Of(agents.Where(agent => agent.IsUp)),
                 .. ConfigFindings.Of(agents.Where(agent => agent.IsUp)),
                 .. TelemetryFindings.Of(agents.Where(agent => agent.IsUp).Select(agent => agent.Birth)),
