@@ -1,9 +1,13 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
+using FlameEdge.Agent.Configuration;
 using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
+using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Operating;
 
@@ -31,11 +35,53 @@ internal static class ConfigTexts
             orderby name
             let agent = fleet.GetValueOrDefault(name)
             let text = notices.GetValueOrDefault(BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Config))?.Json ?? default
+            let stamp = ConfigStamp.Of(text)
+            let accepted = agent?.State?.Config?.Posted
             select new PostedConfig(
                 name,
-                saved?[name] ?? text,
+                ConfigStamp.With(saved?[name] ?? text, null),
                 agent?.IsUp == true && !session.Lost.Contains(name),
                 saved is null ? agent?.State?.Config?.Hash : null
+            )
+            {
+                Stamp = agent?.Birth.Supports.Contains(ConfigRequest.Support) == true ? Math.Max(stamp ?? 0, accepted ?? 0) : null,
+                IsOutdated = saved is null && stamp < accepted,
+            },
+        ];
+    }
+
+    /// <summary>Asks the agents for the texts that the broker has lost. The text of an agent that does not answer stays lost.</summary>
+    public static async Task<IReadOnlyList<PostedConfig>> CompleteAsync(
+        OperatorSession session,
+        IReadOnlyList<PostedConfig> texts,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        var asked = texts
+            .Where(static text => text is { IsLost: true, IsUp: true, Stamp: not null })
+            .Select(static text => new AgentId(text.Agent))
+            .ToHashSet();
+        ConcurrentDictionary<string, byte[]> answers = [];
+        if (asked.Count > 0)
+        {
+            await Deadline.TryAsync(
+                timeout,
+                TimeProvider.System,
+                limit =>
+                    TaskGroup.RunAsync(
+                        limit,
+                        token => ListenAsync(session.Bulletin, asked, answers, token),
+                        token => AskAsync(session, asked.Where(agent => !answers.ContainsKey(agent.Value)), token)
+                    ),
+                cancellationToken
+            );
+        }
+
+        return
+        [
+            .. texts.Select(text =>
+                answers.TryGetValue(text.Agent, out var json) ? text with { Json = json, Hash = null, IsOutdated = false } : text
             ),
         ];
     }
@@ -69,6 +115,46 @@ internal static class ConfigTexts
                 $"{file} contains no configurations: {exception.Message} `flame-edge fleet config '*' --format json` writes such a file",
                 exception
             );
+        }
+    }
+
+    // The request is repeated, because an answer may come before the subscription is active.
+    private static async Task AskAsync(OperatorSession session, IEnumerable<AgentId> silent, CancellationToken cancellationToken)
+    {
+        for (var pause = TimeSpan.FromSeconds(1); ; pause *= 2)
+        {
+            foreach (var agent in silent)
+            {
+                var topic = session.Session.Topics.Notice(BulletinTopic.OfFleet(agent, BulletinKind.Config));
+                await session.Session.Control.PublishAsync(topic, ConfigRequest.Create(), retain: false, cancellationToken);
+            }
+
+            await Task.Delay(pause, TimeProvider.System, cancellationToken);
+        }
+    }
+
+    private static async Task ListenAsync(
+        IBulletin bulletin,
+        HashSet<AgentId> asked,
+        ConcurrentDictionary<string, byte[]> answers,
+        CancellationToken cancellationToken
+    )
+    {
+        await foreach (var notice in bulletin.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken))
+        {
+            if (
+                FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentEvent) is { Event: ConfigRequest.Answer, Config: { } text }
+                && notice.Topic.Agent is { } sender
+                && asked.Contains(sender)
+            )
+            {
+                answers[sender.Value] = ConfigStamp.With(System.Text.Encoding.UTF8.GetBytes(text), null);
+            }
+
+            if (answers.Count == asked.Count)
+            {
+                return;
+            }
         }
     }
 }

@@ -1,3 +1,4 @@
+using FlameEdge.Agent.Configuration;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology.Reading;
 
@@ -10,13 +11,26 @@ namespace FlameEdge.Cli.Operating;
 /// <param name="Hash">The hash of the text that the agent read last, from its state; empty or null for none.</param>
 internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, bool IsUp, string? Hash)
 {
+    /// <summary>The highest <see cref="ConfigStamp"/> of the broker and the agent; null for an agent that reads none.</summary>
+    public long? Stamp { get; init; }
+
+    /// <summary>True if the agent has refused the broker's text as an older one.</summary>
+    public bool IsOutdated { get; init; }
+
+    /// <summary>True if the agent uses a configuration that the broker no longer has.</summary>
+    public bool IsLost => IsOutdated || (Json.IsEmpty && !string.IsNullOrEmpty(Hash));
+
+    /// <summary>A changed text with the next number, if the agent reads one.</summary>
+    public byte[] Stamped(byte[] json, DateTimeOffset now) =>
+        Stamp is { } last ? ConfigStamp.With(json, Math.Max(last + 1, now.ToUnixTimeSeconds())) : json;
+
     /// <summary>Returns the text, unless the agent uses a configuration that the broker no longer has.</summary>
     /// <exception cref="TopologyException">The broker has lost the agent's configuration.</exception>
     public ReadOnlyMemory<byte> RequireWhole() =>
-        Json.IsEmpty && !string.IsNullOrEmpty(Hash)
+        IsLost
             ? throw new TopologyException(
-                $"{Agent} uses a configuration that this broker no longer has, so single keys cannot be changed; nothing was posted. "
-                    + "Post the whole text with --from FILE, or write a new one with --replace"
+                $"{Agent} uses a configuration that this broker no longer has, and has not sent it; nothing was posted. "
+                    + "The text is config.json in the agent's state folder. Post it with --from FILE, or write a new one with --replace"
             )
             : Json;
 

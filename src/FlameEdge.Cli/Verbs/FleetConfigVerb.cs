@@ -61,9 +61,13 @@ internal static class FleetConfigVerb
                     );
                 }
 
+                texts = await ConfigTexts.CompleteAsync(session, texts, asking.Timeout(parsed), cancellationToken);
                 if (change.IsEmpty && !isNew && saved is null)
                 {
                     Show(output, texts, asking.IsJson(parsed));
+
+                    // A file that lacks a text must not look complete.
+                    texts.FirstOrDefault(static text => text.IsLost)?.RequireWhole();
                     return ExitCode.Ok;
                 }
 
@@ -101,7 +105,7 @@ internal static class FleetConfigVerb
         // Build all texts before publishing the first, because a partial change is hard to notice.
         var changed = texts.ToDictionary(
             text => text.Agent,
-            text => change.Apply(isNew ? default : text.RequireWhole(), text.Agent),
+            text => text.Stamped(change.Apply(isNew ? default : text.RequireWhole(), text.Agent), TimeProvider.System.GetUtcNow()),
             StringComparer.Ordinal
         );
         if (changed.FirstOrDefault(text => text.Value.Length > BulletinTopic.MaximumConfigBytes) is { Key: { } longest })

@@ -5,7 +5,7 @@ public sealed record AgentEvent
 {
     /// <summary>
     /// <c>log</c> for a line of the log, <c>dropped</c> for lines that were left out, <c>refused</c> for work or a request that the agent
-    /// refused.
+    /// refused, <c>config</c> for the answer to <c>show</c>.
     /// </summary>
     public required string Event { get; init; }
 
@@ -20,4 +20,7 @@ public sealed record AgentEvent
 
     /// <summary>Number of lines that were left out.</summary>
     public int? Count { get; init; }
+
+    /// <summary>The text of the <c>config</c> topic that the agent uses; empty if it has none.</summary>
+    public string? Config { get; init; }
 }

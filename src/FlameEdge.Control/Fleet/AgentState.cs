@@ -158,6 +158,9 @@ public sealed record ConfigReport(string Hash, IReadOnlyList<RefusedKey> Refused
     /// Items that the posted configuration has removed, such as <c>monitors.presses</c>; at most 32. Missing if there are none.
     /// </summary>
     public IReadOnlyList<string>? Removed { get; init; }
+
+    /// <summary>The highest <c>//posted</c> that the agent has accepted. It refuses a text with a lower one.</summary>
+    public long? Posted { get; init; }
 }
 
 /// <summary>A key that the agent did not apply.</summary>

@@ -69,7 +69,7 @@ internal sealed partial class AgentService(
         await using var disk = new AgentDisk(held, ReportProgress, time, _logger);
         var state = disk.State;
         var rules = new PolicyWatch(settings.Policy, policy, time, _logger);
-        var config = new RemoteConfiguration(local, policy, rules);
+        var config = new RemoteConfiguration(local, policy, rules) { Replaced = LogReplaced };
         var present = config.Present.Configuration.Settings;
         setLogLevel?.Invoke(present.LogLevel);
 
@@ -334,6 +334,7 @@ internal sealed partial class AgentService(
             OpenBackends = () => [new MqttChannelBackend(session), new MqttChannelBackend(session, isDirect: true)],
             State = new RetryingStateStore(state.Durable, time, _logger, notifier.Alive),
             StartState = new RetryingStateStore(state, time, _logger, notifier.Alive),
+            Supports = [ConfigRequest.Support],
             Folders = folders,
             SizeOf = folders.SizeOf,
             Roles = host.Roles,
@@ -394,4 +395,7 @@ internal sealed partial class AgentService(
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The config topic has removed {Items}.")]
     private partial void LogRemoved(string items);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "The config topic has another text. The previous one is in {File}.")]
+    private partial void LogReplaced(string file);
 }

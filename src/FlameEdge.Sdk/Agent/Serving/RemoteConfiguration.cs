@@ -4,6 +4,7 @@ using System.Text;
 using System.Threading.Channels;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 using FlameEdge.Topology;
@@ -27,7 +28,9 @@ internal sealed class RemoteConfiguration
     private readonly string _file;
     private readonly string _numberFile;
     private readonly string _signatureFile;
+    private readonly string _stampFile;
     private AgentConfiguration _local;
+    private long? _stamp;
 
     /// <param name="local">The local configuration.</param>
     /// <param name="policy">The owner's policy.</param>
@@ -40,13 +43,22 @@ internal sealed class RemoteConfiguration
         _file = FileOf(local.Settings);
         _numberFile = Path.Combine(local.Settings.State, "config.number");
         _signatureFile = Path.Combine(local.Settings.State, "config.signed");
+        _stampFile = Path.Combine(local.Settings.State, "config.posted");
+        _stamp = ConfigStamp.Of(Read(_stampFile));
         var kept = Kept(local.Settings);
         _started = TopicConfiguration.Of(local, local, policy, kept).Configuration;
         Present = TopicConfiguration.Of(local, _started, policy, kept);
     }
 
     /// <summary>The effective configuration.</summary>
-    public TopicConfiguration Present { get; private set; }
+    public TopicConfiguration Present
+    {
+        get;
+        private set => field = value with { Report = value.Report with { Posted = _stamp } };
+    }
+
+    /// <summary>Gets the file of the previous text when another text has replaced it.</summary>
+    public Action<string> Replaced { get; init; } = static _ => { };
 
     /// <summary>Reads the stored text of the <c>config</c> topic from disk. Returns an empty text if none is stored.</summary>
     public static ReadOnlyMemory<byte> Kept(AgentSettings settings) => Read(FileOf(settings)) ?? [];
@@ -62,7 +74,7 @@ internal sealed class RemoteConfiguration
         )
         {
             using var held = await _changing.EnterAsync(cancellationToken);
-            await changed(Take(notice));
+            await (ConfigRequest.Is(notice.Json) ? AnswerAsync(bulletin, notice.Topic, cancellationToken) : changed(Take(notice)));
         }
     }
 
@@ -89,7 +101,7 @@ internal sealed class RemoteConfiguration
     public TopicConfiguration Take(Bulletin notice)
     {
         notice = KeptSignature()?.Recognize(notice) ?? notice;
-        if (Fault(notice) is { } fault)
+        if ((Fault(notice) ?? StampFault(notice)) is { } fault)
         {
             // The last text stays in force, and the agent's retained state reports the reason.
             var others = Present.Report.Refused.Where(key => key.Key != TopicConfiguration.Whole);
@@ -97,6 +109,7 @@ internal sealed class RemoteConfiguration
         }
         else
         {
+            _stamp = ConfigStamp.Of(notice.Json) ?? _stamp;
             var next = TopicConfiguration.Of(_local, _started, _policy, notice.Json, Present.Text);
             string[] removed = [.. Present.Configuration.Items.Except(next.Configuration.Items).Take(MaxRemoved)];
             Present = next with { Report = next.Report with { Removed = removed.Length > 0 ? removed : null } };
@@ -105,6 +118,31 @@ internal sealed class RemoteConfiguration
 
         return Present;
     }
+
+    private async Task AnswerAsync(IBulletin bulletin, BulletinTopic asked, CancellationToken cancellationToken)
+    {
+        var answer = new AgentEvent { Event = ConfigRequest.Answer, Config = Encoding.UTF8.GetString(Present.Text.Span) };
+        try
+        {
+            await bulletin.PostAsync(
+                asked with
+                {
+                    Kind = BulletinKind.Event,
+                },
+                FleetJson.Write(answer, FleetJson.Default.AgentEvent),
+                cancellationToken
+            );
+        }
+        catch (ChannelException)
+        {
+            // The tool reports that no answer has come.
+        }
+    }
+
+    private string? StampFault(Bulletin notice) =>
+        ConfigStamp.Of(notice.Json) < _stamp
+            ? $"it is older than the text in force, as after a restored broker; to go back on purpose, post it without {ConfigStamp.Key}"
+            : null;
 
     // The highest number of a signed text is stored on disk, so that a replayed older text is detected.
     private string? Fault(Bulletin notice)
@@ -175,7 +213,9 @@ internal sealed class RemoteConfiguration
     {
         try
         {
+            KeepPrevious();
             Keep(Present.Text);
+            KeepStamp();
             KeepNumber(signature);
             KeepSignature(signature);
         }
@@ -199,6 +239,27 @@ internal sealed class RemoteConfiguration
     }
 
     private static string FileOf(AgentSettings settings) => Path.Combine(settings.State, "config.json");
+
+    private void KeepPrevious()
+    {
+        if (
+            ConfigStamp.With(Read(_file), null) is { Length: > 0 } previous
+            && !previous.SequenceEqual(ConfigStamp.With(Present.Text, null))
+        )
+        {
+            var path = Path.Combine(_local.Settings.State, "config.previous.json");
+            DurableFile.Write(path, new ReadOnlySequence<byte>(previous));
+            Replaced(path);
+        }
+    }
+
+    private void KeepStamp()
+    {
+        if (_stamp != ConfigStamp.Of(Read(_stampFile)))
+        {
+            DurableFile.Write(_stampFile, new ReadOnlySequence<byte>(ConfigStamp.With("{}"u8.ToArray(), _stamp)));
+        }
+    }
 
     private void Keep(ReadOnlyMemory<byte> json)
     {

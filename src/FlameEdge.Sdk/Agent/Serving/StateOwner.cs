@@ -18,7 +18,18 @@ internal static class StateOwner
     ];
 
     // Everything that an agent stores. The data folder is not moved, because it is empty or was copied on purpose.
-    private static readonly string[] s_stored = ["agent", "jobs", "results", "incoming", "config.json", "config.number", "config.signed"];
+    private static readonly string[] s_stored =
+    [
+        "agent",
+        "jobs",
+        "results",
+        "incoming",
+        "config.json",
+        "config.previous.json",
+        "config.posted",
+        "config.number",
+        "config.signed",
+    ];
 
     /// <summary>Identifies this computer by its machine ID and the board's serial number. Empty if it has neither.</summary>
     public static string Machine() => string.Join('/', s_identities.Select(Read).Where(text => text.Length > 0));

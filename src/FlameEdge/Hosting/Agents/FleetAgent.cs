@@ -100,6 +100,7 @@ public sealed partial class FleetAgent : IDisposable
                 SampleJobs.Support,
                 PatchJobs.Support,
                 .. SliceSupport,
+                .. _setup.Supports,
             ],
             Uses = _setup.Models?.Uses is { Count: > 0 } uses ? uses : null,
         };
