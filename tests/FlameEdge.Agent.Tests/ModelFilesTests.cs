@@ -50,6 +50,19 @@ public sealed class ModelFilesTests : IDisposable
     }
 
     [Fact]
+    public void On_a_gateway_a_failed_run_does_not_replace_the_earlier_model()
+    {
+        End("softmax", s_description, isExported: true);
+
+        Learned("softmax", static (run, model, _) =>
+            run.JobEnded(new("aggregator_0"), new("next", "failed", "no quorum", [], new(model.Layout), null))
+        );
+
+        Assert.Equal(("worn", "healthy"), Predicted());
+        Assert.True(File.Exists(_folder["failed/result.json"]));
+    }
+
+    [Fact]
     public void Values_of_an_engine_without_an_exporter_become_the_same_files()
     {
         End("softmax", s_description, isExported: true);
@@ -115,7 +128,7 @@ public sealed class ModelFilesTests : IDisposable
             [.. trainer.Layout.Entries.SelectMany(entry => entry.Shape.Count == 2 ? new float[] { -1, 0, 1, 0 } : [0, 0])]
         );
         trainer.Load(model.Values);
-        var results = new RunResults(_folder.Path, PlanOf(kind), () => "a test", plots: null);
+        var results = new RunResults(_folder.Path, PlanOf(kind), () => "a test", plots: null) { KeepsEarlierModel = true };
         end(results, model, (IModelExporter)trainer);
         return results;
     }

@@ -158,6 +158,9 @@ public sealed class BrokerProbeTests
             ],
             found.UnmetNeeds
         );
+        var hosted = found with { Subscriptions = 50, FewSubscriptions = true };
+        Assert.EndsWith("17 jobs can run at once, with any number of agents", BrokerNeeds.FleetSizeOf(hosted), StringComparison.Ordinal);
+        Assert.EndsWith("can have 17 agents", BrokerNeeds.FleetSizeOf(hosted with { ExactRetained = true }), StringComparison.Ordinal);
     }
 
     private static Task<ProbeClient> LateAsync(MqttOptions options) =>

@@ -15,6 +15,7 @@ cluster-faults      kills      check        Kills and silences each node of a NA
 config-released     released   check        An agent of each release accepts what fleet config posts
 dashboard           live       check        Tries every query of samples/monitoring with Prometheus
 docs                table      check        Runs the slow commands of the README, the docs and the samples
+fleet-faults        table      check        1,000 simulated fleets with drawn faults lose no round, row or specialist
 fleet-kills         kills      check        Kills the agents, the controller and the broker of a fleet
 fleet-month         table      check        A simulated month of ten devices that are away, replaced, renamed and retired
 fleet-storm         kills      check        Half an hour of broker restarts, dropped lines and kills
@@ -27,6 +28,7 @@ live-restarts       live       check        Ten restarts of a gateway during a b
 live-vibration      live       check        Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
 live-weeks          table      check        False alarms in five simulated weeks of fifty monitored machines
 live-year           table      check        A simulated year of live Canoe sites
+many-runs           table      check        The state after 1,000 runs of a repeating job is no larger than after 100
 microcontroller     table      check        Flash, stack and instructions of C headers on an emulated Cortex-M4F, with real data
 mode-kills          kills      check        Kills workers in every topology and algorithm
 operator-steps      released   check        Upgrade, going back, backup and a new gateway, with the commands of the manual
@@ -82,6 +84,20 @@ view-pictures       live       tool         Takes the pictures of docs/view.md
 docs() {
   build FlameEdge.sln
   run_explicit Cli.Tests -trait docs=slow
+}
+
+# ./test long fleet-faults [FIRST_SEED [COUNT]]
+# ./test all has the seeds 0 to 29. By default each day has other seeds. A failure prints its seed and events.
+fleet_faults() {
+  build tests/FlameEdge.Tests
+  export FLAMEEDGE_SEED=${1:-$(date -u +1%j000)} FLAMEEDGE_SEEDS=${2:-1000}
+  run_explicit Tests -trait long=fleet-faults -showLiveOutput
+}
+
+# ./test long many-runs
+many_runs() {
+  build tests/FlameEdge.Tests
+  run_explicit Tests -trait long=many-runs -showLiveOutput
 }
 
 # ./test long fleet-month

@@ -118,6 +118,8 @@ public sealed class FleetJsonTests
                     Epoch = 4,
                     Revision = 5,
                     BytesToday = 6,
+                    SetAside = ["j.f"],
+                    SetAsideCount = 1,
                     LastLoss = new(DateTimeOffset.UnixEpoch, "line"),
                     WorkCount = new Dictionary<string, int> { ["running"] = 1 },
                     Work =
@@ -152,7 +154,8 @@ public sealed class FleetJsonTests
                         """
                     + """}],"workCount":{"running":1},"config":{"hash":"ab12","refused":[{"key":"name","why":"no"}]"""
                     + ""","needsRestart":["limits.threads"],"removed":["monitors.fan"]}"""
-                    + ""","bytesToday":6,"lastLoss":{"time":"1970-01-01T00:00:00Z","reason":"line"}}""",
+                    + ""","bytesToday":6,"lastLoss":{"time":"1970-01-01T00:00:00Z","reason":"line"}"""
+                    + ""","setAside":["j.f"],"setAsideCount":1}""",
                 """{"agent":"gw1","incarnation":3,"state":"ready"}"""
             },
             {
@@ -163,6 +166,8 @@ public sealed class FleetJsonTests
                     Controller = "c",
                     Revision = 2,
                     IsDraining = true,
+                    Remove = ["j.f"],
+                    Withdrawn = [Hash],
                     Models = new Dictionary<string, string> { ["j"] = Hash },
                     Jobs =
                     [
@@ -183,7 +188,7 @@ public sealed class FleetJsonTests
                 """{"epoch":1,"controller":"c","revision":2"""
                     + ""","jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5"""
                     + ""","workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}]"""
-                    + ""","isDraining":true,"models":{"j":"ab12"}}""",
+                    + ""","isDraining":true,"models":{"j":"ab12"},"remove":["j.f"],"withdrawn":["ab12"]}""",
                 """{"epoch":1,"controller":"c","revision":2}"""
             },
             {
@@ -232,8 +237,9 @@ public sealed class FleetJsonTests
                     Level = "warning",
                     Text = "t",
                     Count = 2,
+                    Config = "{}",
                 },
-                """{"event":"log","worker":"w_0","level":"warning","text":"t","count":2}""",
+                """{"event":"log","worker":"w_0","level":"warning","text":"t","count":2,"config":"{}"}""",
                 """{"event":"log"}"""
             },
             {
@@ -318,9 +324,11 @@ public sealed class FleetJsonTests
                     Revision = 1,
                     Checkpoint = Hash,
                     CheckpointRound = 4,
+                    Earlier = new(Hash, Hash),
                 },
                 """{"job":"j","title":"J","generation":"g","rounds":5,"workers":{"trainer":2}"""
-                    + ""","document":"ab12","revision":1,"checkpoint":"ab12","checkpointRound":4}""",
+                    + ""","document":"ab12","revision":1,"checkpoint":"ab12","checkpointRound":4"""
+                    + ""","earlier":{"document":"ab12","checkpoint":"ab12"}}""",
                 """{"job":"j","title":"J","generation":"g","workers":{}}"""
             },
             {

@@ -125,6 +125,7 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
             Datasets = fleet.LearnsFromSensors ? new TelemetryDatasets(collector, TimeSpan.FromHours(1), new FileDatasets(new())) : null,
             DataFolder = fleet.Folder,
             ResultsOf = (_, _) => fleet.Observer,
+            PersonalResultsOf = (_, _) => fleet.Observer,
             Memory = new(static () => { }),
             Boot = $"{_boots}",
             Time = fleet.Clock,

@@ -31,9 +31,9 @@ internal sealed class FleetFaults(SimulatedFleet fleet, int seed)
             ("all that is off starts", StartAllAsync),
             ("all lose their power, and the broker starts empty", CutPowerAsync),
             ("the controller is stopped", fleet.StopControllerAsync),
-            ("an empty controller starts", () => ReplaceControllerAsync(new())),
-            ($"the controller starts from backup {backup}", () => ReplaceControllerAsync(new(_backups[backup].Controller))),
-            ("the right controller starts", () => ReplaceControllerAsync(_right)),
+            ("an empty controller starts", () => fleet.ReplaceControllerAsync(new())),
+            ($"the controller starts from backup {backup}", () => fleet.ReplaceControllerAsync(new(_backups[backup].Controller))),
+            ("the right controller starts", () => fleet.ReplaceControllerAsync(_right)),
             ("the broker starts empty", () => RestartBrokerAsync([])),
             ($"the broker starts from backup {backup}", () => RestartBrokerAsync(_backups[backup].Broker)),
             ("a gateway with bad data joins", AddNewcomerAsync),
@@ -95,13 +95,6 @@ internal sealed class FleetFaults(SimulatedFleet fleet, int seed)
         }
 
         await StartAllAsync();
-    }
-
-    private async Task ReplaceControllerAsync(SimulatedStore state)
-    {
-        await fleet.StopControllerAsync();
-        fleet.ControllerState = state;
-        fleet.StartController();
     }
 
     private Task RestartBrokerAsync(IReadOnlyList<Bulletin> retained)

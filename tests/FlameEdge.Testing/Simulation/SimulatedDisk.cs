@@ -12,8 +12,8 @@ internal sealed class SimulatedDisk(string files) : IJobFolders
 
     public ConcurrentDictionary<JobKey, SimulatedStore> Jobs { get; private init; } = [];
 
-    /// <summary>Each folder that was deleted, with its last content.</summary>
-    public ConcurrentQueue<(JobKey Job, SimulatedStore State)> Deleted { get; private init; } = [];
+    /// <summary>The folders that were deleted, in order.</summary>
+    public ConcurrentQueue<JobKey> Deleted { get; private init; } = [];
 
     /// <summary>What a power cut would leave now.</summary>
     public SimulatedDisk Copy() =>
@@ -32,9 +32,9 @@ internal sealed class SimulatedDisk(string files) : IJobFolders
 
     public void Delete(JobKey job)
     {
-        if (Jobs.TryRemove(job, out var state))
+        if (Jobs.TryRemove(job, out _))
         {
-            Deleted.Enqueue((job, state));
+            Deleted.Enqueue(job);
             Directory.Delete(FileOf(job, string.Empty), recursive: true);
         }
     }

@@ -55,6 +55,9 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     /// <summary>The state with which the controller starts.</summary>
     public SimulatedStore ControllerState { get; set; } = new();
 
+    /// <summary>Opens the controller's channels; null for those of the agents.</summary>
+    public IChannelBackend? ControllerChannels { get; set; }
+
     /// <summary>Rounds that ended, with their times.</summary>
     public List<(TimeSpan At, RoundResult Round)> Rounds { get; } = [];
 
@@ -107,7 +110,14 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         var line = new SimulatedLine(Broker, s_controller, Clock);
         line.Connect();
         var options = new ControllerOptions { Session = line.Session };
-        var controller = new Controller(line, new SharedMemory(Hub), ControllerState, options, Clock, Log.CreateLogger<Controller>());
+        var controller = new Controller(
+            line,
+            ControllerChannels ?? new SharedMemory(Hub),
+            ControllerState,
+            options,
+            Clock,
+            Log.CreateLogger<Controller>()
+        );
         _controller = (
             line,
             new(token => controller.RunAsync(token).ContinueWith(static run => RequireNoFault(run), TaskScheduler.Default))
@@ -151,6 +161,28 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         Broker.Publish(new(BulletinTopic.OfJob(new(Job), new("desk"), BulletinKind.Desired), Encoding.UTF8.GetBytes(json)));
         Pass(Tick);
     }
+
+    /// <summary>Submits a job, and waits until it has this phase.</summary>
+    public void Run(string json, JobPhase until = JobPhase.Completed)
+    {
+        Submit(json);
+        PassUntil(() => Status?.State == until);
+    }
+
+    /// <summary>Starts a controller with this state in place of the running one.</summary>
+    public async Task ReplaceControllerAsync(SimulatedStore state)
+    {
+        await StopControllerAsync();
+        ControllerState = state;
+        StartController();
+    }
+
+    /// <summary>The retained task of an agent.</summary>
+    public AgentTask? TaskOf(Device device) =>
+        Broker
+            .Retained.Where(notice => notice.Topic == BulletinTopic.OfFleet(new(device.Name), BulletinKind.Task))
+            .Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentTask))
+            .FirstOrDefault();
 
     /// <summary>Asks for a state of the job, such as <c>deleted</c>.</summary>
     public void Ask(string state) => Submit($$"""{"state":"{{state}}"}""");

@@ -232,7 +232,7 @@ public sealed class FleetAgentTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_paused_job_stops_and_goes_on_and_one_that_is_gone_leaves_nothing()
+    public async Task A_paused_job_stops_and_goes_on_and_one_that_is_gone_is_set_aside()
     {
         await RunBothAsync();
 
@@ -247,7 +247,8 @@ public sealed class FleetAgentTests : IAsyncLifetime
         );
 
         await _bench.TaskAsync(4);
-        await _bench.UntilAsync(() => _bench.Folders.Deleted.Count == 1 && _bench.Said()!.Work.Count == 0, "its folder is still there");
+        await _bench.UntilAsync(() => _bench.Said() is { Work.Count: 0, SetAsideCount: 1 }, "it is not set aside");
+        Assert.Empty(_bench.Folders.Deleted);
         Assert.False(_bench.Runs.IsRunning("trainer_0") || _bench.Runs.IsRunning("aggregator_0"));
     }
 

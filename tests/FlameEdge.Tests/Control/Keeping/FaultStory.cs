@@ -1,0 +1,192 @@
+using System.Text.Json;
+using FlameEdge.Collaborative.Roles;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Federated;
+using FlameEdge.Hosting.Agents;
+using FlameEdge.Parameters.Codecs;
+using FlameEdge.Testing;
+using FlameEdge.Testing.Simulation;
+
+namespace FlameEdge.Tests.Control.Keeping;
+
+/// <summary>A job learns, ten things go wrong, and all are taken back. Then no round, row or specialist may be missing.</summary>
+internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, string kind)
+{
+    private static readonly string[] s_kinds = ["flat", "tree", "repeating", "canoe", "live"];
+
+    private readonly Dictionary<Device, HashSet<(float, float, int)>> _rows = [];
+    private readonly Dictionary<Device, (string Worker, long Batches)> _sites = [];
+    private readonly HashSet<string> _generations = [];
+
+    private bool IsCanoe => kind is "canoe" or "live";
+
+    private int Rounds => kind == "repeating" ? 3 : 10;
+
+    public static async Task PlayAsync(int seed)
+    {
+        var kind = s_kinds[seed % s_kinds.Length];
+        await using var fleet = new SimulatedFleet { LearnsFromSensors = kind == "live" };
+        var faults = new FleetFaults(fleet, seed);
+        if (await Record.ExceptionAsync(new FaultStory(fleet, faults, kind).RunAsync) is { } error)
+        {
+            Assert.Fail($"Seed {seed}, a {kind} job: {error.Message}\n{string.Join('\n', faults.Events)}\n{error.StackTrace}");
+        }
+    }
+
+    /// <summary>Requires that a checkpoint has all rounds, and a model that is right on new rows.</summary>
+    public static void RequireModel(byte[] checkpoint, int rounds)
+    {
+        Assert.Equal(Enumerable.Range(1, rounds), RunSnapshot.RoundsOf(checkpoint).Select(static round => round.Round));
+        using var model = new SoftmaxEngine().Open(new() { Kind = "softmax" }, [2], 3, new());
+        var values = new float[model.Layout.Length];
+        UpdateCodec.Plain.Decode(new(RunSnapshot.ModelOf(checkpoint)), model.Layout, values);
+        model.Load(values);
+        var accuracy = model.Evaluate(Corners.Stream("new rows", [0, 1, 2], after: 0), CancellationToken.None).Accuracy;
+        Assert.True(accuracy > 0.9, $"The model has an accuracy of {accuracy} on new rows.");
+    }
+
+    private async Task RunAsync()
+    {
+        await LearnAsync();
+        for (var count = 0; count < 10; count++)
+        {
+            RequireNoLoss();
+            await faults.DisturbAsync();
+            fleet.SkipToNextRun();
+        }
+
+        await faults.HealAsync();
+        await (IsCanoe ? RequireSitesAsync() : RequireRoundsAsync());
+        RequireNoLoss();
+        foreach (var (device, rows) in _rows)
+        {
+            var missing = rows.Except(await device.RowsAsync()).Count();
+            Assert.True(missing == 0, $"{device.Name} lacks {missing} of its {rows.Count} rows.");
+        }
+
+        await DeleteAsync();
+    }
+
+    private async Task LearnAsync()
+    {
+        await fleet.StartAsync(devices: 3);
+        faults.BackUp();
+        fleet.Devices.ForEach(device => device.Measure(kind == "live" ? 900 : 60, device == fleet.Devices[0] ? [0, 1] : [0, 1, 2]));
+        fleet.Pass(TimeSpan.FromSeconds(124)); // By now all rows are stored.
+        foreach (var device in fleet.Devices)
+        {
+            _rows[device] = await device.RowsAsync();
+        }
+
+        fleet.Submit(
+            kind switch
+            {
+                "flat" => SimulatedJobs.Flat(Rounds),
+                "tree" => SimulatedJobs.Tree(Rounds),
+                "repeating" => SimulatedJobs.Repeating(Rounds),
+                "canoe" => SimulatedJobs.Canoe(),
+                _ => SimulatedJobs.Live(),
+            }
+        );
+        fleet.PassUntil(() => fleet.Status?.State == (kind == "repeating" ? JobPhase.Completed : JobPhase.Running));
+        faults.BackUp();
+        fleet.SkipToNextRun();
+        fleet.PassUntil(() => IsCanoe ? HasBorrowed() : fleet.Status is { State: JobPhase.Running, Round: > 0 });
+    }
+
+    private bool HasBorrowed()
+    {
+        fleet.Devices[0].Measure(kind == "live" ? 6 : 0, 0, 1, 2);
+        return Borrowed().Count > 0;
+    }
+
+    // The classes that the first gateway has accepted from a neighbour, and has not learned by itself since.
+    private HashSet<string> Borrowed()
+    {
+        HashSet<string> classes = [];
+        foreach (var (_, happened) in fleet.SiteEvents.Where(one => one.Agent == fleet.Devices[0].Name))
+        {
+            classes.UnionWith(happened is { Accepted: true, Classes: { } accepted } ? accepted : []);
+            classes.ExceptWith(happened is { Event: "retired", Classes: { } retired } ? retired : []);
+        }
+
+        return classes;
+    }
+
+    private void RequireNoLoss()
+    {
+        _generations.UnionWith(
+            faults.HasRightController && fleet.Status is { State: not JobPhase.Unknown } status ? [status.Generation] : []
+        );
+        foreach (var device in fleet.Devices)
+        {
+            foreach (var job in device.Disk.Deleted.Where(folder => _generations.Contains(folder.Generation)))
+            {
+                Assert.True(HasSuccessor(job.Generation) || IsBeyondBound(job), $"{device.Name} has deleted {job}.\n{fleet}");
+            }
+        }
+
+        foreach (var device in IsCanoe ? _rows.Keys.ToList() : [])
+        {
+            var stored = Assert.Single(device.Disk.Jobs).Value.List(SiteMemory.Collection);
+            Assert.True(stored.Count <= 1, $"The site on {device.Name} has begun again under another name.");
+            foreach (var (worker, json) in stored)
+            {
+                var batches = JsonSerializer.Deserialize(json, SiteMemoryJson.Default.StoredSite)?.Batches ?? 0;
+                Assert.True(batches >= _sites.GetValueOrDefault(device).Batches, $"The site on {device.Name} has lost batches.");
+                _sites[device] = (worker, batches);
+            }
+        }
+    }
+
+    // Runs that fail one after the other push out an earlier one, whose model the controller has.
+    private bool IsBeyondBound(JobKey job) =>
+        fleet.Generations.Last(_generations.Contains) != job.Generation
+        && fleet.Log.Warnings.Any(line => line.StartsWith($"jobs/{job} was set aside", StringComparison.Ordinal));
+
+    private bool HasSuccessor(string generation) =>
+        fleet.Generations.SkipWhile(one => one != generation).Skip(1).Any(fleet.Completed.Contains);
+
+    private async Task RequireRoundsAsync()
+    {
+        fleet.PassUntil(() => fleet.Status?.State is JobPhase.Completed or JobPhase.Failed);
+        if (fleet.Status?.State == JobPhase.Failed)
+        {
+            // Too many gateways had bad data for a quorum.
+            Assert.True(fleet.Devices.Count > _rows.Count, $"The job has failed without a cause.\n{fleet}");
+            fleet.Ask("running");
+            fleet.PassUntil(() => fleet.Status?.State == JobPhase.Completed);
+        }
+
+        RequireModel(await fleet.ContentAsync(fleet.Summary?.Checkpoint), Rounds);
+    }
+
+    private async Task RequireSitesAsync()
+    {
+        fleet.PassUntil(() => fleet.Status?.State == JobPhase.Running && _rows.Keys.All(static device => device.IsWorking));
+        Assert.All(_sites, static site => Assert.Equal(site.Value.Worker, site.Key.State?.Work.Single().Worker));
+        var borrower = fleet.Devices[0];
+        await borrower.StopAsync();
+        var borrowed = Borrowed();
+        fleet.SiteEvents.Clear();
+        await borrower.SwitchOnAsync();
+        CanoeEvent? Restored() => fleet.SiteEvents.Find(one => one.Agent == borrower.Name && one.Event.Event == "restored").Event;
+        fleet.PassUntil(() => Restored() is not null);
+        Assert.Superset(borrowed, Restored()?.Classes?.ToHashSet());
+    }
+
+    private async Task DeleteAsync()
+    {
+        fleet.PassUntil(() =>
+            fleet.Devices.TrueForAll(device => device.State is { Work.Count: 0 } || device.State?.Epoch == fleet.Status?.Epoch)
+        );
+        await fleet.Devices[1].SwitchOffAsync();
+        fleet.Ask("deleted");
+        fleet.PassUntil(() => fleet.Status is null);
+        await fleet.StopControllerAsync();
+        fleet.RestartBroker([]);
+        await faults.HealAsync();
+        fleet.PassUntil(() => fleet.Devices.TrueForAll(static device => device.Disk.Jobs.IsEmpty));
+    }
+}

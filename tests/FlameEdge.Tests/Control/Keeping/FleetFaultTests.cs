@@ -1,0 +1,38 @@
+using System.Globalization;
+using FlameEdge.Testing;
+
+namespace FlameEdge.Tests.Control.Keeping;
+
+[Collection(VirtualClock.Alone)]
+[Trait("group", "all")]
+public sealed class FleetFaultTests
+{
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 30)];
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public Task Nothing_is_missing_when_the_right_controller_and_settings_are_back(int seed) => FaultStory.PlayAsync(seed);
+
+    [Fact(Explicit = true)]
+    [Trait("long", "fleet-faults")]
+    public async Task Nothing_is_missing_with_further_seeds()
+    {
+        var first = NumberIn("FLAMEEDGE_SEED", otherwise: 30);
+        var count = NumberIn("FLAMEEDGE_SEEDS", otherwise: 1000);
+        List<int> failed = [];
+        foreach (var seed in Enumerable.Range(first, count))
+        {
+            if (await Record.ExceptionAsync(() => FaultStory.PlayAsync(seed)) is { } error)
+            {
+                TestContext.Current.TestOutputHelper?.WriteLine(error.Message);
+                failed.Add(seed);
+            }
+        }
+
+        TestContext.Current.TestOutputHelper?.WriteLine($"{count - failed.Count} of {count} seeds from {first} have passed.");
+        Assert.Empty(failed);
+    }
+
+    private static int NumberIn(string variable, int otherwise) =>
+        Environment.GetEnvironmentVariable(variable) is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : otherwise;
+}
