@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Keeping;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Keeping;
 
 namespace FlameEdge.Control.Jobs;
 

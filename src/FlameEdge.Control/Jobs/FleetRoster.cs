@@ -1,3 +1,5 @@
+using FlameEdge.Control.Jobs.Keeping;
+
 namespace FlameEdge.Control.Jobs;
 
 /// <summary>The agents that operators have drained, replaced or retired.</summary>

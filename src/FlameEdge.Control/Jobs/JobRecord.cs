@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Keeping;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Control.Jobs.Storing;

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Keeping;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Topology;
 

@@ -1,4 +1,4 @@
-namespace FlameEdge.Control.Jobs;
+namespace FlameEdge.Control.Jobs.Keeping;
 
 /// <summary>A worker whose dataset has left its job, and may return.</summary>
 /// <param name="Agent">The agent that has its state; null if it had no place.</param>

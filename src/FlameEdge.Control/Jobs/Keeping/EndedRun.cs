@@ -1,4 +1,4 @@
-namespace FlameEdge.Control.Jobs;
+namespace FlameEdge.Control.Jobs.Keeping;
 
 /// <summary>A run of a job whose folder is still on some agents.</summary>
 /// <param name="Name">The folder's name.</param>

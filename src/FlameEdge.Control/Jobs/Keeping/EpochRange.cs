@@ -1,4 +1,4 @@
-namespace FlameEdge.Control.Jobs;
+namespace FlameEdge.Control.Jobs.Keeping;
 
 /// <summary>Consecutive epochs, including both ends.</summary>
 internal sealed record EpochRange(long First, long Last);

@@ -1,6 +1,6 @@
 using FlameEdge.Control.Fleet;
 
-namespace FlameEdge.Control.Jobs;
+namespace FlameEdge.Control.Jobs.Keeping;
 
 /// <summary>Remembers which folders agents should delete, until each agent has confirmed that. An agent may be away for months.</summary>
 /// <remarks>It names generations, never a whole job. So a restored backup cannot delete what was submitted after it.</remarks>

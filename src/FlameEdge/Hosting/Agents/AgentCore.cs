@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Hosting.Agents.Keeping;
 using FlameEdge.Models;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Hosting.Agents.Keeping;
 using FlameEdge.State;
 
 namespace FlameEdge.Hosting.Agents;

@@ -4,6 +4,7 @@ using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Hosting.Agents.Keeping;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Gates;
+using FlameEdge.Hosting.Agents.Keeping;
 using FlameEdge.Hosting.Monitoring;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;

@@ -1,4 +1,4 @@
-namespace FlameEdge.Hosting.Agents;
+namespace FlameEdge.Hosting.Agents.Keeping;
 
 /// <summary>What an agent has stored about the folder of a job.</summary>
 internal sealed record KeptJob(string Job, string Generation)

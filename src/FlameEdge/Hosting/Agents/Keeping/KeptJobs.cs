@@ -8,7 +8,7 @@ using FlameEdge.Files;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
-namespace FlameEdge.Hosting.Agents;
+namespace FlameEdge.Hosting.Agents.Keeping;
 
 /// <summary>Keeps the folders of an agent's jobs. Only this class deletes one. Thread-safe.</summary>
 internal sealed partial class KeptJobs(AgentCore core)

@@ -1,4 +1,4 @@
-namespace FlameEdge.Hosting.Agents;
+namespace FlameEdge.Hosting.Agents.Keeping;
 
 /// <summary>What a worker stores before it runs, so that its agent can tell later that it died meanwhile.</summary>
 /// <param name="Boot">The gateway's boot in which the worker began; null after a clean stop.</param>

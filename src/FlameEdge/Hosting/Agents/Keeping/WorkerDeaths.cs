@@ -5,7 +5,7 @@ using FlameEdge.Files;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
-namespace FlameEdge.Hosting.Agents;
+namespace FlameEdge.Hosting.Agents.Keeping;
 
 /// <summary>Refuses a worker that keeps killing its agent. No gate can interrupt a step that takes too much memory.</summary>
 /// <param name="state">The state of the worker's job.</param>
