@@ -58,6 +58,6 @@ internal sealed partial record CauseText(string Head, TimeSpan? Lasted = null, s
         };
     }
 
-    [GeneratedRegex(" for (?<number>[0-9]{1,5}) (?<unit>s|min|h|days)(?=$|[:;,])", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(" for (?<number>[0-9]{1,5}) (?<unit>s|min|h|days)(?=$|[:;,])", RegexOptions.ExplicitCapture, 10_000)]
     private static partial Regex Duration();
 }

@@ -113,7 +113,7 @@ internal sealed partial class ColumnValues(string name)
     [GeneratedRegex(
         @"(?i:(^|[ _.-])(id|uid|udi|nr|index|serial|number)\.?$)|\p{Ll}I[dD]$",
         RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
-        matchTimeoutMilliseconds: 1000
+        matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex IdentifierName();
 }

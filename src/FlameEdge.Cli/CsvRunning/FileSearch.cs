@@ -148,6 +148,6 @@ internal static partial class FileSearch
         return JobKey().IsMatch(start.AsSpan(0, reader.ReadBlock(start)));
     }
 
-    [GeneratedRegex("""\b(job|topology)["']?[ \t]*:""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("""\b(job|topology)["']?[ \t]*:""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex JobKey();
 }

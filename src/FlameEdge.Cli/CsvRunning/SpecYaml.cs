@@ -81,7 +81,7 @@ internal static partial class SpecYaml
     [GeneratedRegex(
         @"^(?!(null|Null|NULL)\z)([\p{L}/][\p{L}\p{M}\p{N}_ ./-]*(?<! )|-?(0|[1-9][0-9]*)(\.[0-9]+)?(%|[a-z]+)?)\z",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000
+        matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex Plain();
 }

@@ -86,10 +86,10 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
         );
 
     /// <summary>Matches an unescaped <c>|</c>, which separates two filters.</summary>
-    [GeneratedRegex(@"(?<!\\)\|", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"(?<!\\)\|", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Alternatives();
 
-    [GeneratedRegex(@"\\(?<character>.)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\\(?<character>.)", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Unescaped();
 
     private static string Part(string filter) =>

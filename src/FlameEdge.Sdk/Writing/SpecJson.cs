@@ -77,9 +77,9 @@ internal static partial class SpecJson
     }
 
     /// <summary>Matches the values that JSON writes without quotes.</summary>
-    [GeneratedRegex(@"^(true|false|-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?)\z", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^(true|false|-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?)\z", RegexOptions.ExplicitCapture, 10_000)]
     private static partial Regex Plain();
 
-    [GeneratedRegex(@"\$\{[^}]*\}", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"\$\{[^}]*\}", RegexOptions.ExplicitCapture, 10_000)]
     private static partial Regex Parameter();
 }

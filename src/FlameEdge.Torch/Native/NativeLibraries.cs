@@ -11,7 +11,7 @@ namespace FlameEdge.Torch.Native;
 /// </summary>
 internal static partial class NativeLibraries
 {
-    private const int RegexBoundMilliseconds = 1000;
+    private const int RegexBoundMilliseconds = 10_000;
 
     // Loads libtorch first, so that the binding finds it already loaded, whatever its folder.
     private static readonly (string File, string Package)[] s_libraries =

@@ -287,7 +287,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
     [GeneratedRegex(
         @"^(?<stem>.*?)(?<first>\d{1,9})\.\.\k<stem>(?<last>\d{1,9})$",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000
+        matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex Range();
 }

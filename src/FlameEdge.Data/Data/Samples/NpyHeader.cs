@@ -82,13 +82,13 @@ internal sealed partial record NpyHeader(
     [GeneratedRegex(
         """['"]descr['"] *: *['"](?<order>[<>|=]?)(?<kind>[A-Za-z])(?<size>[0-9]{0,4})['"]""",
         RegexOptions.ExplicitCapture,
-        1000
+        10_000
     )]
     private static partial Regex TypeKey();
 
-    [GeneratedRegex("""['"]fortran_order['"] *: *(?<value>True|False)""", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("""['"]fortran_order['"] *: *(?<value>True|False)""", RegexOptions.ExplicitCapture, 10_000)]
     private static partial Regex OrderKey();
 
-    [GeneratedRegex("""['"]shape['"] *: *\((?> *(?<size>[0-9]{1,18})L? *(,|(?=\))))* *\)""", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex("""['"]shape['"] *: *\((?> *(?<size>[0-9]{1,18})L? *(,|(?=\))))* *\)""", RegexOptions.ExplicitCapture, 10_000)]
     private static partial Regex ShapeKey();
 }

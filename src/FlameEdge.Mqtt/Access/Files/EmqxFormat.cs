@@ -24,7 +24,7 @@ internal sealed partial class EmqxFormat : IRightsFormat
     [GeneratedRegex(
         """^\{\s*\w+\s*,\s*\{\s*user(name)?\s*,\s*"(?<name>[^"]+)""",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000
+        matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex User();
 }

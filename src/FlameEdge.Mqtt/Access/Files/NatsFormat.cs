@@ -38,14 +38,14 @@ internal sealed partial class NatsFormat : IRightsFormat
     [GeneratedRegex(
         """(?<=[{,\s])"?(user|username|nkey)"?\s*[:=]\s*("(CN=)?(?<name>[^"]+)"|'(CN=)?(?<name>[^']+)'|(?<name>[^\s,}]+))""",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000
+        matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex User();
 
     [GeneratedRegex(
         """(?<=[{,\s])"?pass(word)?"?\s*[:=]\s*("(\\.|[^"\\])*"|'[^']*'|[^\s,}]+)""",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000
+        matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex Password();
 }

@@ -38,7 +38,7 @@ internal sealed partial class RabbitMqFormat : IRightsFormat
     [GeneratedRegex(
         """rabbitmqctl\s+(-q\s+)?(add_user|change_password|set_\w*(permissions|user_tags))\s+(-p\s+\S+\s+)?['"]?(?<name>[^\s'"]+)""",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000
+        matchTimeoutMilliseconds: 10_000
     )]
     private static partial Regex Command();
 }
