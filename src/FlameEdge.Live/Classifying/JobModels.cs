@@ -52,20 +52,8 @@ public sealed class JobModels(IStateStore state)
     internal async Task<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) =>
         await _blobs.ReadAsync(hash, cancellationToken);
 
-    /// <summary>Sets the model that each dataset's monitor wants, and deletes the records of all other datasets.</summary>
-    internal async Task UseAsync(IReadOnlyDictionary<string, string> models, CancellationToken cancellationToken)
-    {
-        _uses = [.. models.Values.Distinct().Order(StringComparer.Ordinal)];
-        var ended = (await state.ListAsync(Collection, cancellationToken))
-            .Where(entry => !models.ContainsKey(entry.Key))
-            .Select(static entry => new StateChange(Collection, entry.Key, null))
-            .ToList();
-        if (ended.Count > 0)
-        {
-            await state.CommitAsync(ended, cancellationToken);
-            await SweepAsync(cancellationToken);
-        }
-    }
+    /// <summary>Sets the models that monitors want. A removed monitor keeps its record and its files, because it may return.</summary>
+    internal void Use(IEnumerable<string> models) => _uses = [.. models.Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>Loads the record of a dataset's monitor; a new record if it used another model or none.</summary>
     internal async Task<ModelMemory> RecallAsync(string dataset, string model, CancellationToken cancellationToken) =>

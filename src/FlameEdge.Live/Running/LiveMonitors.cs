@@ -106,15 +106,9 @@ public sealed class LiveMonitors : IAsyncDisposable
                 return;
             }
 
-            if (_host.Models is { } models)
-            {
-                await models.UseAsync(
-                    wanted
-                        .Where(terms => LearnedModelName.Read(terms.Model ?? string.Empty) is not null)
-                        .ToDictionary(terms => terms.Dataset, terms => terms.Model!, StringComparer.Ordinal),
-                    cancellationToken
-                ); // The filter has read the model's name, so it is not null.
-            }
+            _host.Models?.Use(
+                wanted.Select(static terms => terms.Model).OfType<string>().Where(static model => LearnedModelName.Read(model) is not null)
+            );
 
             if (!_isBegun)
             {

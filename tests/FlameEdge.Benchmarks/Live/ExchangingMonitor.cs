@@ -96,10 +96,7 @@ internal sealed class ExchangingMonitor
     )
     {
         var monitor = new ExchangingMonitor(state, start, model, output);
-        await monitor._models.UseAsync(
-            new Dictionary<string, string>(StringComparer.Ordinal) { [Dataset.Name] = NumberedModel.Job },
-            cancellationToken
-        );
+        monitor._models.Use([NumberedModel.Job]);
         monitor._run.Monitor.Restore(await monitor._memories.LoadAsync(cancellationToken));
         await monitor.OfferAsync(cancellationToken);
         while (true)

@@ -14,10 +14,7 @@ public class ModelFetchTests
     {
         await using var bench = new AgentBench();
         var models = new JobModels(bench.State);
-        await models.UseAsync(
-            new Dictionary<string, string>(StringComparer.Ordinal) { ["ovens"] = "absent", ["presses"] = "machines" },
-            CancellationToken.None
-        );
+        models.Use(["absent", "machines"]);
         bench.Models = models;
         await bench.StartAsync();
 
