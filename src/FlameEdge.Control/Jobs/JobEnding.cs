@@ -8,6 +8,10 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
 {
     // The aggregator's report may arrive after its agent's "done", because they have different topics.
     private static readonly TimeSpan s_reportGrace = TimeSpan.FromSeconds(5);
+
+    // Trainers finish and write their personal models after the aggregator's end.
+    private static readonly TimeSpan s_personalGrace = TimeSpan.FromMinutes(10);
+
     private static readonly TimeSpan s_fetchPause = TimeSpan.FromSeconds(10);
 
     private TimeSpan? _doneSince;
@@ -19,6 +23,10 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
     private JobReading Reading => places.Reading;
 
     private IEnumerable<WorkerRecord> Tops => record.Workers.Where(Reading.IsTop);
+
+    private bool IsPersonalModelOpen =>
+        Reading.Job?.Personal is not null
+        && record.Workers.Exists(static worker => worker is { Phase: WorkPhase.Running, MissingWhy: null });
 
     // An aggregator knows only the workers that are placed on an agent.
     private bool HasNoPlacedLearner =>
@@ -132,6 +140,10 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         else if (Awaited is var (agent, note))
         {
             Fetch(agent, note, now, effects);
+        }
+        else if (IsPersonalModelOpen && now.Own - _doneSince < s_personalGrace)
+        {
+            effects.Due(s_personalGrace - (now.Own - _doneSince.Value));
         }
         else if (Report?.State == "completed" || now.Own - _doneSince >= s_reportGrace)
         {

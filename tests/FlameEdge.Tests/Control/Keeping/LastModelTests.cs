@@ -98,9 +98,14 @@ public sealed class LastModelTests : IAsyncLifetime
     }
 
     [Fact]
-    public void Each_trainer_leaves_its_personal_model()
+    public async Task Each_trainer_leaves_its_personal_model_also_a_slow_one()
     {
-        _fleet.Run(SimulatedJobs.Flat(3, """ "personal":{"kind":"ditto","lambda":0.1}, """));
+        var engine = new SoftmaxEngine { OnTrain = (_, token) => _fleet.Clock.Compute(TimeSpan.FromSeconds(30), token) };
+        _fleet.Devices[1].Adapt = setup => setup with { Engines = [engine] };
+        await _fleet.Devices[1].StopAsync();
+        await _fleet.Devices[1].SwitchOnAsync();
+
+        _fleet.Run(SimulatedJobs.Flat(3, """ "personal":{"kind":"fine-tune","steps":3}, """));
 
         Assert.Equal(["trainer_0", "trainer_1", "trainer_2"], _fleet.Observer.Personal.Keys.Order());
     }
