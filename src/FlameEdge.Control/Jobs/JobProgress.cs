@@ -22,7 +22,12 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
             {
                 ({ LacksData: true }, { } warning) => warning,
                 ({ Fault: { } fault }, { } warning) => $"{warning}; {fault}",
-                var (reading, warning) => reading.Fault ?? Obstacle ?? shortage ?? AwaitedModel() ?? WorkerReasons() ?? warning,
+                var (reading, warning) => reading.Fault
+                    ?? Obstacle
+                    ?? (shortage is null ? null : JobReasons.WithRefused(shortage, record))
+                    ?? AwaitedModel()
+                    ?? WorkerReasons()
+                    ?? warning,
             };
         }
         else if (now.World - record.OverSince < options.StopGrace)

@@ -9,6 +9,10 @@ internal static class JobReasons
     /// <summary>A reason, followed by the unplaced workers and why each agent refused them.</summary>
     public static string WithUnplaced(string reason, JobRecord record) => With(reason, Unplaced(record));
 
+    /// <summary>A reason, followed by the workers that agents have refused and why.</summary>
+    public static string WithRefused(string reason, JobRecord record) =>
+        record.Workers.Exists(static worker => worker.MissingWhy == "refused") ? WithUnplaced(reason, record) : reason;
+
     /// <summary>A reason, followed by all workers that took no part at the end and why.</summary>
     public static string WithMissing(string reason, JobRecord record) =>
         With(reason, Unplaced(record).Concat(MissingWorkers.AtEnd(record)));

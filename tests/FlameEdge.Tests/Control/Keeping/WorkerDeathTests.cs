@@ -26,7 +26,7 @@ public sealed class WorkerDeathTests : IAsyncLifetime
         await RepeatAsync(1, device, device.SwitchOffAsync);
         Assert.False(device.IsWorking);
         var missing = Assert.Single(_fleet.Status?.Missing ?? []);
-        Assert.Matches("memory.*batchSize", missing.Reason);
+        Assert.Matches("batchSize.*memory", missing.Reason);
 
         _fleet.Submit(SimulatedJobs.Flat(1000));
         _fleet.PassUntil(() => device.IsWorking);

@@ -47,8 +47,8 @@ internal sealed class WorkerDeaths(IStateStore state, WorkerId worker, string bo
             ? null
             : new(
                 WorkPhase.Refused,
-                $"the agent died {MaxDeaths} times before this worker's first round or batch, probably for lack of memory. "
-                    + "Stop the job, and submit it with a lower training.batchSize or a smaller model"
+                "stop the job, and submit it with a lower training.batchSize or a smaller model: "
+                    + $"the agent died {MaxDeaths} times before this worker's first round or batch, probably for lack of memory"
             );
 
     public Task BeginAsync(WorkOrder order) =>
