@@ -179,11 +179,10 @@ internal static class TopicList
             IsRetained: false,
             "controller, agents, operators",
             "the others",
-            ("Job document", typeof(JobDocument)),
-            ("Checkpoint", typeof(CheckpointNote))
+            ("Job document", typeof(JobDocument))
         )
         {
-            Text = "files, in the same form",
+            Text = "[checkpoint](#agent-state-work-checkpoint); files, in the same form",
         },
     ];
 

@@ -296,7 +296,7 @@ public sealed class TelemetryCollectorTests
     }
 
     [Fact]
-    public async Task Rows_of_other_features_are_deleted_rather_than_mixed()
+    public async Task Rows_of_other_features_are_set_aside_rather_than_mixed()
     {
         await KeptAsync(_state, [1, 2, 3]);
         var settings = Settings();
@@ -305,7 +305,7 @@ public sealed class TelemetryCollectorTests
         await using var collector = await StartAsync(settings);
 
         Assert.Contains("0 rows are in use, and 3 are set aside", Assert.Single(_told), StringComparison.Ordinal);
-        Assert.Empty(await _state.ListAsync("telemetry", TestContext.Current.CancellationToken));
+        Assert.Equal(0, Assert.Single(await collector.StatusAsync(TestContext.Current.CancellationToken)).Rows);
     }
 
     [Fact]
@@ -334,7 +334,7 @@ public sealed class TelemetryCollectorTests
 
         settings.Features = ["mean"];
         await using var again = await StartAsync(settings);
-        Assert.Empty(_told);
+        Assert.Contains("4 rows are in use, and 1 are set aside", Assert.Single(_told), StringComparison.Ordinal);
         var kept = await again.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken);
         Assert.Equal([1f, 2f, 3f, 6f], kept.Features.ToArray());
     }

@@ -69,6 +69,7 @@ public sealed class ReviewPaceTests
         {
             var birth = FleetJson.Write(LargeFleet.Birth(number), FleetJson.Default.AgentBirth);
             await board.PostAsync(TopicOf(number, BulletinKind.Birth), birth, stopping.Token);
+            await board.PostAsync(TopicOf(number, BulletinKind.State), StateOf(number, WorkPhase.Done, round: 1), stopping.Token);
             if ((number + 1) % Agents == 0)
             {
                 clock.Pass(TimeSpan.FromSeconds(1));
