@@ -59,7 +59,7 @@ public sealed class SetAsideRowsTests
         List<string> rows = [];
         for (var samples = 2; samples <= 6; samples++)
         {
-            rows = (await OpenAsync(settings => settings.Window.Samples = samples, offered: 100)).Rows;
+            rows = (await OpenAsync(settings => settings.Window.Samples = samples, offered: samples < 6 ? 100 : 50)).Rows;
         }
 
         var typo = await OpenAsync(static settings => settings.Window.Samples = 60, offered: 3);

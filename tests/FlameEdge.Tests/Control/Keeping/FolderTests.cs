@@ -63,6 +63,28 @@ public sealed class FolderTests : IAsyncLifetime
         Assert.Contains("site_3: failed on room-3", _fleet.Status?.Reason, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_right_controller_gets_its_sites_back_although_another_one_has_used_its_next_epoch()
+    {
+        _fleet.Run(SimulatedJobs.Canoe(), JobPhase.Running);
+        var right = _fleet.ControllerState;
+        await _fleet.ReplaceControllerAsync(new());
+        _fleet.Pass(SimulatedFleet.Step);
+        _fleet.Run(SimulatedJobs.Flat(2));
+        await _fleet.StopControllerAsync();
+        foreach (var device in _fleet.Devices)
+        {
+            await device.SwitchOffAsync();
+        }
+
+        _fleet.RestartBroker([]);
+        await _fleet.ReplaceControllerAsync(right);
+        _fleet.Pass(SimulatedFleet.Step);
+        await Task.WhenAll(_fleet.Devices.Select(static device => device.SwitchOnAsync()));
+
+        _fleet.PassUntil(() => _fleet.SiteEvents.Count(static one => one.Event.Event == "restored") == 3);
+    }
+
     // Released agents delete each job that their task does not list, so the next three tests read the tasks.
     [Fact]
     public async Task The_task_of_a_gateway_with_a_typo_still_lists_the_job()

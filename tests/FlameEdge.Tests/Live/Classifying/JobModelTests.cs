@@ -128,6 +128,20 @@ public class JobModelTests
     }
 
     [Fact]
+    public async Task A_monitor_that_was_removed_returns_with_its_model_although_no_controller_offers_it()
+    {
+        await OfferAsync(s_first);
+        await PlayAsync(s_minute);
+        _run.Models.Offer(new Dictionary<string, string>());
+        _run.Models.Use([]);
+
+        await _run.RestartAsync();
+        await PlayAsync(s_minute);
+
+        Assert.Equal((NameOf(s_first), null), (Told().Model, Told().Waiting));
+    }
+
+    [Fact]
     public async Task A_disk_that_fails_for_a_moment_spares_no_model_its_trial()
     {
         await using var disk = new UnreadableStore();
