@@ -24,6 +24,7 @@ internal sealed class ControllerCore
     private readonly Repeater _repeater;
     private readonly ModelTrials _trials;
     private byte[] _stored = [];
+    private bool _followsOther;
 
     public ControllerCore(ControllerOptions options)
     {
@@ -122,6 +123,7 @@ internal sealed class ControllerCore
     public IReadOnlyList<StateChange> Claim()
     {
         Claims.Claim();
+        _followsOther |= !Claims.Knows(Epoch - 1);
         Origin ??= _options.Session;
         return TakeOwnChange() is { } change ? [change] : [];
     }
@@ -285,9 +287,12 @@ internal sealed class ControllerCore
         var load = new FleetLoad(Fleet, LargestTask);
         foreach (var life in _jobs.Values)
         {
+            life.Record.TakenBackAt = _followsOther ? now.World : life.Record.TakenBackAt;
             life.Forgive();
             life.AddTo(load);
         }
+
+        _followsOther = false;
 
         foreach (var life in _jobs.Values.ToList())
         {

@@ -36,6 +36,9 @@ internal sealed class JobRecord
 
     public DateTimeOffset? OverSince { get; set; }
 
+    /// <summary>When this controller last took the job back from one with another state; null for never.</summary>
+    public DateTimeOffset? TakenBackAt { get; set; }
+
     /// <summary>The last published phase.</summary>
     public JobPhase Phase { get; set; }
 

@@ -125,6 +125,9 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
             return;
         }
 
+        // Under another controller, an aggregator that this one does not know may have dismissed them.
+        began = record.TakenBackAt > began ? record.TakenBackAt.Value : began;
+
         foreach (
             var worker in record.Workers.Where(worker => worker is { Phase: WorkPhase.Done, Agent: not null } && !reading.IsTop(worker))
         )

@@ -73,8 +73,13 @@ internal sealed class ControllerBench : IAsyncDisposable
             BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Birth),
             FleetJson.Write(ScriptedFleet.Birth(agent, datasets), FleetJson.Default.AgentBirth)
         );
-var state = new AgentState { Agent = agent, Incarnation = 1, State = AgentCondition.Ready, };
-await PostAsync(BulletinTopic.OfFleet(new(agent), BulletinKind.State), FleetJson.Write(state, FleetJson.Default.AgentState));
+        var state = new AgentState
+        {
+            Agent = agent,
+            Incarnation = 1,
+            State = AgentCondition.Ready,
+        };
+        await PostAsync(BulletinTopic.OfFleet(new(agent), BulletinKind.State), FleetJson.Write(state, FleetJson.Default.AgentState));
     }
 
     /// <summary>An agent says that all of its task is in this phase.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Hosting.Agents;
 using FlameEdge.State;
 
@@ -15,6 +16,9 @@ internal sealed class SimulatedDisk(string files) : IJobFolders
     /// <summary>The folders that were deleted, in order.</summary>
     public ConcurrentQueue<JobKey> Deleted { get; private init; } = [];
 
+    /// <summary>Those of them that had rounds of an aggregator.</summary>
+    public ConcurrentQueue<JobKey> DeletedRounds { get; private init; } = [];
+
     /// <summary>What a power cut would leave now.</summary>
     public SimulatedDisk Copy() =>
         new(files)
@@ -22,6 +26,7 @@ internal sealed class SimulatedDisk(string files) : IJobFolders
             State = new(State),
             Jobs = new(Jobs.Select(static job => KeyValuePair.Create(job.Key, new SimulatedStore(job.Value)))),
             Deleted = new(Deleted),
+            DeletedRounds = new(DeletedRounds),
         };
 
     public IReadOnlyList<JobKey> List() => [.. Jobs.Keys];
@@ -32,8 +37,13 @@ internal sealed class SimulatedDisk(string files) : IJobFolders
 
     public void Delete(JobKey job)
     {
-        if (Jobs.TryRemove(job, out _))
+        if (Jobs.TryRemove(job, out var state))
         {
+            if (state.List(Checkpoints.RoundsCollection).Count > 0)
+            {
+                DeletedRounds.Enqueue(job);
+            }
+
             Deleted.Enqueue(job);
             Directory.Delete(FileOf(job, string.Empty), recursive: true);
         }

@@ -67,6 +67,9 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     /// <summary>The generations of the job, in the order in which they began.</summary>
     public List<string> Generations { get; } = [];
 
+    /// <summary>The epoch in which each generation began.</summary>
+    public Dictionary<string, long> Epochs { get; } = [];
+
     /// <summary>The generations of the job that any controller has shown as completed.</summary>
     public HashSet<string> Completed { get; } = [];
 
@@ -266,7 +269,7 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         if (notice.Topic == BulletinTopic.OfJob(new(Job), s_controller, BulletinKind.State))
         {
             Status = FleetJson.Read(notice.Json.Span, FleetJson.Default.JobStatus);
-            Generations.AddRange(Status is null || Generations.Contains(Status.Generation) ? [] : [Status.Generation]);
+            Generations.AddRange(Status is not null && Epochs.TryAdd(Status.Generation, Status.Epoch) ? [Status.Generation] : []);
             Completed.UnionWith(Status is { State: JobPhase.Completed } ? [Status.Generation] : []);
         }
         else if (notice.Topic == BulletinTopic.OfJob(new(Job), s_controller, BulletinKind.Spec))

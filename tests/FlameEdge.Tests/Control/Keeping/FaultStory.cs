@@ -123,7 +123,10 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
         {
             foreach (var job in device.Disk.Deleted.Where(folder => _generations.Contains(folder.Generation)))
             {
-                Assert.True(HasSuccessor(job.Generation) || IsBeyondBound(job), $"{device.Name} has deleted {job}.\n{fleet}");
+                Assert.True(
+                    After(job).Any(fleet.Completed.Contains) || IsBeyondBound(device, job),
+                    $"{device.Name} has deleted {job}.\n{fleet}"
+                );
             }
         }
 
@@ -140,13 +143,16 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
         }
     }
 
-    // Runs that fail one after the other push out an earlier one, whose model the controller has.
-    private bool IsBeyondBound(JobKey job) =>
-        fleet.Generations.Last(_generations.Contains) != job.Generation
-        && fleet.Log.Warnings.Any(line => line.StartsWith($"jobs/{job} was set aside", StringComparison.Ordinal));
+    // Later runs that fail push out a folder. Rounds that the right controller needs go only after two other controllers began runs.
+    private bool IsBeyondBound(Device device, JobKey job) =>
+        fleet.Log.Warnings.Any(line => line.StartsWith($"jobs/{job} was set aside", StringComparison.Ordinal))
+        && (
+            !device.Disk.DeletedRounds.Contains(job)
+            || After(job).Any(_generations.Contains)
+            || After(job).DistinctBy(later => fleet.Epochs[later]).Count() > 1
+        );
 
-    private bool HasSuccessor(string generation) =>
-        fleet.Generations.SkipWhile(one => one != generation).Skip(1).Any(fleet.Completed.Contains);
+    private IEnumerable<string> After(JobKey job) => fleet.Generations.SkipWhile(one => one != job.Generation).Skip(1);
 
     private async Task RequireRoundsAsync()
     {

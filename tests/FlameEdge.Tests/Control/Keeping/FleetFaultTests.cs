@@ -7,7 +7,8 @@ namespace FlameEdge.Tests.Control.Keeping;
 [Trait("group", "all")]
 public sealed class FleetFaultTests
 {
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 30)];
+    // In seed 1422 an aggregator dismisses the trainers under a restored controller.
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 30), 1422];
 
     [Theory]
     [MemberData(nameof(Seeds))]

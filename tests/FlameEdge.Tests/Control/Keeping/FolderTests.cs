@@ -131,6 +131,22 @@ public sealed class FolderTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_runs_of_another_controller_push_out_each_other_first()
+    {
+        _fleet.Run(SimulatedJobs.Canoe(), JobPhase.Running);
+        await _fleet.ReplaceControllerAsync(new());
+        for (var run = 0; run < 3; run++)
+        {
+            _fleet.Pass(SimulatedFleet.Step);
+            _fleet.Run(SimulatedJobs.Canoe(), JobPhase.Running);
+            _fleet.Ask("stopped");
+        }
+
+        _fleet.Pass(SimulatedFleet.Step);
+        Assert.Equal(_fleet.Generations[1..3], _fleet.Devices[0].Disk.Deleted.Select(static folder => folder.Generation));
+    }
+
+    [Fact]
     public void Two_runs_of_a_job_stay_aside_and_the_removal_of_a_third_is_reported()
     {
         for (var run = 0; run < 3; run++)

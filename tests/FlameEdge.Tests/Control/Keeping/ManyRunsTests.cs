@@ -28,7 +28,7 @@ public sealed class ManyRunsTests
 
         // Counters and measured numbers vary by a few digits.
         Assert.Equal(before.Select(static size => size.Items), after.Select(static size => size.Items));
-        Assert.All(before.Zip(after), static sizes => Assert.InRange(sizes.Second.Bytes, 1, sizes.First.Bytes + 100));
+        Assert.All(before.Zip(after), static sizes => Assert.InRange(sizes.Second.Bytes, 1, sizes.First.Bytes + 300));
         FaultStory.RequireModel(await fleet.ContentAsync(fleet.Summary?.Checkpoint), 2);
         await fleet.Devices[2].SwitchOnAsync();
         fleet.PassUntil(() => fleet.Devices[2].Disk.Jobs.IsEmpty);

@@ -9,5 +9,11 @@ internal sealed record KeptJob(string Job, string Generation)
     /// <summary>True if the controller has asked to delete the folder.</summary>
     public bool IsUnwanted { get; init; }
 
+    /// <summary>The epoch of the task that first listed it.</summary>
+    public long Epoch { get; init; }
+
+    /// <summary>True if the controller that began it has begun a later run. Otherwise that controller may return and go on.</summary>
+    public bool IsReplaced { get; init; }
+
     public JobKey Key() => new(new(Job), Generation);
 }

@@ -28,7 +28,7 @@ internal sealed partial class KeptJobs(AgentCore core)
     // In the order in which tasks last listed them.
     private List<KeptJob> _known = [];
 
-    /// <summary>The folders that no task lists, the oldest first.</summary>
+    /// <summary>The folders that no task lists, in the order in which a bound would remove them.</summary>
     public IReadOnlyList<JobKey> SetAside { get; private set; } = [];
 
     private IJobFolders Folders => core.Setup.Folders;
@@ -50,9 +50,16 @@ internal sealed partial class KeptJobs(AgentCore core)
         var jobs = _known.FindAll(job => present.Contains(job.Key()));
         foreach (var key in present.Union(_listed).Except(jobs.ConvertAll(static job => job.Key())))
         {
-            // A folder without a record is from an earlier version, or has outlived a damaged database.
-            await (present.Contains(key) ? MigrateAsync(key, cancellationToken) : Task.CompletedTask);
-            jobs.Add(new(key.Job.Value, key.Generation) { HasLearned = present.Contains(key) });
+            if (present.Contains(key))
+            {
+                // A folder without a record is from an earlier version, or has outlived a damaged database.
+                await MigrateAsync(key, cancellationToken);
+                jobs.Add(new(key.Job.Value, key.Generation) { HasLearned = true });
+                continue;
+            }
+
+            jobs = jobs.ConvertAll(job => job.Job == key.Job.Value && job.Epoch == task.Epoch ? job with { IsReplaced = true } : job);
+            jobs.Add(new(key.Job.Value, key.Generation) { Epoch = task.Epoch });
         }
 
         var marked =
@@ -135,7 +142,7 @@ internal sealed partial class KeptJobs(AgentCore core)
     private List<KeptJob> Idle()
     {
         var idle = Folders.List().Except(_listed).Except(_open.Keys.Select(static job => job.Key)).ToHashSet();
-        return [.. _known.Where(job => idle.Contains(job.Key())).OrderBy(static job => job.HasLearned)];
+        return [.. _known.Where(job => idle.Contains(job.Key())).OrderBy(static job => (job.HasLearned, !job.IsReplaced))];
     }
 
     private void Report()
