@@ -87,7 +87,8 @@ docs() {
 }
 
 # ./test long fleet-faults [FIRST_SEED [COUNT]]
-# ./test all has the seeds 0 to 29. By default each day has other seeds. A failure prints its seed and events.
+# ./test all has fixed seeds. Here each day has others by default. Takes about half an hour.
+# A failure prints its seed and events.
 fleet_faults() {
   build tests/FlameEdge.Tests
   export FLAMEEDGE_SEED=${1:-$(date -u +1%j000)} FLAMEEDGE_SEEDS=${2:-1000}
