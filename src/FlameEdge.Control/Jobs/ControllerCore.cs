@@ -201,6 +201,10 @@ internal sealed class ControllerCore
         _jobs.GetValueOrDefault(work.Job)?.Record is not { } record
         || (record.Outcome is not null && record.Generation != work.Generation && !record.EarlierGenerations.Contains(work.Generation));
 
+    // Such work must not return when this controller's own run has ended.
+    private bool IsReplaced(TaskJob work) =>
+        _jobs.GetValueOrDefault(work.Job) is { IsOver: false } life && life.Record.Generation != work.Generation;
+
     private void Restore(byte[]? self, IEnumerable<byte[]> records, IReadOnlyDictionary<string, byte[]>? pages)
     {
         if (FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory) is { } memory)
@@ -257,6 +261,11 @@ internal sealed class ControllerCore
             if (agent.LostSince > now.Own)
             {
                 effects.Due(agent.LostSince.Value - now.Own);
+            }
+
+            if (agent is { SentTask: not null, Foreign.Count: > 0 } && agent.Foreign.Any(IsReplaced))
+            {
+                agent.Foreign = [.. agent.Foreign.Where(work => !IsReplaced(work))];
             }
 
             if (agent is { HasRefusedTask: true, IsUp: true, IsDraining: false } && agent.State?.Epoch >= Epoch)

@@ -56,6 +56,23 @@ public sealed class LastModelTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_job_completes_although_another_controller_has_run_one_of_its_name_meanwhile()
+    {
+        _fleet.Submit(SimulatedJobs.Flat(8));
+        _fleet.PassUntil(() => _fleet.Summary?.CheckpointRound > 0);
+        var right = _fleet.ControllerState;
+        await _fleet.ReplaceControllerAsync(new());
+        _fleet.Pass(SimulatedFleet.Step);
+        _fleet.Run(SimulatedJobs.Canoe(), JobPhase.Running);
+
+        await _fleet.ReplaceControllerAsync(right);
+        _fleet.PassUntil(() => _fleet.Status?.State == JobPhase.Completed);
+
+        FaultStory.RequireModel(await _fleet.ContentAsync(_fleet.Summary?.Checkpoint), 8);
+        Assert.Equal(8, _fleet.Rounds.Count);
+    }
+
+    [Fact]
     public async Task Submissions_that_never_learn_leave_the_last_model_and_its_folders()
     {
         _fleet.Run(SimulatedJobs.Flat(3));
