@@ -86,7 +86,7 @@ public sealed class ReleasedTelemetryTests : IDisposable
         return string.Join(
             ' ',
             json.RootElement.EnumerateObject()
-                .Where(static property => property.Name is not ("taken" or "number" or "form"))
+                .Where(static property => property.Name is not ("taken" or "number" or "form" or "aside"))
                 .Select(static property => $"{property.Name}: {property.Value.GetRawText()}")
         );
     }

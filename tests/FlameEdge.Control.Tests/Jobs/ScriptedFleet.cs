@@ -38,7 +38,7 @@ internal sealed class ScriptedFleet
     {
         Options = options ?? new() { Session = "s0" };
         Core = new(Options);
-        Core.Claim();
+        Store(Core.Claim());
     }
 
     public ControllerOptions Options { get; private set; }
@@ -196,7 +196,7 @@ internal sealed class ScriptedFleet
     public ScriptedFleet Review()
     {
         Last = Core.Review(Now);
-        _state.CommitAsync(Last.Changes, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
+        Store(Last.Changes);
         foreach (var (hash, content) in Last.Content)
         {
             Content[hash] = content;
@@ -255,7 +255,7 @@ internal sealed class ScriptedFleet
             Post(agent, BulletinKind.Alive, JsonSerializer.SerializeToUtf8Bytes(_alive[agent], PresenceJson.Default.AliveNote));
         }
 
-        Core.Claim();
+        Store(Core.Claim());
         Review();
     }
 
@@ -272,6 +272,10 @@ internal sealed class ScriptedFleet
             Board[BulletinTopic.OfJob(new JobId(job), new AgentId(Options.Name), BulletinKind.State)],
             FleetJson.Default.JobStatus
         )!;
+
+    // The store is in memory, so the task has already completed.
+    private void Store(IReadOnlyList<StateChange> changes) =>
+        _state.CommitAsync(changes, CancellationToken.None).AsTask().GetAwaiter().GetResult();
 
     private byte[]? Read(string key) =>
         // in memory: it is done already
