@@ -3,21 +3,33 @@ using FlameEdge.Telemetry.Collecting;
 namespace FlameEdge.Live.Classifying;
 
 /// <summary>Decides whether a new model may replace the current one.</summary>
-internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tried)
+/// <param name="faults">The classes that raise an alarm.</param>
+internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tried, IReadOnlyCollection<string> faults)
 {
+    // A fault with a smaller share of an alarm's windows was not its cause.
+    private const double ShareOfAlarm = 1.0 / 3;
+
     /// <summary>Returns why the new model may not replace the current one; null if it may.</summary>
-    /// <param name="judged">Windows that people have labelled, and that no model has learned from.</param>
+    /// <param name="heldAside">Windows that people have labelled, and that no model has learned from.</param>
+    /// <param name="learned">The other windows that people have labelled.</param>
     /// <param name="windows">The devices' recent windows.</param>
-    public string? Fault(IReadOnlyList<LabelledRow> judged, IReadOnlyList<float[]> windows)
+    public string? Fault(IReadOnlyList<LabelledRow> heldAside, IReadOnlyList<LabelledRow> learned, IReadOnlyList<TrialWindow> windows)
     {
         if (current.Classes.Except(tried.Classes).FirstOrDefault() is { } gone)
         {
             return $"it does not know the class '{gone}'";
         }
 
-        var answers = judged.Select(row => (row.Class, Old: Named(current, row.Values), New: Named(tried, row.Values))).ToList();
-        var former = answers.Count(answer => answer.Old != answer.Class);
-        var mistakes = answers.Count(answer => answer.New != answer.Class);
+        var judged = AnswersTo(heldAside);
+        return FaultOnHeldAside(judged)
+            ?? FaultOnLabelled([.. judged, .. AnswersTo(learned)])
+            ?? FaultOnRecent(windows, [.. judged.Select(static answer => answer.Class)]);
+    }
+
+    private static string? FaultOnHeldAside(List<Answer> answers)
+    {
+        var former = answers.Count(static answer => answer.Old != answer.Class);
+        var mistakes = answers.Count(static answer => answer.New != answer.Class);
         if (mistakes > former)
         {
             return $"it is wrong on {mistakes} of {answers.Count} windows that people have labelled, and the current model on {former}";
@@ -31,32 +43,72 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
             }
         }
 
-        var known = answers.Select(static answer => answer.Class).ToHashSet(StringComparer.Ordinal);
-        var shown = windows
-            .Select(window => (Old: Named(current, window), New: Named(tried, window)))
-            .Where(static answer => answer.Old is not null)
-            .ToList();
-        if (shown.Count(static answer => answer.New is null) is > 0 and var silent)
-        {
-            return $"it has no answer for {silent} of the last {shown.Count} windows";
-        }
+        return null;
+    }
 
-        // These classes have no labelled windows, so the current model is the best reference. A model that never learned a class may get
-        // half of its windows right by chance.
-        foreach (
-            var one in shown.Where(answer => !known.Contains(answer.Old!)).GroupBy(static answer => answer.Old!, StringComparer.Ordinal)
-        ) // Windows without an answer of the current model were left out above.
+    // A model may have learned these rows. So they can show that it is worse, but not that it is better.
+    private static string? FaultOnLabelled(List<Answer> answers)
+    {
+        foreach (var one in answers.GroupBy(static answer => answer.Class, StringComparer.Ordinal))
         {
-            if (one.Count(static answer => answer.New == answer.Old) is var same && same * 3 < one.Count() * 2)
+            var former = one.Count(static answer => answer.Old == answer.Class);
+            var found = one.Count(static answer => answer.New == answer.Class);
+            if (IsTooFew(found, former))
             {
-                return $"it gives another class to {one.Count() - same} of the last {one.Count()} windows of '{one.Key}'";
+                return $"it recognizes {found} of {one.Count()} windows that people have labelled '{one.Key}', "
+                    + $"and the current model {former}";
             }
         }
 
         return null;
     }
 
+    // A model that never learned a class may get half of its windows right by chance.
+    private static bool IsTooFew(int count, int of) => count * 3 < of * 2;
+
     // A confidence that is not finite counts as no answer.
     private static string? Named(IWindowClassifier model, float[] window) =>
         model.Classify(window) is { } answer && double.IsFinite(answer.Confidence) ? answer.Class : null;
+
+    // For a class without held-out rows, the current model is the best reference. But only an alarm is evidence of a fault.
+    private string? FaultOnRecent(IReadOnlyList<TrialWindow> windows, HashSet<string> judged)
+    {
+        var shown = (
+            from window in windows
+            let old = Named(current, window.Input)
+            where old is not null
+            select (Window: window, Old: old, New: Named(tried, window.Input))
+        ).ToList();
+        if (shown.Count(static answer => answer.New is null) is > 0 and var silent)
+        {
+            return $"it has no answer for {silent} of the last {shown.Count} windows";
+        }
+
+        var usual = shown.Where(answer => answer.Window.IsUsual && !faults.Contains(answer.Old));
+        var alarmed =
+            from answer in shown
+            where answer.Window.Alarm is not null
+            group answer by answer.Window.Alarm into alarm
+            from named in alarm.GroupBy(static answer => answer.Old, StringComparer.Ordinal)
+            where faults.Contains(named.Key) && named.Count() >= ShareOfAlarm * alarm.Count()
+            from answer in named
+            select answer;
+        foreach (var one in usual.Concat(alarmed).GroupBy(static answer => answer.Old, StringComparer.Ordinal))
+        {
+            var same = one.Count(static answer => answer.New == answer.Old);
+            if (!judged.Contains(one.Key) && IsTooFew(same, one.Count()))
+            {
+                var advice = faults.Contains(one.Key) ? ", which had an alarm. If that was a false alarm, answer 'usual' for its time" : "";
+                return $"it gives another class to {one.Count() - same} of the last {one.Count()} windows of '{one.Key}'{advice}";
+            }
+        }
+
+        return null;
+    }
+
+    private List<Answer> AnswersTo(IReadOnlyList<LabelledRow> rows) =>
+        [.. rows.Select(row => new Answer(row.Class, Named(current, row.Values), Named(tried, row.Values)))];
+
+    // A row's label, and the classes that the current and the new model give it.
+    private sealed record Answer(string Class, string? Old, string? New);
 }

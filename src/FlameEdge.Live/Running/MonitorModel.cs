@@ -176,8 +176,27 @@ internal sealed class MonitorModel
                 : "it predicts classes, but the current model predicts measured values";
         }
 
-        var judged = await _labelled.HeldAsideAsync(cancellationToken);
-        return await Task.Run(() => new TrialJudge(current, tried).Fault(judged, windows), cancellationToken);
+        var heldAside = await _labelled.HeldAsideAsync(cancellationToken);
+        var learned = await _labelled.LearnedAsync(cancellationToken);
+        var recent = await TrialWindowsAsync(cancellationToken);
+        var judge = new TrialJudge(current, tried, [.. _monitor.Terms.AlarmClasses]);
+        return await Task.Run(() => judge.Fault(heldAside, learned, recent), cancellationToken);
+    }
+
+    private async Task<IReadOnlyList<TrialWindow>> TrialWindowsAsync(CancellationToken cancellationToken)
+    {
+        var now = _host.Time.GetUtcNow();
+        var from = now - LiveHistory.Remembered;
+        var states = new StateHistory(_host.State, _monitor.Terms.Dataset);
+        var answers = (await _labelled.LoadAsync(cancellationToken)).Answers.ToLookup(static one => one.Device, StringComparer.Ordinal);
+        List<TrialWindow> windows = [];
+        foreach (var level in _monitor.Overview.Levels().TakeWhile(_ => windows.Count < MaxWindows))
+        {
+            var rows = await ReadAsync(level, from, now, cancellationToken);
+            windows.AddRange(TrialWindow.Of(level, rows, await states.ReadAsync(level, from, now, cancellationToken), [.. answers[level]]));
+        }
+
+        return windows;
     }
 
     private async Task<string?> JudgeAsync(NumberTrial trial, CancellationToken cancellationToken)

@@ -23,7 +23,15 @@ internal static class SpoiledModels
     public static void Run(TextWriter output)
     {
         using var current = Open(Learned(seed: 0));
-        var windows = Rows(new Random(1000), 2000).Select(static row => row.Values).ToList();
+
+        // Each fault has had an alarm.
+        var windows = Rows(new Random(1000), 2000)
+            .Select(static row => new TrialWindow(row.Values)
+            {
+                IsUsual = row.Class == 0,
+                Alarm = row.Class == 0 ? null : (s_classes[row.Class], DateTimeOffset.UnixEpoch),
+            })
+            .ToList();
 
         // People have judged two of the three classes.
         var judged = Rows(new Random(1001), 60)
@@ -39,7 +47,7 @@ internal static class SpoiledModels
             try
             {
                 using var tried = Open(make());
-                return new TrialJudge(current, tried).Fault(judged, windows) is null;
+                return new TrialJudge(current, tried, s_classes[1..]).Fault(judged, [], windows) is null;
             }
             catch (ModelMismatchException)
             {
