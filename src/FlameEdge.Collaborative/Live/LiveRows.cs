@@ -304,7 +304,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         {
             Hint = HintOf(naming),
             IsRelative = naming.Relative is not null,
-            Resemblance = naming is { KnownFrom: { } helper, Relative.Row: var row }
+            Resemblance = naming is { KnownFrom: { } helper, Relative.FaultyPart: { } row }
                 ? new(AgentOf(helper), MovedValues.Of(rows.Names, row, rows.RateHz))
                 : null,
         };

@@ -12,10 +12,12 @@ internal static class MovedValues
     private const float LeastOfSecond = 3;
 
     /// <summary>Returns the description of a relative row whose values have these names. With a rate, bands are in hertz.</summary>
+    /// <remarks>A value whose z is 0 is never named, so the text can be empty.</remarks>
     public static string Of(IReadOnlyList<string> names, float[] row, double? rateHz = null)
     {
         var fields = names
             .Select((name, index) => (Name: name, Z: row[index]))
+            .Where(static value => value.Z != 0)
             .GroupBy(static value => FieldOf(value.Name), StringComparer.Ordinal)
             .Select(static field => field.MaxBy(Weight))
             .OrderByDescending(static value => Math.Abs(value.Z))

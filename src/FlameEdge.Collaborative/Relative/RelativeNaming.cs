@@ -17,6 +17,9 @@ internal sealed record RelativeNaming(float[] Row, bool[] Decides)
     /// <summary>The neighbour from which <see cref="Label"/> is known, while no label here has confirmed it; else null.</summary>
     public string? Helper { get; init; }
 
+    /// <summary><see cref="Row"/> with 0 for values that do not belong to the fault. Set together with <see cref="Helper"/>.</summary>
+    public float[]? FaultyPart { get; init; }
+
     /// <summary>A class whose specialist fires, but outside its range or on a device that often looks so; null for none.</summary>
     public (int Label, float Answer, string Helper)? Hint { get; init; }
 }

@@ -15,6 +15,9 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
     private const double Distances = 3;
     private readonly DenseNetwork _network = knowledge.Restore();
 
+    // Packets of early releases have no range.
+    private readonly FaultDirection? _direction = knowledge.Range is { } range ? new(range) : null;
+
     /// <summary>The network in int8, as in a packet.</summary>
     public ClassKnowledge Knowledge => knowledge;
 
@@ -35,6 +38,12 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
 
     /// <summary>True if a relative row lies within the <see cref="FaultRange"/>, or the specialist has none.</summary>
     public bool Covers(float[] row) => knowledge.Range is not { } range || FaultRange.Holds(range, row);
+
+    /// <summary>True if a relative row lies within the range, or outside it in the fault's direction.</summary>
+    public bool Resembles(float[] row) => Covers(row) || _direction?.Fits(row) == true;
+
+    /// <inheritdoc cref="FaultDirection.PartOf"/>
+    public float[] FaultyPartOf(float[] row) => _direction?.PartOf(row) ?? row;
 
     /// <summary>The log-odds of the class for a relative row.</summary>
     public float Score(float[] row)

@@ -350,10 +350,12 @@ internal sealed class RelativeSpecialists : IRemembered
     // The largest answer wins. Clipped answers can be equal, and then the class with local labels wins.
     private RelativeNaming With(RelativeNaming naming, int label, float answer, double namedShare)
     {
-        var helper = _rows.Count(label) == 0 ? _classes[label].Borrowed?.Origin.Helper : null;
+        var unconfirmed = _rows.Count(label) == 0 ? _classes[label].Borrowed : null;
+        var helper = unconfirmed?.Origin.Helper;
         if ((helper is not null && namedShare > MaxNamedShare) || (answer > 0 && !_classes[label].Covers(naming.Row)))
         {
-            return answer > (naming.Hint?.Answer ?? 0) ? naming with { Hint = (label, answer, helper ?? _setup.Name) } : naming;
+            var isHint = answer > (naming.Hint?.Answer ?? 0) && unconfirmed?.Resembles(naming.Row) != false;
+            return isHint ? naming with { Hint = (label, answer, helper ?? _setup.Name) } : naming;
         }
 
         if (answer < naming.Answer || (answer <= naming.Answer && helper is not null))
@@ -361,6 +363,7 @@ internal sealed class RelativeSpecialists : IRemembered
             return naming;
         }
 
-        return answer > 0 ? naming with { Label = label, Answer = answer, Helper = helper } : naming with { Answer = answer };
+        naming = naming with { Answer = answer };
+        return answer > 0 ? naming with { Label = label, Helper = helper, FaultyPart = unconfirmed?.FaultyPartOf(naming.Row) } : naming;
     }
 }

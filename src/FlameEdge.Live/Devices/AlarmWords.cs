@@ -34,9 +34,9 @@ internal static class AlarmWords
 
     /// <summary>The text and severity for a class. A class that only a neighbour knows is a warning until a label confirms it.</summary>
     public static (CauseText Text, string Severity) Class(string name, TimeSpan lasted, Resemblance? resemblance) =>
-        resemblance is null
-            ? (new CauseText(name, lasted), Major)
-            : (new CauseText($"looks like {name}, known from {resemblance.From}", null, $": {resemblance.Values}"), Warning);
+        resemblance is var (from, values)
+            ? (new CauseText($"looks like {name}, known from {from}", null, values.Length > 0 ? $": {values}" : string.Empty), Warning)
+            : (new CauseText(name, lasted), Major);
 
     /// <summary>The text for unusual behaviour. The hint of a neighbour's model helps to find the cause.</summary>
     public static CauseText Unusual(TimeSpan lasted, IReadOnlyList<LiveReason> because, NeighbourHint? hint)
