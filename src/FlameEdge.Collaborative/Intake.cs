@@ -49,6 +49,16 @@ public sealed class Intake(
         }
     }
 
+    /// <summary>Removes the active specialists of revoked models, at a site that has no next batch.</summary>
+    internal void RemoveRevoked()
+    {
+        foreach (var stage in ensemble.Stages.Where(stage => Revoked.Contains(stage.Origin.ModelHash)).ToArray())
+        {
+            ensemble.Remove(stage);
+            lineage.Undo(ensemble.Model, stage);
+        }
+    }
+
     /// <summary>Removes all specialists of a class.</summary>
     public void Forget(int label)
     {

@@ -16,19 +16,22 @@ internal sealed class ModelIntake(SiteSetup setup, Ensemble ensemble, RecentBatc
     private const float LeastGain = 0.05f;
 
     private readonly ISiteModel _model = ensemble.Model;
-    private readonly List<ModelPacket> _waiting = [];
+    private readonly List<(ModelPacket Packet, ulong Content)> _waiting = [];
+
+    /// <summary>The hash of the packet whose model was loaded last; null if none was loaded since the site started.</summary>
+    public ulong? Loaded { get; private set; }
 
     /// <summary>Queues a model, which is tested in the next batch.</summary>
-    public void Deliver(ModelPacket packet) => _waiting.Add(packet);
+    public void Deliver(ModelPacket packet, ulong content) => _waiting.Add((packet, content));
 
     /// <summary>Tests the queued models, and loads those that pass.</summary>
     public void Install()
     {
-        foreach (var packet in _waiting)
+        foreach (var (packet, content) in _waiting)
         {
-            if (Fits(packet))
+            if (Fits(packet) && LoadIfGood(packet))
             {
-                LoadIfGood(packet);
+                Loaded = content;
             }
         }
 
@@ -45,7 +48,7 @@ internal sealed class ModelIntake(SiteSetup setup, Ensemble ensemble, RecentBatc
 
     // A twin keeps what the site has learned, so the model only has to beat a random guess. Without a twin, it must beat the site's own
     // model.
-    private void LoadIfGood(ModelPacket packet)
+    private bool LoadIfGood(ModelPacket packet)
     {
         var (samples, labels) = recent.Rows();
         var before = _model.Parameters.ToArray();
@@ -56,6 +59,8 @@ internal sealed class ModelIntake(SiteSetup setup, Ensemble ensemble, RecentBatc
         {
             _model.Load(before);
         }
+
+        return isGood;
     }
 
     private double MeanLoss(float[] samples, int[] labels)

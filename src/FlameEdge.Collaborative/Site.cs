@@ -87,6 +87,14 @@ public sealed class Site : ISite
     /// <summary>The number of batches learned.</summary>
     public long Batches { get; private set; }
 
+    internal SiteSetup Setup => _setup;
+
+    /// <summary>The network that learns without help; null if the site has none.</summary>
+    internal ISiteModel? Twin => _twin?.Network;
+
+    /// <inheritdoc cref="ModelIntake.Loaded"/>
+    internal ulong? BorrowedModel => _models.Loaded;
+
     private bool MayAsk => IsAsking && _settings.Collaborates;
 
     /// <summary>
@@ -203,7 +211,7 @@ public sealed class Site : ISite
         switch (PacketReader.Read(packet))
         {
             case { Model: { } model }:
-                _models.Deliver(model);
+                _models.Deliver(model, PacketWriter.ContentHash(packet));
                 break;
             case { Refresh: { } refresh }:
                 _refreshes.Deliver(refresh, helper, PacketWriter.ContentHash(packet));
@@ -241,6 +249,9 @@ public sealed class Site : ISite
         _intake.Revoke(modelHash);
         _provider.Revoke(modelHash);
     }
+
+    /// <inheritdoc cref="Intake.RemoveRevoked"/>
+    internal void RemoveRevoked() => _intake.RemoveRevoked();
 
     /// <summary>The hashes of the revoked models.</summary>
     public IReadOnlyCollection<ulong> Revoked => _intake.Revoked;

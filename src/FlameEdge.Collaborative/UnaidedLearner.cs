@@ -69,6 +69,9 @@ internal sealed class UnaidedLearner : IRemembered
         return new UnaidedLearner(network, settings, seed);
     }
 
+    /// <summary>The twin's network.</summary>
+    public ISiteModel Network => _network;
+
     /// <summary>Restarts the twin from these parameters.</summary>
     public void Begin(ReadOnlySpan<float> parameters) => _network.Load(parameters);
 

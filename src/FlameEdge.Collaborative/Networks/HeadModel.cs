@@ -7,6 +7,10 @@ namespace FlameEdge.Collaborative.Networks;
 /// <remarks>Such a site cannot help others, because it has no layers to extract. Owns the backbone. Not thread-safe.</remarks>
 public sealed class HeadModel(IBackbone backbone, DenseNetwork head) : ISiteModel
 {
+    internal IBackbone Backbone => backbone;
+
+    internal DenseNetwork Head => head;
+
     /// <inheritdoc/>
     public int FeatureCount => backbone.SampleSize;
 

@@ -68,6 +68,9 @@ internal sealed class OwnNetwork : ISiteModel, IRemembered
     /// <summary>The learned tensors, followed by the running statistics.</summary>
     public ParameterLayout Layout => _trainer.Layout;
 
+    /// <summary>The engine's model.</summary>
+    public ITrainer Trainer => _trainer;
+
     /// <summary>The value that the heads of specialists read.</summary>
     public TapPoint FrontEnd { get; }
 

@@ -26,6 +26,7 @@ public sealed class TrainerBackbone : IBackbone
         var point = (trainer as IGradientSource)?.TapPoints.FirstOrDefault(point => point.Name == tap)
             ?? throw new ArgumentException($"the model has no tap point '{tap}'", nameof(tap));
         _trainer = trainer;
+        Tap = tap;
         _classCount = classCount;
         SampleSize = sampleSize;
         FeatureCount = point.Shape.Aggregate(1, (product, size) => product * size);
@@ -41,6 +42,10 @@ public sealed class TrainerBackbone : IBackbone
 
     /// <inheritdoc/>
     public int FeatureCount { get; }
+
+    internal ITrainer Trainer => _trainer;
+
+    internal string Tap { get; }
 
     /// <inheritdoc/>
     public ReadOnlyMemory<float> Apply(ReadOnlyMemory<float> samples)

@@ -86,6 +86,8 @@ public sealed class TrainerModel : ISiteModel
     /// <inheritdoc/>
     public ReadOnlySpan<float> ParameterGradients => _pass.ParameterGradients;
 
+    internal ITrainer Trainer => _trainer;
+
     /// <summary>
     /// Creates the site model for a declared model: <c>softmax</c>, <c>mlp</c> or <c>lenet</c> with ReLU. Every engine builds these in the
     /// same way.

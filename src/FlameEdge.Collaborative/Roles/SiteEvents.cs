@@ -17,6 +17,9 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     private readonly string _self = context.Worker.Id.Value;
     private long? _publicScore;
 
+    /// <summary>Also receives each event.</summary>
+    public Action<CanoeEvent>? Listener { get; init; }
+
     /// <summary>Reports that a live site's needs have changed.</summary>
     public void Waiting(long batch, string agent, string needs) =>
         Publish(Event("waiting", batch) with { Reason = $"{agent} {needs}" }, needs);
@@ -262,6 +265,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             happened = happened with { Agent = Agent(_self), PeerAgent = happened.Peer is { } peer ? Agent(peer) : null };
         }
 
+        Listener?.Invoke(happened);
         context.Observer.Happened(context.Worker.Id, new JobEvent(happened.ToJson(), isForAll));
         if (line is not null)
         {
