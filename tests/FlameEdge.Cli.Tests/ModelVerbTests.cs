@@ -104,6 +104,7 @@ public class ModelVerbTests : Tool
 
         Assert.True(exit == ExitCode.Ok, error);
         Assert.Equal(Logits(s_foreign), Logits(plain));
+        Assert.Matches("untrained values.*--parameters", error);
     }
 
     [Theory]

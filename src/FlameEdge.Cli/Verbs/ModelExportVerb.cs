@@ -29,7 +29,7 @@ internal static class ModelExportVerb
         arguments.DescribePath("; or an ONNX file, which for a C header is the predictor.onnx of a run");
         var parameters = new Option<string?>("--parameters")
         {
-            Description = "the model.parameters of a run of this job; by default the values that the model starts with",
+            Description = "the model.parameters of a run of this job; by default the untrained values that the model starts with",
             HelpName = "FILE",
         };
         var output = new Option<string>("--output")
@@ -65,6 +65,10 @@ internal static class ModelExportVerb
             else if (arguments.Read(parsed, programs: null) is { } plan)
             {
                 Write(target, Exported(plan, parsed.GetValue(parameters)));
+                if (parsed.GetValue(parameters) is null)
+                {
+                    parsed.InvocationConfiguration.Error.WriteLine(Untrained(plan.Job));
+                }
             }
             else
             {
@@ -76,6 +80,14 @@ internal static class ModelExportVerb
         });
         return verb;
     }
+
+    private static string Untrained(JobSpec job) =>
+        "warning: the file has the untrained values that the job starts with, and nothing that a run has learned. "
+        + (
+            job.Canoe.IsLive ? "A live site writes no model file."
+            : job.Graph.Roles.Any(static role => role.Program == Programs.Site) ? "A run writes each site's model to SITE/predictor.onnx."
+            : "Add --parameters with the model.parameters of a run, or use the run's predictor.onnx."
+        );
 
     private static byte[] Exported(JobPlan plan, string? parameters)
     {
