@@ -2,6 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Evaluation;
+using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Optimizers;
@@ -59,6 +60,9 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// declared model.
     /// </remarks>
     public IReadOnlyList<TapPoint> TapPoints => field ??= Evaluation.TapPoints.Of(_model);
+
+    /// <summary>The name of the logits in the exported model.</summary>
+    internal string LogitsName => _model.Logits;
 
     /// <inheritdoc/>
     public void Initialize(ulong seed)
@@ -139,17 +143,31 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     public void Export(string path) => File.WriteAllBytes(path, Export());
 
     /// <summary>The forward model with its present parameters, as a file's content.</summary>
-    internal byte[] Export()
+    internal byte[] Export() => Exported().ToByteArray();
+
+    /// <summary>The forward model with its present parameters.</summary>
+    internal ModelProto Exported() => Exported(_state.Parameters);
+
+    /// <summary>The forward model with these parameters. The trainer keeps its own.</summary>
+    /// <exception cref="ModelMismatchException">The parameters belong to another model.</exception>
+    internal ModelProto Exported(ReadOnlySpan<float> given)
     {
+        if (given.Length != Layout.Length)
+        {
+            throw new ModelMismatchException($"{_model.Graph.Name} has {Layout.Length} parameters in ONNX, not {given.Length}");
+        }
+
+        float[] parameters = [.. given];
+        Layout.KeepVariancesPositive(parameters);
         var model = EvaluationForm.Of(_model.Graph).Model.Clone();
         var stored = model.Graph.Initializer.Index().ToDictionary(pair => pair.Item.Name, pair => pair.Index);
         foreach (var entry in Layout.Entries)
         {
-            var values = _state.Parameters.Slice(entry.Offset, entry.Length);
+            var values = parameters.AsSpan(entry.Offset, entry.Length);
             model.Graph.Initializer[stored[entry.Name]] = Tensors.Of(entry.Name, entry.Shape.Select(size => (long)size), values);
         }
 
-        return model.ToByteArray();
+        return model;
     }
 
     /// <inheritdoc/>

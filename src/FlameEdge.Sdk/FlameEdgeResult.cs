@@ -21,12 +21,17 @@ public sealed class FlameEdgeResult : IDisposable
     }
 
     /// <summary>The folder with all files of the run: <c>result.json</c>, <c>predictor.onnx</c>, <c>personal/</c> and others.</summary>
+    /// <remarks>Each site of a Canoe job has its own <c>SITE/predictor.onnx</c>. Open it with <see cref="FlameEdgeModel"/>.</remarks>
     public string Folder { get; }
 
     /// <summary>All rounds with their scores, and the outcome of each worker.</summary>
     /// <exception cref="InvalidOperationException">The top aggregator ran elsewhere, or the job has none.</exception>
     public JobResult Record =>
-        _record ?? throw new InvalidOperationException("This process has no results, because the job's top aggregator did not run here");
+        _record
+        ?? throw new InvalidOperationException(
+            "This process has no results, because the job's top aggregator did not run here. "
+                + "A Canoe job has none: open a site's SITE/predictor.onnx in Folder"
+        );
 
     /// <summary>
     /// Share of held-out rows that the last model classifies correctly, from 0 to 1; null without held-out rows, and for models of measured

@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Collaborative.Networks;
+using FlameEdge.Collaborative.Results;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
@@ -22,6 +23,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     private ISiteModel? _model;
     private ISite? _site;
     private SiteEvents? _events;
+    private SiteEnd? _end;
     private SiteMessages? _messages;
     private readonly SiteMemory _memory = new(context.State, context.Worker.Id);
     private SiteStep? _step;
@@ -71,7 +73,9 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         _model = SiteFactory.ModelOf(context, _source);
         var setup = SiteFactory.SetupOf(context, _source, _model);
         _site = SiteFactory.SiteOf(context, _source, _model);
-        _events = new SiteEvents(context, _source.Classes);
+        _end = new SiteEnd(context, _site, _source, isOfDataset: rows is null && _spec.Stream is null);
+        await _end.Book.RecallAsync(cancellationToken);
+        _events = new SiteEvents(context, _source.Classes) { Listener = _end.Book.Note };
         _messages = new SiteMessages(context, _site, setup, _events, SiteFactory.OffersOf(context, _source), ComeToAsync, KeepAsync)
         {
             WarmUp = _source.WarmUp,
@@ -143,6 +147,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
 
     private async Task KeepAsync(CancellationToken cancellationToken)
     {
+        await _end!.Book.KeepAsync(cancellationToken); // The first step has set _end.
         await _memory.KeepAsync(_site!, _messages!.Own, cancellationToken);
         _kept = Index;
     }
@@ -173,10 +178,13 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     private async Task ServeAsync(CancellationToken cancellationToken)
     {
         await KeepAsync(cancellationToken);
+        await (IsFollower ? Task.CompletedTask : _end!.ReportAsync(cancellationToken)); // A follower still learns.
         _messages!.Done(Batch);
         while (!_messages.IsOver)
         {
             await _messages.TakeAsync(s_pollInterval, cancellationToken);
         }
+
+        await _end!.ReportAsync(cancellationToken);
     }
 }

@@ -44,20 +44,43 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
 
     /// <summary>Loads a dataset by the description, with the figures that the dataset asks for.</summary>
     /// <exception cref="DatasetException">It cannot be read, or its own figures cannot be found here.</exception>
-    public async Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken)
+    public async Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
+        await datasets.LoadAsync(
+            dataset,
+            description is null ? null : await WithFiguresOfAsync(dataset, description, cancellationToken),
+            cancellationToken
+        );
+
+    /// <summary>The description of one dataset's rows as they are loaded, with its own standardization and figures.</summary>
+    /// <exception cref="DatasetException">Its own figures cannot be found here.</exception>
+    public async Task<DataDescription> OwnAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
+        // The agent's configuration may set the standardization of a dataset on board.
+        dataset.Source
+            is null
+        && !HasFigures(dataset)
+            ? description
+            : await WithFiguresOfAsync(dataset, description, cancellationToken) with
+            {
+                Standardize = dataset.Standardize.Kind,
+            };
+
+    /// <summary>True if a dataset asks for a common mean and deviation.</summary>
+    public static bool HasFigures(DatasetSpec dataset) => dataset.Standardize.Kind is "pooled" or "given";
+
+    private async Task<DataDescription> WithFiguresOfAsync(
+        DatasetSpec dataset,
+        DataDescription description,
+        CancellationToken cancellationToken
+    )
     {
-        if (description is null || _first is null || !HasFigures(dataset) || KeyOf(dataset.Standardize) == KeyOf(_first.Standardize))
+        if (_first is null || !HasFigures(dataset) || KeyOf(dataset.Standardize) == KeyOf(_first.Standardize))
         {
-            return await datasets.LoadAsync(dataset, description, cancellationToken);
+            return description;
         }
 
         try
         {
-            return await datasets.LoadAsync(
-                dataset,
-                await datasets.CompleteAsync(dataset, DescribedFigures.Without(description), cancellationToken),
-                cancellationToken
-            );
+            return await datasets.CompleteAsync(dataset, DescribedFigures.Without(description), cancellationToken);
         }
         catch (DatasetException error)
         {
@@ -68,9 +91,6 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
             );
         }
     }
-
-    /// <summary>True if a dataset asks for a common mean and deviation.</summary>
-    public static bool HasFigures(DatasetSpec dataset) => dataset.Standardize.Kind is "pooled" or "given";
 
     private static string KeyOf(StandardizeSpec spec) =>
         $"{spec.Kind} {string.Join(' ', spec.Mean.Concat(spec.Deviation).Select(value => value.ToString("R")))} "

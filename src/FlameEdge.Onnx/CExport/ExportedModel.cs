@@ -4,6 +4,7 @@ using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Predicting;
+using FlameEdge.Onnx.Predicting.Sites;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.CExport;
@@ -22,6 +23,11 @@ internal sealed class ExportedModel
     {
         _where = where;
         Graph = ModelProto.Parser.ParseFrom(file.Content).Graph ?? new();
+        if (Graph.Name == SiteGraph.Mixed)
+        {
+            throw Refusal("it joins several networks of a Canoe site. Learn the model with a federated job");
+        }
+
         Description = file.Description;
         Inputs = MeasuredColumns.Of(Description).Numbers;
         Outputs = Description.Measured is { } labels ? [.. labels.Select(static label => label.Column)] : file.Classes;

@@ -1,6 +1,8 @@
+using FlameEdge.Collaborative;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Predicting.Sites;
 using FlameEdge.Topology;
 using Google.Protobuf;
 
@@ -21,6 +23,20 @@ public static class PredictorModel
         ModelMetadata.Write(predictor, description, origin, ModelMetadata.Measured);
         return predictor.ToByteArray();
     }
+
+    /// <summary>Builds a <c>predictor.onnx</c> that answers as <see cref="Site.Predict"/> does now, with all borrowed help.</summary>
+    /// <param name="site">A site that your own code runs. It must not learn during the call.</param>
+    /// <param name="description">Classes, columns and preprocessing of the site's rows.</param>
+    /// <param name="origin">The job and run that produced the model.</param>
+    /// <exception cref="ModelMismatchException">
+    /// The description does not match the site, or an engine other than ONNX Runtime runs the site's network or backbone.
+    /// </exception>
+    public static byte[] OfSite(Site site, DataDescription description, ModelOrigin origin) =>
+        description.Count == site.Setup.Classes.Count
+            ? Of(SiteGraph.Of(site, site.Setup.SampleShape, reopen: null), description, LossKind.CrossEntropy, origin)
+            : throw new ModelMismatchException(
+                $"{site.Name} has {site.Setup.Classes.Count} classes, but the description has {description.Count}; name the site's classes"
+            );
 
     /// <summary>Builds <c>model.onnx</c>, which is the bare network with metadata that describe the rows it expects.</summary>
     public static byte[] Describe(ReadOnlySpan<byte> network, DataDescription description, ModelOrigin origin)

@@ -31,7 +31,7 @@ internal static class JobResults
             timeout,
             async (summary, fetch) =>
             {
-                var model = WithModel(summary);
+                var model = await WithModelAsync(summary, fetch);
                 var lines = await WriteAsync(folder, await DocumentAsync(model, fetch), await SnapshotAsync(session, model, fetch), fetch);
                 return summary.Earlier is null
                     ? lines
@@ -54,11 +54,14 @@ internal static class JobResults
             job,
             timeout,
             async (summary, fetch) =>
-                await LearnedModel.PredictorAsync(
-                    await DocumentAsync(WithModel(summary), fetch),
-                    await SnapshotAsync(session, WithModel(summary), fetch),
+            {
+                var model = await WithModelAsync(summary, fetch);
+                return await LearnedModel.PredictorAsync(
+                    await DocumentAsync(model, fetch),
+                    await SnapshotAsync(session, model, fetch),
                     fetch
-                ),
+                );
+            },
             cancellationToken
         );
 
@@ -124,8 +127,26 @@ internal static class JobResults
         );
     }
 
-    private static JobSummary WithModel(JobSummary summary) =>
-        summary.Earlier is { } earlier ? summary with { Document = earlier.Document, Checkpoint = earlier.Checkpoint } : summary;
+    private static async Task<JobSummary> WithModelAsync(JobSummary summary, Func<string, Task<ReadOnlyMemory<byte>>> fetch)
+    {
+        if (summary.Earlier is { } earlier)
+        {
+            return summary with { Document = earlier.Document, Checkpoint = earlier.Checkpoint };
+        }
+
+        var document = summary.Checkpoint is null ? await DocumentAsync(summary, fetch) : null;
+        if (document is null || PatternFilling.Example(document.Text) is not { } job || !FleetRounds.HasSites(job))
+        {
+            return summary;
+        }
+
+        throw new DatasetException(
+            job.Canoe.IsLive
+                ? $"'{summary.Job}' is a live Canoe job, which writes no model file. A monitor with the model '{summary.Job}' uses its site"
+                : $"'{summary.Job}' is a Canoe job, so each site's model stays on its gateway. "
+                    + $"When the site is done, copy results/{summary.Job}/SITE/predictor.onnx from the agent's state folder"
+        );
+    }
 
     private static async Task<JobDocument?> DocumentAsync(JobSummary summary, Func<string, Task<ReadOnlyMemory<byte>>> fetch) =>
         summary.Document is { } name ? FleetJson.Read((await fetch(name)).Span, FleetJson.Default.JobDocument) : null;

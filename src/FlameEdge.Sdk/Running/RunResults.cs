@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Text.Json;
+using FlameEdge.Collaborative.Results;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
@@ -16,14 +17,14 @@ namespace FlameEdge.Running;
 
 /// <summary>
 /// Records how the job ended, and writes <c>result.json</c>, <c>model.parameters</c>, <c>model.onnx</c>, <c>predictor.onnx</c> and any
-/// plots. If the job has several experiments, each gets a folder named after its top aggregator.
+/// plots. If the job has several experiments, each gets a folder named after its top aggregator. So does each Canoe site.
 /// </summary>
 internal sealed class RunResults(
     string folder,
     JobPlan plan,
     Func<string> runtime,
     Func<JobResult, IEnumerable<(string Name, Action<string> Write)>>? plots
-) : IJobObserver
+) : IJobObserver, ISiteResults
 {
     /// <summary>The file with the workers' events, one JSON object per line.</summary>
     public const string EventsFile = "events.jsonl";
@@ -43,6 +44,9 @@ internal sealed class RunResults(
 
     /// <summary>True if a failed run writes to <c>failed/</c> when the folder has an earlier run's model.</summary>
     public bool KeepsEarlierModel { get; init; }
+
+    /// <summary>Turns the name of a site's file into its place, as people see it. By default, it is the full path.</summary>
+    public Func<string, string> PlaceOf { get; init; } = name => Path.Combine(folder, name);
 
     /// <summary>Files written, by name.</summary>
     public IReadOnlyList<string> Files { get; private set; } = [];
@@ -150,6 +154,32 @@ internal sealed class RunResults(
             );
             Files = [.. Files, .. files];
         }
+    }
+
+    /// <summary>Writes a site's <c>SITE/predictor.onnx</c>, and <c>SITE/site.json</c> with its score and loans.</summary>
+    public string Store(WorkerId worker, SiteResult result)
+    {
+        var file = SiteFile.Of(plan.Job, result);
+        lock (_gate)
+        {
+            Directory.CreateDirectory(Path.Combine(folder, worker.Value));
+            List<string> files = [];
+            Write($"{worker}/site.json", result.Summary.ToJson(), files);
+            foreach (var name in new[] { SiteFile.Predictor, SiteFile.Network })
+            {
+                WriteOrRemove($"{worker}/{name}", name == file.Name ? file.Content : null, files);
+            }
+
+            Files = [.. Files.Union(files)];
+            Notes = [.. Notes.Union(file is { Lack: null } && result.Description is { } data ? InputPrecision.Warnings(data) : [])];
+        }
+
+        string?[] parts =
+        [
+            file.Name is null ? null : $"its model is {PlaceOf($"{worker}/{file.Name}")}",
+            file.Lack is null ? null : $"it has no {SiteFile.Predictor}, because {file.Lack}",
+        ];
+        return string.Join("; ", parts.OfType<string>());
     }
 
     private ModelOrigin OriginOf(ParameterSet model, int round) => new(plan.Job.Name.Value, round, model.ContentHash());

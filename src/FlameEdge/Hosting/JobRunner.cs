@@ -174,7 +174,7 @@ public sealed class JobRunner(JobSetup setup)
                 context = await AgreedAsync(context, agreement, cancellationToken);
             }
 
-            await RunRoleAsync(context, cancellationToken);
+            await RunRoleAsync(await WithOwnScaleAsync(context, cancellationToken), cancellationToken);
         }
         finally
         {
@@ -187,6 +187,16 @@ public sealed class JobRunner(JobSetup setup)
             }
         }
     }
+
+    // A site's model is its own, so it takes the scale of the site's dataset, which may differ from the common one.
+    private async Task<RoleContext> WithOwnScaleAsync(RoleContext context, CancellationToken cancellationToken) =>
+        context is { Role.Program: Programs.Site, Job.Canoe.IsLive: false, Description: { } common, Worker.Dataset: { } id }
+        && ModelSamples.Of(setup) is { } datasets
+            ? context with
+            {
+                Description = await new CommonScale(setup.Plan, datasets).OwnAsync(context.Job.Datasets[id], common, cancellationToken),
+            }
+            : context;
 
     private async Task RunRoleAsync(RoleContext context, CancellationToken cancellationToken)
     {

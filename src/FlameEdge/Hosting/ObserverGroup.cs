@@ -1,3 +1,4 @@
+using FlameEdge.Collaborative.Results;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -5,7 +6,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting;
 
 /// <summary>Passes everything on to several observers, in their order.</summary>
-public sealed class ObserverGroup(params IReadOnlyList<IJobObserver> observers) : IJobObserver
+public sealed class ObserverGroup(params IReadOnlyList<IJobObserver> observers) : IJobObserver, ISiteResults
 {
     /// <inheritdoc/>
     public void Say(WorkerId worker, string line) => Each(observer => observer.Say(worker, line));
@@ -31,6 +32,9 @@ public sealed class ObserverGroup(params IReadOnlyList<IJobObserver> observers) 
 
     /// <inheritdoc/>
     public void JobEnded(WorkerId worker, JobEnd end) => Each(observer => observer.JobEnded(worker, end));
+
+    string? ISiteResults.Store(WorkerId worker, SiteResult result) =>
+        observers.OfType<ISiteResults>().Select(results => results.Store(worker, result)).FirstOrDefault(static place => place is not null);
 
     private void Each(Action<IJobObserver> notify)
     {

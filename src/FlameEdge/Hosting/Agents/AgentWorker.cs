@@ -348,7 +348,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         try
         {
             await run;
-            await EndAsync(WorkPhase.Done, null);
+            await EndAsync(WorkPhase.Done, watch.Outcome);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {

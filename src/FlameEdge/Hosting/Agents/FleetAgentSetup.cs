@@ -106,7 +106,7 @@ public sealed record FleetAgentSetup
     /// <summary>Returns the bytes in a job's folder.</summary>
     internal Func<JobKey, long> SizeOf { get; init; } = static _ => 0;
 
-    /// <summary>Returns an observer that stores a trainer's personal model, or null to store none.</summary>
+    /// <summary>Returns an observer that stores a trainer's personal model or a site's model, or null to store none.</summary>
     internal Func<JobPlan, WorkerPlan, IJobObserver?> PersonalResultsOf { get; init; } = static (_, _) => null;
 
     /// <summary>Identifies the gateway's present boot.</summary>

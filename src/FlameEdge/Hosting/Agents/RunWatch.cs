@@ -1,3 +1,4 @@
+using FlameEdge.Collaborative.Results;
 using FlameEdge.Rounds;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
@@ -10,7 +11,7 @@ namespace FlameEdge.Hosting.Agents;
 /// <summary>
 /// The observers of one run of a worker: its log and, for a top aggregator, notices, results and the checkpoint handover.
 /// </summary>
-internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
+internal sealed partial class RunWatch : IJobObserver, ISiteResults, IAsyncDisposable
 {
     private static readonly TimeSpan s_stopTimeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_restartAfter = TimeSpan.FromSeconds(10);
@@ -18,11 +19,13 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
     private readonly JobNotices? _notices;
     private readonly JobEvents? _events;
     private readonly IJobObserver? _personal;
+    private readonly Func<ISiteResults?> _siteResults;
     private readonly TaskGroup _handing;
 
     public RunWatch(AgentCore core, AgentJob job, AgentWorker worker, JobPlan plan, IStateStore state, WorkerLog log)
     {
         _worker = worker;
+        _siteResults = () => plan.Find(worker.Id) is { } site ? core.Setup.PersonalResultsOf(plan, site) as ISiteResults : null;
         List<IJobObserver> all = [this, log];
         if (plan.Find(worker.Id) is { } own && plan.IsTop(own))
         {
@@ -60,6 +63,9 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
     /// <summary>Sends checkpoints to the controller; null unless the worker is a top aggregator.</summary>
     public CheckpointHandover? Handover { get; }
 
+    /// <summary>The place and the score of a site's model, for the worker's last report; null for other workers.</summary>
+    public string? Outcome { get; private set; }
+
     public void Say(WorkerId speaker, string line)
     {
         // The worker's log handles lines.
@@ -73,6 +79,13 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
     }
 
     public void PersonalModelEnded(WorkerId worker, PersonalModel end) => _personal?.PersonalModelEnded(worker, end);
+
+    public string? Store(WorkerId worker, SiteResult result)
+    {
+        var place = _siteResults()?.Store(worker, result);
+        Outcome = place is not null && result.Summary.Score is { } score ? $"{place}; {score.Line()}" : place;
+        return place;
+    }
 
     public void JobEnded(WorkerId speaker, JobEnd end)
     {
