@@ -43,14 +43,14 @@ public sealed class TorchEngine : IEngine
     public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training)
     {
         TorchRuntime.Start();
-        return new TorchTrainer(NetworkOf(model, sampleShape, classCount), training);
+        return new TorchTrainer(NetworkOf(model, sampleShape, classCount, maySpare: !training.PredictsNumbers), training);
     }
 
-    private Network NetworkOf(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount) =>
+    private Network NetworkOf(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, bool maySpare) =>
         model.Kind switch
         {
             _ when DeclaredModel.IsDeclared(model) => DeclaredNetwork.Of(DeclaredModel.Of(model, sampleShape, classCount)),
-            "torch" => ModuleNetwork.Of(model, FactoryOf(model.Module), sampleShape, classCount),
+            "torch" => ModuleNetwork.Of(model, FactoryOf(model.Module), sampleShape, classCount, maySpare),
             "onnx" => throw new ModelMismatchException(
                 "a model of kind 'onnx' is a file for the onnx runtime: set runtime: onnx, "
                     + "or declare the model as softmax, mlp, lenet, cnn or torch"

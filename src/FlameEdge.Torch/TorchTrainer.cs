@@ -40,6 +40,12 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     public ParameterLayout Layout => _network.Tensors.Layout;
 
     /// <inheritdoc/>
+    string? ITrainer.Notice =>
+        _network is { SpareOutputs: > 0 and var spare, ClassCount: var classes }
+            ? $"{spare} of the network's {spare + classes} outputs are spare; the classes take the first {classes}"
+            : null;
+
+    /// <inheritdoc/>
     public IReadOnlyList<TapPoint> TapPoints => field ??= Taps.PointsOf(_network);
 
     /// <inheritdoc/>
@@ -159,7 +165,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
         using var scope = NewDisposeScope();
         var (samples, labels) = feed.Next();
         _network.Tensors.Gradients.zero_();
-        var loss = Losses.Of(_training, _network.Module.call(samples), labels);
+        var loss = Losses.Of(_training, _network.LogitsOf(samples), labels);
         loss.backward();
         _rule.Apply();
         return loss.item<float>();

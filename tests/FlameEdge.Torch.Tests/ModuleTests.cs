@@ -119,6 +119,29 @@ public class ModuleTests
     }
 
     [Fact]
+    public void Classes_take_the_first_outputs_and_spare_ones_do_not_learn()
+    {
+        var engine = new TorchEngine().AddModule("wide", static (shape, _) => MyNet(shape, 5));
+        var data = Data(60);
+        using var trainer = Trainers.Open(new ModelSpec { Kind = "torch", Module = "wide" }, data, s_training, engine);
+        trainer.Initialize(1);
+        var biases = trainer.Layout.Entries.Single(static entry => entry.Name == "last.bias");
+        var before = new float[trainer.Layout.Length];
+        var after = new float[before.Length];
+        trainer.Save(before);
+        var loss = trainer.Evaluate(data, TestContext.Current.CancellationToken).Loss;
+
+        trainer.Train(data, 5, TestContext.Current.CancellationToken);
+
+        trainer.Save(after);
+        Assert.Equal([false, false, false, true, true], Enumerable.Range(biases.Offset, 5).Select(at => before[at] == after[at]));
+        Assert.True(trainer.Evaluate(data, TestContext.Current.CancellationToken).Loss < loss);
+        Assert.StartsWith("2 of the network's 5 outputs are spare", ((ITrainer)trainer).Notice, StringComparison.Ordinal);
+        using var pass = trainer.OpenPass([]);
+        pass.Forward(data.Features, new float[data.Count * 3]);
+    }
+
+    [Fact]
     public void A_part_can_be_frozen_by_name()
     {
         var data = Data(60);

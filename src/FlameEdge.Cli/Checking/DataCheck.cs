@@ -27,6 +27,9 @@ internal sealed class DataCheck
     /// <summary>Number of classes; null if no data is on this machine.</summary>
     public int? ClassCount { get; private set; }
 
+    /// <summary>The names of the classes; null if they are not known.</summary>
+    public IReadOnlyList<string>? Classes { get; private set; }
+
     /// <summary>Reads every training dataset and the evaluation data, from which the model's shape follows.</summary>
     public static DataCheck Of(JobPlan plan, CancellationToken cancellationToken)
     {
@@ -101,6 +104,7 @@ internal sealed class DataCheck
             var all = DataDescription.Of(_reports);
             _ = IgnoredColumns.Check(_reports, areAll: _reports.Count == datasets.Count);
             (SampleShape, ClassCount) = (all.SampleShape, all.Count);
+            Classes = all.Classes;
         }
         catch (DatasetException fault)
         {

@@ -58,7 +58,7 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
         {
             if (data is { SampleShape: { } shape, ClassCount: { } classes })
             {
-                ModelFit.Require(job, engines, shape, classes);
+                ModelFit.Require(job, engines, shape, classes, data.Classes);
                 return null;
             }
 

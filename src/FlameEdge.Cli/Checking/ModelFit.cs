@@ -16,8 +16,15 @@ internal static class ModelFit
     /// <summary>Throws unless all learning roles can open the model.</summary>
     /// <param name="engines">The available engines, the preferred one first.</param>
     /// <param name="sampleShape">Dimensions of a row.</param>
+    /// <param name="classes">The names of the classes; null if they are not known.</param>
     /// <exception cref="FlameEdgeException">The error that a run would end with.</exception>
-    public static void Require(JobSpec job, IReadOnlyList<IEngine> engines, IReadOnlyList<int> sampleShape, int classCount)
+    public static void Require(
+        JobSpec job,
+        IReadOnlyList<IEngine> engines,
+        IReadOnlyList<int> sampleShape,
+        int classCount,
+        IReadOnlyList<string>? classes
+    )
     {
         foreach (var role in job.Graph.Roles.Where(role => s_learners.Contains(role.Program) || job.IsPatchedIn(role)))
         {
@@ -37,7 +44,7 @@ internal static class ModelFit
             var shape = model.Input ?? sampleShape;
             var outputs = model.Classes ?? (job.IsPatchedIn(role) && job.Canoe.Classes.Count > 0 ? job.Canoe.Classes.Count : classCount);
             using var trainer = Features.OpenWithoutEngine(model, shape, outputs, training)
-                ?? engine.OpenFor(role, model, shape, outputs, training);
+                ?? engine.OpenFor(role, model, shape, outputs, training, job.Canoe.Classes.Count > 0 ? job.Canoe.Classes : classes);
         }
     }
 

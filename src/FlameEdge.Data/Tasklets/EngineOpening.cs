@@ -30,7 +30,8 @@ internal static class EngineOpening
             },
             sampleShape,
             classCount,
-            training
+            training,
+            context.Job.Canoe.Classes is { Count: > 0 } named ? named : context.Description?.Classes
         );
         var reported = s_reported.GetOrCreateValue(context.Engine);
         string?[] lines =
@@ -47,6 +48,7 @@ internal static class EngineOpening
     }
 
     /// <summary>Opens a model for a role, if this process has the memory for it.</summary>
+    /// <param name="classes">The names of the classes, for an error message; null if they are not known.</param>
     /// <exception cref="TopologyException">The model is too large.</exception>
     /// <exception cref="ModelMismatchException">The model cannot be built, trained or fed with such samples.</exception>
     public static ITrainer OpenFor(
@@ -55,7 +57,8 @@ internal static class EngineOpening
         ModelSpec model,
         IReadOnlyList<int> sampleShape,
         int classCount,
-        TrainingSpec training
+        TrainingSpec training,
+        IReadOnlyList<string>? classes = null
     )
     {
         var available = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
@@ -63,6 +66,10 @@ internal static class EngineOpening
         try
         {
             return engine.Open(model, sampleShape, classCount, training);
+        }
+        catch (ModelMismatchException error) when (error.InnerException is TooFewOutputsException lack && classes?.Count == classCount)
+        {
+            throw lack.For(classes);
         }
         catch (OutOfMemoryException error)
         {

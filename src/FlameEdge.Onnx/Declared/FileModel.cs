@@ -3,6 +3,7 @@ using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Gradients;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
@@ -38,13 +39,22 @@ internal static class FileModel
 
         // Check before the runtime does: a list of all unsupported operators is more useful than the runtime's first error.
         RequireRules(file, trainables, logits);
-        if (ClassifierHead.Fit(graph, logits, classCount, predicts, layout) is { } fitted)
+        var width = predicts == PredictionKind.Class ? Math.Max(classCount, WidthOf(graph, logits) ?? 0) : classCount;
+        if (ClassifierHead.Fit(graph, logits, width, predicts, layout) is { } fitted)
         {
             logits = fitted;
             graph = new ForwardGraph(graph.Model, graph.Name);
         }
 
-        CheckLogits(graph, logits, classCount, predicts);
+        CheckLogits(graph, logits, width, predicts);
+        if (width > classCount)
+        {
+            SpareOutputs.Hide(graph.Graph, logits, width, classCount);
+            graph = new ForwardGraph(graph.Model, graph.Name);
+            var spare = $"{width - classCount} of the network's {width} outputs are spare; the classes take the first {classCount}";
+            doubts = doubts is null ? spare : $"{spare}. {doubts}";
+        }
+
         StateOutputs(graph);
         return new ClassifierModel(graph, input.Name, layout.Shape, logits, trainables, Starts.Stored(graph))
         {
@@ -52,6 +62,10 @@ internal static class FileModel
             Codes = codes,
         };
     }
+
+    // The length of the output's only axis beside the rows; null if it has several, or is unknown.
+    private static int? WidthOf(ForwardGraph graph, string logits) =>
+        graph.Types.Of(logits)?.Dimensions.Skip(1).Where(static size => size != 1).ToList() is [> 0 and var width] ? (int)width : null;
 
     // Without its optimizer, PyTorch's default exporter leaves operators such as SplitToSequence in the file.
     private static void RequireRules(TrainableFile file, IReadOnlyList<string> trainables, string logits)
@@ -148,7 +162,10 @@ internal static class FileModel
                     _ => ("one logit per class", $"give the model's last layer {classCount} outputs, or correct the job's classes"),
                 };
                 throw new ModelMismatchException(
-                    $"{graph.Name}: the output '{logits}' must be [N, {classCount}], {meaning}, but is {text}; {remedy}"
+                    $"{graph.Name}: the output '{logits}' must be [N, {classCount}], {meaning}, but is {text}; {remedy}",
+                    predicts == PredictionKind.Class && WidthOf(graph, logits) is { } outputs && outputs < classCount
+                        ? new TooFewOutputsException(graph.Name, outputs)
+                        : null
                 );
         }
     }

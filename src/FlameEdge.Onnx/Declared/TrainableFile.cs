@@ -40,6 +40,7 @@ internal sealed record TrainableFile(ForwardGraph Graph, IReadOnlyList<string> W
     /// <exception cref="ModelMismatchException">It is not a model that can be understood.</exception>
     public static TrainableFile Of(ModelProto model, string name, bool isFormer)
     {
+        SpareOutputs.Show(model.Graph);
         ClassifierHead.Remove(model.Graph);
         MergedTensors.Separate(model.Graph, name, isFormer);
         var marks = new ExportMarks(model);

@@ -27,7 +27,8 @@ internal static class TapPoints
         return
         [
             .. fixedBatch
-                .Graph.Node.SelectMany(node =>
+                .Graph.Node.Where(static node => !SpareOutputs.IsCut(node))
+                .SelectMany(node =>
                     node.Output.Where(name => name.Length > 0).Select(name => (node.OpType, Name: name, Type: types.Of(name)))
                 )
                 .Where(value => value.Type is not null && IsPerSample(value.Type))

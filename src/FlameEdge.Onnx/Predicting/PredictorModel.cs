@@ -1,6 +1,7 @@
 using FlameEdge.Collaborative;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
+using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Predicting.Sites;
 using FlameEdge.Topology;
@@ -42,6 +43,7 @@ public static class PredictorModel
     public static byte[] Describe(ReadOnlySpan<byte> network, DataDescription description, ModelOrigin origin)
     {
         var described = ModelProto.Parser.ParseFrom(network);
+        SpareOutputs.Show(described.Graph);
         ModelMetadata.Write(described, description, origin, ModelMetadata.Prepared);
         return described.ToByteArray();
     }

@@ -9,20 +9,22 @@ internal static class ModuleNetwork
 {
     private const ulong FrozenSeed = 0;
 
+    /// <param name="maySpare">True if the module may have more outputs than there are classes.</param>
     /// <exception cref="ModelMismatchException">The module does not take such samples or does not give one logit per class.</exception>
-    public static Network Of(ModelSpec spec, ModuleFactory create, IReadOnlyList<int> sampleShape, int classCount)
+    public static Network Of(ModelSpec spec, ModuleFactory create, IReadOnlyList<int> sampleShape, int classCount, bool maySpare)
     {
         var module = Fresh(create, sampleShape, classCount, FrozenSeed);
         Network? network = null;
         try
         {
-            Try(module, spec, sampleShape, classCount);
+            var outputs = OutputsOf(module, spec, sampleShape, classCount, maySpare);
             var tensors = FlatTensors.Of(module, spec);
             network = new Network(module, sampleShape, classCount, tensors, (seed, values) =>
                 Draw(spec, create, sampleShape, classCount, seed, values)
             )
             {
                 MayDraw = true,
+                SpareOutputs = outputs - classCount,
             };
             return network;
         }
@@ -56,7 +58,13 @@ internal static class ModuleNetwork
         tensors.Values.CopyTo(values);
     }
 
-    private static void Try(nn.Module<Tensor, Tensor> module, ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
+    private static int OutputsOf(
+        nn.Module<Tensor, Tensor> module,
+        ModelSpec spec,
+        IReadOnlyList<int> sampleShape,
+        int classCount,
+        bool maySpare
+    )
     {
         using var _ = no_grad();
         using var scope = NewDisposeScope();
@@ -74,11 +82,13 @@ internal static class ModuleNetwork
             );
         }
 
-        if (!logits.shape.AsSpan().SequenceEqual([1, classCount]))
+        if (logits.shape is not [1, var outputs] || outputs < classCount || (outputs > classCount && !maySpare))
         {
             throw new ModelMismatchException(
                 $"the module '{spec.Module}' must give [1, {classCount}] for one sample, one logit per class, not [{string.Join(", ", logits.shape)}]"
             );
         }
+
+        return (int)outputs;
     }
 }

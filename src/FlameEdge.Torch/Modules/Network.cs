@@ -29,6 +29,12 @@ internal sealed class Network(
     /// <summary>True if the module may use random numbers during training, as dropout does.</summary>
     public bool MayDraw { get; init; }
 
+    /// <summary>The number of outputs that the module has beyond the classes.</summary>
+    public int SpareOutputs { get; init; }
+
+    /// <summary>The logits [N, classes] of a batch.</summary>
+    public Tensor LogitsOf(Tensor samples) => SpareOutputs == 0 ? module.call(samples) : module.call(samples).narrow(1, 0, classCount);
+
     public void Initialize(ulong seed) => start(seed, tensors.Values);
 
     /// <summary>The shape of a batch.</summary>

@@ -44,7 +44,7 @@ internal sealed class GradientPass : IGradientPass
         // The input requires a gradient, so that an activation gets one even if all layers before it are frozen.
         var input = zeros(_network.BatchShape(rows), requires_grad: _activations.Length > 0);
         samples.Span.CopyTo(ValuesOf(input));
-        _logits = scope.Detach(_network.Module.call(input).contiguous());
+        _logits = scope.Detach(_network.LogitsOf(input).contiguous());
         ValuesOf(_logits).CopyTo(logits);
     }
 

@@ -45,6 +45,6 @@ internal sealed class Scorer(Network network, TrainingSpec training) : IDisposab
             data.CopyRow(row + i, samples[(i * data.FeatureCount)..]);
         }
 
-        return network.Module.call(count == RowsPerRun ? _samples : _samples.narrow(0, 0, count)).contiguous();
+        return network.LogitsOf(count == RowsPerRun ? _samples : _samples.narrow(0, 0, count)).contiguous();
     }
 }

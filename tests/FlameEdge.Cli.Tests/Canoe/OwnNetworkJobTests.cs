@@ -33,6 +33,7 @@ public sealed class OwnNetworkJobTests : Tool
 
         Assert.Equal(ExitCode.Ok, fitting.Exit);
         Assert.Equal(ExitCode.BadData, exit);
+        Assert.Contains("net.onnx has no output for the class 'cavitation'", output + error, StringComparison.Ordinal);
         Assert.Contains("last layer 4 outputs", output + error, StringComparison.Ordinal);
     }
 

@@ -60,6 +60,7 @@ internal sealed partial class DataFaults(DataAccess access, string? model, ILogg
         {
             DatasetException fault => access.Named(fault.ForOthers),
             ModelMismatchException when model is not null && !access.IsBrought(model) => ModelReasonOf(error, model),
+            ModelMismatchException => access.Named(error.Message),
             FlameEdgeException => error.Message,
             _ => $"{error.GetType().Name}; the log of the gateway has the details",
         };
