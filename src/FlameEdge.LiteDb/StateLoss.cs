@@ -112,6 +112,7 @@ internal static class StateLoss
             MonitorStore.Copies => "the devices that had no file yet",
             MonitorStore.Checks => "what all checks but range have learned, which they learn anew",
             "live_history" or "live_hours" or "live_states" or "live_forms" => "the history of devices",
+            Live.Samples.SampleStore.Collection => "the raw samples for late answers",
             Live.Journal.AgentJournal.Collection => "the last day of the journal",
             Live.Journal.OwnJournal.Collection => "the start of the agent's alarms about itself",
             MonitorStore.Datasets => "notes and acknowledgements under 'all'",

@@ -122,7 +122,10 @@ public sealed record LiveAnswer(string Class, int Rows, DateTimeOffset Time)
     /// <summary>Number of rows that were stored for the class in <c>before</c>.</summary>
     public int? BeforeRows { get; init; }
 
-    /// <summary>A warning, such as <c>did you mean 'bearing'?</c>, if the answer has added a class that resembles another one.</summary>
+    /// <summary>
+    /// A warning, such as <c>did you mean 'bearing'?</c>, if the answer has added a class that resembles another one. Also says if its
+    /// rows lack the raw samples that the dataset collects.
+    /// </summary>
     public string? Hint { get; init; }
 
     /// <summary><c>true</c> if <c>undo</c> has taken the answer back. Missing otherwise.</summary>

@@ -139,7 +139,7 @@ internal sealed class DeviceText(TimeProvider time)
             ? $"Taken back at {Clock(answer.Time)}: {PlainText.Of(answer.Class)}."
             : $"Kept at {Clock(answer.Time)}: {answer.Rows} {(answer.Rows == 1 ? "row" : "rows")} of {PlainText.Of(answer.Class)}"
                 + (answer is { Before: { } before, BeforeRows: { } rows } ? $", {rows} of {PlainText.Of(before)}." : ".")
-                + (answer.Hint is { } hint ? $" The class is new; {PlainText.Of(hint)}" : string.Empty);
+                + (answer.Hint is { } hint ? $" Note: {PlainText.Of(hint)}" : string.Empty);
 
     /// <summary>A person's note with its time.</summary>
     public string Note(LiveNote note) => $"Note of {Clock(note.Time)}: {PlainText.Of(note.Text)}";

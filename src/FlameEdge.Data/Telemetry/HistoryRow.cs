@@ -6,7 +6,7 @@ namespace FlameEdge.Telemetry;
 /// <param name="IsUnusual">True during an alarm for a class or for unusual behaviour. Such a window is not learned as usual.</param>
 internal sealed record HistoryRow(DateTimeOffset Time, float[] Values, bool IsUnusual)
 {
-    /// <summary>The input of a model of raw samples. It is kept in memory only, so stored windows have none.</summary>
+    /// <summary>The input of a model of raw samples. The history does not store it.</summary>
     public float[]? Samples { get; init; }
 
     /// <summary>The states that tell how the machine worked, such as <c>RUN</c>; null for none.</summary>

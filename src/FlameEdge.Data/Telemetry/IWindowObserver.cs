@@ -51,8 +51,8 @@ internal interface IWindowObserver
     /// <param name="values">The window's measured values: [labels], NaN if a value is missing.</param>
     void Take(string device, float[] features, double[] values) => Take(device, features);
 
-    /// <summary>Receives a complete window of a dataset with <c>features: samples</c>.</summary>
-    /// <param name="features">The window's default features.</param>
-    /// <param name="samples">[fields, samples]. The observer may keep the array.</param>
-    void TakeRaw(string device, float[] features, double[] values, float[] samples) => Take(device, features, values);
+    /// <summary>Receives a complete window with its raw samples.</summary>
+    /// <param name="features">The window's watched features.</param>
+    /// <param name="samples">[fields, samples]; empty without <c>features: samples</c>. The observer may keep the array.</param>
+    void Take(string device, float[] features, double[] values, float[] samples) => Take(device, features, values);
 }

@@ -262,19 +262,24 @@ public sealed class TelemetrySettings
         return copy;
     }
 
-    /// <summary>The settings whose features a monitor watches. For raw samples, these are the default ones.</summary>
-    internal TelemetrySettings Watched()
-    {
-        var copy = (TelemetrySettings)MemberwiseClone();
-        copy.Features = IsRaw ? new TelemetrySettings().Features : Features;
-        return copy;
-    }
+    /// <summary>The settings whose features a monitor watches and stores.</summary>
+    internal TelemetrySettings Watched() => WithFeatures(IsRaw ? RawFeatures.Watched(this) : Features);
+
+    /// <summary>The settings whose features a live job learns from. They are among those of <see cref="Watched"/>.</summary>
+    internal TelemetrySettings OfLiveJob() => WithFeatures(IsRaw ? RawFeatures.OfLiveJob(this) : Features);
 
     /// <summary>A shallow copy with another <see cref="MaxDevices"/>.</summary>
     internal TelemetrySettings WithMaxDevices(int? most)
     {
         var copy = (TelemetrySettings)MemberwiseClone();
         copy.MaxDevices = most;
+        return copy;
+    }
+
+    private TelemetrySettings WithFeatures(List<string> features)
+    {
+        var copy = (TelemetrySettings)MemberwiseClone();
+        copy.Features = features;
         return copy;
     }
 }

@@ -68,9 +68,10 @@ public static class WindowFeatures
         return row;
     }
 
+    /// <summary>Computes the values of one field.</summary>
+    internal static WindowRecipe RecipeOf(TelemetrySettings settings) =>
+        settings.IsRaw ? WindowRecipe.OfRaw(settings.RawSamples) : new(settings.Features, settings.Bands, settings.RateHz);
+
     private static IEnumerable<string> FieldsOf(TelemetrySettings settings) =>
         settings.Fields.Select(field => settings.Counters.Contains(field) ? $"{field} per hour" : field);
-
-    private static WindowRecipe RecipeOf(TelemetrySettings settings) =>
-        settings.IsRaw ? WindowRecipe.OfRaw(settings.RawSamples) : new(settings.Features, settings.Bands, settings.RateHz);
 }

@@ -28,12 +28,4 @@ internal sealed record RawInputs(RowForm Form, IReadOnlyList<string> Labels)
             .. NamedValues.Pick(samples, [.. Form.Values.Select((_, field) => isSeen(field) ? field : -1)], Form.Samples),
             .. Labels.Select((_, label) => label < measured.Length ? (float)measured[label] : float.NaN),
         ];
-
-    /// <summary>The windows whose samples are still in memory, as rows of the dataset.</summary>
-    public IReadOnlyList<HistoryRow> RowsOf(IEnumerable<HistoryRow> windows) =>
-        [
-            .. windows
-                .Select(window => window.Samples is { } samples ? window with { Values = samples[..Form.Length] } : null)
-                .OfType<HistoryRow>(),
-        ];
 }

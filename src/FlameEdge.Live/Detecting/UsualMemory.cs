@@ -20,6 +20,10 @@ internal sealed record UsualMemory
     /// <summary>The names of a window's values, which are the first values of the modes; null if an older agent stored the state.</summary>
     public string[]? Values { get; init; }
 
+    /// <summary>The names of the modes' first values, if they are only some of <see cref="Values"/>; otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Judged { get; init; }
+
     /// <summary>The number of the current day.</summary>
     public long Day { get; init; }
 
@@ -35,7 +39,7 @@ internal sealed record UsualMemory
     /// <summary>Adapts the state to windows with these values. If a value is new, the limit is learned again from this age on.</summary>
     public UsualMemory For(IReadOnlyList<string> values, TimeSpan age)
     {
-        if (Values is not { } known || known.SequenceEqual(values))
+        if ((Judged ?? Values) is not { } known || known.SequenceEqual(values))
         {
             return this;
         }

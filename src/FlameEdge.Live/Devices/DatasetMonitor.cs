@@ -277,10 +277,10 @@ internal sealed class DatasetMonitor : IWindowObserver
     public void Take(string device, float[] features) => Take(device, features, []);
 
     /// <inheritdoc/>
-    public void Take(string device, float[] features, double[] values) => TakeRaw(device, features, values, []);
+    public void Take(string device, float[] features, double[] values) => Take(device, features, values, []);
 
     /// <inheritdoc/>
-    public void TakeRaw(string device, float[] features, double[] values, float[] samples)
+    public void Take(string device, float[] features, double[] values, float[] samples)
     {
         Interlocked.Increment(ref _windows);
         LiveMetrics.AddWindows(_terms.Dataset, 1);
@@ -293,7 +293,7 @@ internal sealed class DatasetMonitor : IWindowObserver
                 var raw = _terms.Raw?.Join(samples, values, field =>
                     samples.Length > 0 && !float.IsNaN(window[field * _terms.ValuesOfField])
                 );
-                var named = _model.ClassOf(raw ?? window, sender.Level);
+                var named = _model.ClassOf(window, sender.Level, raw);
                 sender.Use(_model.Numbers, Now);
                 if (sender.Take(window, named, _model, Now, utc, raw) is { } row)
                 {

@@ -63,11 +63,14 @@ internal sealed class ModelInUse
     }
 
     /// <summary>The class of a window; null if the model fails on this window or returns no finite confidence.</summary>
-    public NamedClass? ClassOf(float[] features, string? level = null)
+    /// <param name="samples">The window's raw samples, if the dataset has them. A live site takes the features even then.</param>
+    public NamedClass? ClassOf(float[] features, string? level = null, float[]? samples = null)
     {
         try
         {
-            NamedClass? named = _classifier is LearnerClassifier learner ? learner.Name(level, features) : _classifier?.Classify(features);
+            NamedClass? named = _classifier is LearnerClassifier learner
+                ? learner.Name(level, features)
+                : _classifier?.Classify(samples ?? features);
             return named is { } found && double.IsFinite(found.Confidence) ? found : null;
         }
         catch (ModelMismatchException)

@@ -58,7 +58,15 @@ internal sealed class OperatorRequests(
     /// <param name="isFitDue">True if the usual behaviour must be learned again.</param>
     /// <param name="rows">The number of rows stored for the answer.</param>
     /// <param name="beforeRows">The number of rows stored for the preceding period; null if the answer names no class for it.</param>
-    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, int rows = 0, int? beforeRows = null)
+    /// <param name="hint">What people should know about the stored rows; null for nothing.</param>
+    public void Judge(
+        GivenAnswer answer,
+        IReadOnlyList<float[]> windows,
+        bool isFitDue,
+        int rows = 0,
+        int? beforeRows = null,
+        string? hint = null
+    )
     {
         lock (gate)
         {
@@ -82,7 +90,10 @@ internal sealed class OperatorRequests(
                     To = answer.To,
                     Before = answer.Before,
                     BeforeRows = beforeRows,
-                    Hint = answer.AddsClass && AddedClasses.Alike(name, terms.AllClasses) is { } alike ? $"did you mean '{alike}'?" : null,
+                    Hint =
+                        answer.AddsClass && AddedClasses.Alike(name, terms.AllClasses) is { } alike
+                            ? $"did you mean '{alike}'? {(hint is null ? null : $"Also, {hint}")}".TrimEnd()
+                            : hint,
                 };
                 devices.Note(device);
             }

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Samples;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -44,6 +45,15 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
         lock (gate)
         {
             return [.. devices.All.Select(static device => (device.Level, device.QuietWindows))];
+        }
+    }
+
+    /// <summary>The periods of all present alarms and open questions.</summary>
+    public IReadOnlyList<OpenPeriod> OpenPeriods(DateTimeOffset utc)
+    {
+        lock (gate)
+        {
+            return [.. devices.All.SelectMany(device => device.OpenPeriods(utc))];
         }
     }
 

@@ -10,6 +10,7 @@ internal sealed class UsualWatch
 {
     private readonly MonitorRules _terms;
     private readonly DetectorSettings _settings;
+    private readonly JudgedValues _judged;
     private readonly UsualBehaviour _usual;
     private readonly CheckAlarms _alarms;
     private readonly WindowPace _pace;
@@ -34,13 +35,14 @@ internal sealed class UsualWatch
     {
         _terms = terms;
         _settings = terms.Detector with { Zone = terms.Zone };
+        _judged = new(terms.Values, memory?.Usual);
         _differences = memory?.Usual?.Differences ?? [];
-        _usual = new(_settings, Names.Length, memory?.Usual?.For(terms.Values, TimeSpan.FromSeconds(memory.WatchedSeconds)));
+        _usual = new(_settings, Names.Length, memory?.Usual?.For(_judged.Names, TimeSpan.FromSeconds(memory.WatchedSeconds)));
         var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
         _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
         _pace = new(TimeSpan.FromSeconds(last.StepSeconds));
         _detector = new(_settings, _usual, _alarms, _pace) { Levels = LevelsOf(memory?.Checks) };
-        _window = memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : last.Window ?? [];
+        _window = memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : _judged.Narrow(last.Window ?? []);
         _isJudged = _window.Length > 0;
         _isConfirmed = last.IsConfirmed;
         _restoredOfLimit = _isJudged ? last.OfLimit : null;
@@ -81,6 +83,12 @@ internal sealed class UsualWatch
     /// <summary>The device's modes, for <see cref="TakeBack"/>.</summary>
     public ModeMemory[] Modes => _usual.Save().Modes;
 
+    /// <summary>The device's modes with a range for each value of a window.</summary>
+    public ModeMemory[] ShownModes =>
+        _judged.Some is null
+            ? Modes
+            : [.. Modes.Select(mode => mode with { Lows = _judged.Widen(mode.Lows), Highs = _judged.Widen(mode.Highs), Steps = null })];
+
     /// <inheritdoc cref="UsualBehaviour.HasModes"/>
     public bool HasModes => _usual.HasModes;
 
@@ -116,7 +124,7 @@ internal sealed class UsualWatch
     /// <summary>The names of the checks that can raise an alarm.</summary>
     public IReadOnlyList<string> ReadyChecks => [.. CheckSet.All.Each().Where(_detector.IsReady).Select(CheckSet.NameOf).Distinct()];
 
-    private string[] Names => [.. _terms.Values, .. _differences];
+    private string[] Names => [.. _judged.Names, .. _differences];
 
     /// <summary>Also checks these values, which are appended to those of a window.</summary>
     /// <param name="names">The names of the values.</param>
@@ -125,7 +133,7 @@ internal sealed class UsualWatch
     {
         if (!names.SequenceEqual(_differences))
         {
-            _usual.Change(_terms.Values.Count, _terms.Values.Count + names.Count, names.Except(_differences).Any() ? age : null);
+            _usual.Change(_judged.Names.Count, _judged.Names.Count + names.Count, names.Except(_differences).Any() ? age : null);
             _differences = [.. names];
             _detector.Levels = LevelsOf(_detector.Levels?.Save());
             _isChanged = true;
@@ -146,6 +154,7 @@ internal sealed class UsualWatch
         bool isResting = false
     )
     {
+        features = _judged.Narrow(features);
         _detector.IsResting = isResting;
         _window = features;
         _hasNews = true;
@@ -219,7 +228,7 @@ internal sealed class UsualWatch
         && (reason is null || !Watches(reason) || (ValueOf(reason.Value) is not null && ChecksOf(reason).Any(_detector.HasJudged)));
 
     /// <inheritdoc cref="UsualBehaviour.IsLike"/>
-    public bool IsLike(float[] fault, float[] window) => _usual.IsLike(fault, window);
+    public bool IsLike(float[] fault, float[] window) => _usual.IsLike(_judged.Narrow(fault), _judged.Narrow(window));
 
     /// <summary>Turns all checks off after a repair. Only new windows can turn them on again.</summary>
     public void Repair(TimeSpan now)
@@ -262,6 +271,8 @@ internal sealed class UsualWatch
     /// <param name="isPresent">True if that is the present alarm. It ends at once.</param>
     public void Accept(GivenAnswer answer, IReadOnlyList<float[]> windows, bool wasAlarm, bool isPresent)
     {
+        windows = [.. windows.Select(_judged.Narrow)];
+
         // Windows that are already usual need no new mode.
         if (windows.Any(shown => _usual.Judge(Whole(shown)) is not { Score: <= 1 }))
         {
@@ -294,6 +305,7 @@ internal sealed class UsualWatch
     /// <param name="isPresent">True if the windows belong to the present alarm. No check learns until that alarm ends.</param>
     public void Reject(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isPresent)
     {
+        windows = [.. windows.Select(_judged.Narrow)];
         _usual.Reject([.. windows.Select(Whole)]);
         _detector.Daily?.Reject(answer.From, answer.To, windows);
         _isChanged = true;
@@ -307,22 +319,22 @@ internal sealed class UsualWatch
     /// <summary>The usual range of each value, in the mode of the last window.</summary>
     /// <remarks>None on the first day, before <see cref="UsualBehaviour.FewestForRange"/> windows are learned.</remarks>
     public IReadOnlyList<UsualRange> Ranges() =>
-        _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(_window);
+        _judged.Some is null ? JudgedRanges() : [.. JudgedRanges().Select(range => range with { Value = _judged.PlaceOf(range.Value) })];
 
     /// <summary>The values that the active checks find unusual. If there are none, the values furthest from their usual range.</summary>
     /// <param name="isBegunFirst">False to leave the checks that have just gone on in their usual order.</param>
     public IReadOnlyList<LiveReason> Reasons(bool isBegunFirst = true) =>
-        new AlarmReasons(_terms, Names, Ranges(), _detector.Daily) { Sound = _sound }.Of(_alarms.On, isBegunFirst ? Begun : default);
+        new AlarmReasons(_terms, Names, JudgedRanges(), _detector.Daily) { Sound = _sound }.Of(_alarms.On, isBegunFirst ? Begun : default);
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
-    public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, Ranges(), null).Limits();
+    public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, JudgedRanges(), null).Limits();
 
     /// <summary>The state to restore after a restart.</summary>
     public (UsualMemory Learned, UnusualMemory Last) Save(TimeSpan now)
     {
         var checks = _alarms.Save(now);
         var longest = _alarms.IsSuspended ? null : checks.MaxBy(static check => check.Held.OnSeconds)?.Held;
-        var last = new UnusualMemory(longest, _isJudged ? _window : null)
+        var last = new UnusualMemory(longest, _isJudged ? _judged.Widen(_window) : null)
         {
             Checks = checks.Length == 0 ? null : checks,
             IsSuspended = _alarms.IsSuspended,
@@ -330,7 +342,8 @@ internal sealed class UsualWatch
             OfLimit = OfLimit,
             StepSeconds = _pace.Step.TotalSeconds,
         };
-        return (_usual.Save() with { Values = [.. _terms.Values], Differences = _differences.Length == 0 ? null : _differences }, last);
+        var differences = _differences.Length == 0 ? null : _differences;
+        return (_usual.Save() with { Values = [.. _terms.Values], Judged = _judged.Some, Differences = differences }, last);
     }
 
     /// <summary>The state of the daily checks; null without them. From this call on it counts as stored.</summary>
@@ -343,6 +356,9 @@ internal sealed class UsualWatch
     private static IEnumerable<Check> ChecksOf(LiveReason reason) =>
         CheckSet.Of([reason.Check ?? string.Empty]).Each().DefaultIfEmpty(Check.Range);
 
+    private IReadOnlyList<UsualRange> JudgedRanges() =>
+        _usual.Limit is null && _usual.Windows < UsualBehaviour.FewestForRange ? [] : _usual.Ranges(_window);
+
     private LevelKeeper? LevelsOf(byte[]? state) =>
         _settings.Checks.HasDaily ? LevelKeeper.Of(_settings, Names, _terms.Form.Sampling, state) : null;
 
@@ -353,18 +369,17 @@ internal sealed class UsualWatch
         _detector.Review(_isJudged ? _window : []);
     }
 
-    private HistoryRow ForFit(HistoryRow row) =>
-        (_detector.Levels?.Spikes.Without(Whole(row.Values)) ?? Whole(row.Values)) is var values && values != row.Values
-            ? row with
-            {
-                Values = values,
-            }
-            : row;
+    private HistoryRow ForFit(HistoryRow row)
+    {
+        var whole = Whole(_judged.Narrow(row.Values));
+        var values = _detector.Levels?.Spikes.Without(whole) ?? whole;
+        return values == row.Values ? row : row with { Values = values };
+    }
 
     // Without a model the last values are missing.
     private float[] Whole(float[] shown)
     {
-        var missing = _terms.Values.Count + _differences.Length - shown.Length;
+        var missing = _judged.Names.Count + _differences.Length - shown.Length;
         return missing <= 0 ? shown : [.. shown, .. Enumerable.Repeat(float.NaN, missing)];
     }
 }

@@ -5,6 +5,7 @@ using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Live.Questions;
+using FlameEdge.Live.Samples;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
@@ -56,6 +57,7 @@ internal sealed class WatchedDevice
     {
         Name = name;
         Level = level;
+        memory = JudgedValues.Migrate(memory, terms);
         _terms = terms = terms.For(name, memory);
         _shown = new(ShownOf(name, terms.Dataset))
         {
@@ -217,7 +219,7 @@ internal sealed class WatchedDevice
     public IReadOnlyList<UsualRange> Usual => _usual.Ranges();
 
     /// <summary>Its operating modes; empty while it has no usual ranges.</summary>
-    public ModeMemory[] Modes => Usual.Count == 0 ? [] : _usual.Modes;
+    public ModeMemory[] Modes => Usual.Count == 0 ? [] : _usual.ShownModes;
 
     /// <summary>The values of the last window that are furthest from what is usual.</summary>
     public IReadOnlyList<LiveReason> Reasons => _usual.Reasons();
@@ -271,7 +273,7 @@ internal sealed class WatchedDevice
     {
         if (_terms.Model is not null && _classes.Named is null && _targets.Last is { } last && !IsBlind)
         {
-            _classes.Take(model.ClassOf(last.Samples ?? last.Values, Level), model, last.Values.AsSpan().Count(float.NaN));
+            _classes.Take(model.ClassOf(last.Values, Level, last.Samples), model, last.Values.AsSpan().Count(float.NaN));
         }
     }
 
@@ -398,6 +400,25 @@ internal sealed class WatchedDevice
 
     /// <inheritdoc cref="AnswerTargets.Present"/>
     public GivenAnswer Present(bool isUsual, DateTimeOffset utc) => _targets.Present(isUsual, utc);
+
+    /// <summary>The periods of its present alarm and its open question. People may label these later.</summary>
+    public IEnumerable<OpenPeriod> OpenPeriods(DateTimeOffset utc)
+    {
+        var incident = Causes.Incident?.Id;
+        if (_sources.Periods.Present is { } period)
+        {
+            yield return new(Level, $"{incident} {(Causes[CauseKind.Class] is null ? "unusual" : "class")}", period.From, period.To);
+        }
+        else if ((Causes[CauseKind.State] ?? Causes[CauseKind.Limit]) is { } cause)
+        {
+            yield return new(Level, $"{incident} rule", cause.Time, utc);
+        }
+
+        if (Question is { Text.Id: var id } && Asked(id, isUsual: true, utc) is { } asked)
+        {
+            yield return new(Level, id, asked.From, asked.To);
+        }
+    }
 
     /// <inheritdoc cref="AlarmPeriods.Contradict"/>
     public string? Contradict(GivenAnswer answer) => _sources.Periods.Contradict(answer);

@@ -20,7 +20,7 @@ internal static class GivenLabels
         foreach (var row in rows.OrderBy(static row => row.Time))
         {
             var time = DateTimeOffset.FromUnixTimeMilliseconds(row.Time);
-            if (ReferenceEquals(row.Answer, last))
+            if (last is not null && IsSame(row.Answer, last))
             {
                 labels[^1] = labels[^1] with { To = time, Rows = labels[^1].Rows + 1 };
             }
@@ -34,4 +34,7 @@ internal static class GivenLabels
 
         return [.. labels.Where(label => label.To >= from && label.From <= to).TakeLast(MaxCount)];
     }
+
+    private static bool IsSame(StoredAnswer one, StoredAnswer other) =>
+        ReferenceEquals(one, other) || (one.PartOf is not null && one.PartOf == other.PartOf && one.Class == other.Class);
 }

@@ -11,14 +11,18 @@ namespace FlameEdge.Live.Running;
 
 /// <summary>Stores people's answers with their rows, and only then passes them to the monitor.</summary>
 /// <param name="history">The devices' stored windows.</param>
+/// <param name="samples">Their stored raw windows.</param>
 /// <param name="rows">The store for labelled rows.</param>
 /// <param name="usual">Passes answers on to a live site.</param>
-internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory history, AnswerRows rows, UsualFeed usual, MonitorHost host)
+internal sealed class AnswerKeeper(
+    DatasetMonitor monitor,
+    IWindowHistory history,
+    IncidentSamples samples,
+    AnswerRows rows,
+    UsualFeed usual,
+    MonitorHost host
+)
 {
-    private const string NoSamples =
-        "the answer counts for alarms, but gives no row to learn from: raw samples are kept only in memory, "
-        + "and those of that time are gone. Answer while the state lasts, or label it by a topic";
-
     // A week of all devices takes long to read, and alarms must not wait for it.
     private static readonly TimeSpan s_longestTurn = TimeSpan.FromSeconds(1);
 
@@ -83,8 +87,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             return null;
         }
 
-        var known = await history.ReadAsync(answer.Level, answer.From, answer.To, cancellationToken);
-        var shown = monitor.Recent.With(answer.Windows.Concat(known), answer.Level, answer.From, answer.To);
+        var shown = await WindowsAsync(answer.Level, answer.From, answer.To, answer.Windows, cancellationToken);
         if (shown.Count == 0 && !await HasStoredRowsAsync(answer, cancellationToken))
         {
             return "nothing is known of the device at that time; "
@@ -126,16 +129,46 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
         }
 
         var kept = answer.IsByTime ? 0 : await PutAsync(answer, shown, cancellationToken);
-        var keptBefore = await KeepBeforeAsync(answer, length, cancellationToken);
+        var before = await KeepBeforeAsync(answer, length, cancellationToken);
+        var hint = await HintAsync([answer, before.Answer], cancellationToken);
         var isMarked = await history.MarkAsync(answer.Level, answer.From, answer.To, isUnusual: answer.IsUsual == false, cancellationToken);
 
         // Only windows that were unusual become a new mode. A mode made from a whole day would accept everything.
         var meant = answer.Windows.Select(static row => row.Time).ToHashSet();
         var judged = answer.IsUsual == true ? [.. shown.Where(row => row.IsUnusual || meant.Contains(row.Time))] : shown;
         var compared = await ComparedAsync(answer, judged, cancellationToken);
-        monitor.Requests.Judge(answer, compared, isMarked, answer.Class is null ? shown.Count : kept, keptBefore);
+        monitor.Requests.Judge(answer, compared, isMarked, answer.Class is null ? shown.Count : kept, before.Rows, hint);
         usual.Take(answer, TimeSpread.Of(shown, AnswerRows.MaxPerClass));
-        return answer is { Class: not null, IsByTime: false } && kept == 0 ? NoSamples : null;
+        return null;
+    }
+
+    // The windows that the agent has of a period: in memory, in the history, and among the stored samples.
+    private async Task<IReadOnlyList<HistoryRow>> WindowsAsync(
+        string level,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        IEnumerable<HistoryRow> given,
+        CancellationToken cancellationToken
+    )
+    {
+        var known = monitor.Recent.With(given.Concat(await history.ReadAsync(level, from, to, cancellationToken)), level, from, to);
+        return await samples.WithAsync(known, level, from, to, cancellationToken);
+    }
+
+    private async Task<string?> HintAsync(GivenAnswer?[] answers, CancellationToken cancellationToken)
+    {
+        List<string> lacking = [];
+        foreach (var answer in monitor.Terms.Raw is null ? [] : answers)
+        {
+            if (answer is { Class: { } name } && !await rows.HasSamplesAsync(answer.Level, answer.From, answer.To, cancellationToken))
+            {
+                lacking.Add($"'{name}'");
+            }
+        }
+
+        return lacking.Count == 0
+            ? null
+            : $"no raw samples are left of that time of {string.Join(" and ", lacking)}, so only a live Canoe job learns from its rows";
     }
 
     private async Task<bool> HasStoredRowsAsync(GivenAnswer answer, CancellationToken cancellationToken) =>
@@ -157,28 +190,37 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
     }
 
     // The person has not checked each of these windows, so alarms and other answers take precedence.
-    private async Task<int?> KeepBeforeAsync(GivenAnswer answer, TimeSpan length, CancellationToken cancellationToken)
+    private async Task<(GivenAnswer? Answer, int? Rows)> KeepBeforeAsync(
+        GivenAnswer answer,
+        TimeSpan length,
+        CancellationToken cancellationToken
+    )
     {
         if (answer.Before is not { } name)
         {
-            return null;
+            return (null, null);
         }
 
         var (from, to) = PeriodBefore(answer, length);
-        var known = monitor.Recent.With(await history.ReadAsync(answer.Level, from, to, cancellationToken), answer.Level, from, to);
+        var known = await WindowsAsync(answer.Level, from, to, [], cancellationToken);
         var free = await rows.FreeForAsync(name, answer.Level, known.Where(static row => !row.IsUnusual), cancellationToken);
         if (free.Count == 0)
         {
-            return 0;
+            return (null, 0);
         }
 
         HistoryRow[] meant = [.. free.Where(row => free[^1].Time - row.Time <= length)];
         var before = new GivenAnswer(answer.Level, meant[0].Time, meant[^1].Time, []) { Class = name, KeepsOtherClasses = true };
-        return await PutAsync(before, meant, cancellationToken);
+        return (before, await PutAsync(before, meant, cancellationToken));
     }
 
-    private Task<int> PutAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> windows, CancellationToken cancellationToken) =>
-        rows.PutAsync(answer, TimeSpread.Of(monitor.Terms.Raw?.RowsOf(windows) ?? windows, AnswerRows.MaxPerClass), cancellationToken);
+    // Windows with samples serve every job, so they come first.
+    private Task<int> PutAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> windows, CancellationToken cancellationToken)
+    {
+        var raw = TimeSpread.Of([.. windows.Where(static row => row.Samples is not null)], AnswerRows.MaxPerClass);
+        var others = TimeSpread.Of([.. windows.Where(static row => row.Samples is null)], AnswerRows.MaxPerClass - raw.Count);
+        return rows.PutAsync(answer, [.. raw, .. others], cancellationToken);
+    }
 
     // The model's prediction for a window may depend on earlier windows, so those are read too.
     private async Task<IReadOnlyList<float[]>> ComparedAsync(

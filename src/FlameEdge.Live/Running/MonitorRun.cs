@@ -33,6 +33,7 @@ internal sealed class MonitorRun
     private readonly AnswerKeeper _answers;
     private readonly UsualFeed _usual;
     private readonly AnswerRows _labelled;
+    private readonly IncidentSamples _samples;
     private readonly QuestionStore _questions;
     private readonly EmptyDatasetMark _empty;
 
@@ -51,11 +52,12 @@ internal sealed class MonitorRun
         _history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
         _hours = new(host.State, monitor.Terms.Dataset, monitor.Terms.Values, _history) { Report = host.Tell };
         _shown = new(host.State, monitor.Terms.Dataset);
-        _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Raw?.Form ?? monitor.Terms.Form);
+        _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Raw?.Form ?? monitor.Terms.Form) { Watched = monitor.Terms.Form };
+        _samples = new(monitor, host);
         _model = new(monitor, _history, _labelled, host);
         _replies = new(monitor, _history, _hours, _shown, _labelled, host);
         _usual = new(monitor, _history, host);
-        _answers = new(monitor, _history, _labelled, _usual, host);
+        _answers = new(monitor, _history, _samples, _labelled, _usual, host);
         _empty = new(monitor, host.State);
         _questions = new(host.State, monitor.Terms.Dataset);
     }
@@ -81,6 +83,7 @@ internal sealed class MonitorRun
         }
 
         await PublishAsync(_monitor.TakeDue(), isOfAll: true, cancellationToken);
+        await ReportingAsync(_samples.TurnAsync(isEnding: false, cancellationToken));
         await ReportingAsync(_store.CopyAsync(MaxCopiesPerTurn, cancellationToken));
         await ReportingAsync(Journal.TidyAsync(cancellationToken).AsTask());
         await _replies.SendAsync(cancellationToken);
@@ -109,6 +112,7 @@ internal sealed class MonitorRun
         Record(output);
         await KeepAsync(output, cancellationToken);
         await ReportingAsync(_store.CopyAsync(int.MaxValue, cancellationToken));
+        await ReportingAsync(_samples.TurnAsync(isEnding: true, cancellationToken));
     }
 
     private async Task PublishAsync(LiveOutput output, bool isOfAll, CancellationToken cancellationToken)
@@ -254,6 +258,7 @@ internal sealed class MonitorRun
             await _history.DropAsync(level, cancellationToken);
             await _hours.DropAsync(level, cancellationToken);
             await _shown.DropAsync(level, cancellationToken);
+            await _samples.DropAsync(level, cancellationToken);
             await new LastAnswers(_host.State, _monitor.Terms.Dataset).DropAsync(level, cancellationToken);
         }
     }

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Journal;
+using FlameEdge.Live.Samples;
 
 namespace FlameEdge.Live.Running;
 
@@ -34,6 +35,9 @@ internal sealed class RemovedMonitors(MonitorHost host, MonitorStore store, Agen
             store.Add(dataset, DatasetMemory.Empty);
             await store.SaveAsync(dataset, [.. cleared.Select(static memory => (memory.Level, (DeviceMemory?)memory))], cancellationToken);
             await store.CopyAsync(int.MaxValue, cancellationToken);
+
+            // Without a monitor, raw samples would never expire.
+            await new SampleStore(host.State, dataset).RemoveAsync(static _ => true, cancellationToken);
         }
     }
 

@@ -33,6 +33,36 @@ public sealed class RawTelemetryTests
         Assert.Null(RowForm.Of(Settings(3, "a")).Read([1, 2], RowForm.Of(Settings(2, "a"))));
     }
 
+    [Fact]
+    public void A_raw_row_gives_the_features_that_its_window_has()
+    {
+        double[][] window =
+        [
+            [.. Enumerable.Range(0, 32).Select(static at => (double)(at % 5))],
+            [.. Enumerable.Repeat(double.NaN, 32)],
+        ];
+        var raw = Settings(32, "a", "b");
+        var row = WindowFeatures.Of(raw, window);
+
+        Assert.Equal(WindowFeatures.Of(raw.Watched(), window), RowForm.Of(raw.Watched()).Read(row, RowForm.Of(raw)));
+        Assert.Null(RowForm.Of(Settings(64, "a", "b").Watched()).Read(row, RowForm.Of(raw)));
+        Assert.Null(RowForm.Of(raw).Read(WindowFeatures.Of(raw.Watched(), window), RowForm.Of(raw.Watched())));
+    }
+
+    [Theory]
+    [InlineData(31, 1, 5, 5)]
+    [InlineData(32, 4, 84, 84)]
+    [InlineData(32, 5, 105, 90)]
+    [InlineData(32, 6, 126, 96)]
+    public void A_live_job_takes_fewer_statistics_to_stay_within_100_values(int samples, int fields, int watched, int learned)
+    {
+        var raw = Settings(samples, [.. Enumerable.Range(0, fields).Select(static field => $"f{field}")]);
+
+        Assert.Equal(watched, WindowFeatures.CountOf(raw.Watched()));
+        Assert.Equal(learned, WindowFeatures.NamesOf(raw.OfLiveJob()).Intersect(WindowFeatures.NamesOf(raw.Watched())).Count());
+        Assert.Equal(learned, WindowFeatures.CountOf(raw.OfLiveJob()));
+    }
+
     [Theory]
     [InlineData(256, 2000)]
     [InlineData(16_384, 256)]

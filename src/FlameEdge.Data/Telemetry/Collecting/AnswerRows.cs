@@ -16,7 +16,9 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="form">The present meaning of a row's values. Rows of other settings are read by the names of their values.</param>
 internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form)
 {
-    /// <summary>The maximum number of rows per class. The limit is lower if rows are very long.</summary>
+    /// <summary>
+    /// The maximum number of rows per class. The limit is lower if rows are very long. Raw samples and features each have their own.
+    /// </summary>
     public const int MaxPerClass = 200;
 
     /// <summary>The collection of answers, by dataset. Each document is also a file beside the database.</summary>
@@ -24,6 +26,13 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
 
     private const int HeldAside = 5;
     private const int MaxBytes = 4 << 20;
+
+    /// <summary>The form of a window's features. In a dataset of raw samples, a window that has lost its samples is stored in it.</summary>
+    public RowForm Watched
+    {
+        get => field ?? form;
+        init;
+    }
 
     /// <summary>Rows to learn from.</summary>
     public Task<IReadOnlyList<LabelledRow>> LearnedAsync(CancellationToken cancellationToken) =>
@@ -47,6 +56,16 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
     /// <summary>The answers about one device.</summary>
     public async Task<IReadOnlyList<StoredAnswer>> OfDeviceAsync(string level, CancellationToken cancellationToken) =>
         [.. (await LoadAsync(cancellationToken)).Answers.Where(answer => answer.Device == level)];
+
+    /// <summary>True if a stored row of a device in this period has raw samples.</summary>
+    public async Task<bool> HasSamplesAsync(string level, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken)
+    {
+        var stored = await LoadAsync(cancellationToken);
+        return stored
+            .Answers.Where(answer => answer.Device == level && stored.Forms[answer.Form].Samples > 0)
+            .SelectMany(static answer => answer.Times)
+            .Any(time => time >= from.ToUnixTimeMilliseconds() && time <= to.ToUnixTimeMilliseconds());
+    }
 
     /// <summary>Stores an answer durably. It replaces earlier answers for the same time, and takes over their rows.</summary>
     /// <param name="answer">The answer. Without a class, it only removes earlier answers.</param>
@@ -76,10 +95,14 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
         {
             // Rows that were learned must not be used for scoring, so a replaced answer stays in its set.
             var isHeldAside = replaced.Count > 0 ? replaced.TrueForAll(static earlier => earlier.IsHeldAside) : number % HeldAside == 0;
-            var parts = PartsOf(rows, replaced.Select(earlier => earlier.Only(IsMeant)));
+            var parts = PartsOf(rows, replaced.Select(earlier => earlier.Only(IsMeant)), stored).ToList();
             answers.AddRange(
                 parts.Select(
-                    (part, index) => new StoredAnswer(answer.Level, name, number + index, isHeldAside, part.Form, part.Times, part.Rows)
+                    (part, index) =>
+                        new StoredAnswer(answer.Level, name, number + index, isHeldAside, part.Form, part.Times, part.Rows)
+                        {
+                            PartOf = parts.Count > 1 ? number : null,
+                        }
                 )
             );
         }
@@ -112,18 +135,23 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
     public async Task<List<StoredAnswer>> SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)
     {
         var classes = answers.Select(static answer => answer.Class).Distinct().Count();
-        var most = Math.Clamp(MaxBytes / Math.Max(1, classes * form.Length * sizeof(float)), 1, MaxPerClass);
+        var known = stored
+            .Forms.Concat(new[] { form, Watched }.Select(static own => KeyValuePair.Create(own.Key(), own)))
+            .DistinctBy(static entry => entry.Key)
+            .ToDictionary(StringComparer.Ordinal);
+
+        // Features must not crowd out the samples that a network needs.
         answers =
         [
-            .. answers
-                .GroupBy(static answer => ComposedText.Of(answer.Class), StringComparer.Ordinal)
-                .SelectMany(one => Fit([.. one], most)),
+            .. from answer in answers
+            group answer by ComposedText.Of(answer.Class) into ofClass
+            from kept in ofClass
+                .GroupBy(answer => known[answer.Form].Samples > 0)
+                .SelectMany(kind => Fit([.. kind], MostRows(kind.Select(answer => known[answer.Form]), classes)))
+                .OrderBy(static answer => answer.Number)
+            select kept,
         ];
-        var forms = stored
-            .Forms.Append(new(form.Key(), form))
-            .DistinctBy(static entry => entry.Key)
-            .Where(entry => answers.Exists(answer => answer.Form == entry.Key))
-            .ToDictionary(StringComparer.Ordinal);
+        var forms = known.Where(entry => answers.Exists(answer => answer.Form == entry.Key)).ToDictionary(StringComparer.Ordinal);
         var json = JsonSerializer.SerializeToUtf8Bytes(stored.With(forms, answers), StoredAnswerJson.Default.StoredAnswers);
         await state.CommitAsync([new(Collection, dataset, json, IsManifest: true)], cancellationToken);
         return answers;
@@ -132,15 +160,26 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
     // Stored rows may be all that is left of their time. Those of other settings keep their form, and return with these settings.
     private IEnumerable<(string Form, long[] Times, byte[] Rows)> PartsOf(
         IEnumerable<HistoryRow> windows,
-        IEnumerable<StoredAnswer> earlier
+        IEnumerable<StoredAnswer> earlier,
+        StoredAnswers all
     )
     {
         var key = form.Key();
-        var fresh = windows.Select(row => (Form: key, Time: row.Time.ToUnixTimeMilliseconds(), row.Values)).ToList();
+        var watchedKey = Watched.Key();
+        var stored = earlier
+            .SelectMany(static answer => answer.Times.Select((time, row) => (answer.Form, Time: time, Values: answer.Row(row).ToArray())))
+            .ToList();
+
+        // Features can be computed from samples, so they never replace them.
+        var sampled = stored.Where(row => all.Forms[row.Form].Samples > 0).Select(static row => row.Time).ToHashSet();
+        var fresh = (
+            from row in windows
+            let time = row.Time.ToUnixTimeMilliseconds()
+            let samples = form.Samples > 0 ? row.Samples?[..form.Length] : null
+            where samples is not null || !sampled.Contains(time)
+            select (Form: samples is null ? watchedKey : key, Time: time, Values: samples ?? row.Values)
+        ).ToList();
         var times = fresh.Select(static row => row.Time).ToHashSet();
-        var stored = earlier.SelectMany(static answer =>
-            answer.Times.Select((time, row) => (answer.Form, Time: time, Values: answer.Row(row).ToArray()))
-        );
         return from row in fresh.Concat(stored.Where(row => !times.Contains(row.Time)))
             orderby row.Time
             group row by row.Form into part
@@ -149,6 +188,14 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
                 part.Select(static row => row.Time).ToArray(),
                 MemoryMarshal.AsBytes(part.SelectMany(static row => row.Values).ToArray().AsSpan()).ToArray()
             );
+    }
+
+    // The present settings give the length of a row, unless they make no rows of this kind.
+    private int MostRows(IEnumerable<RowForm> ofKind, int classes)
+    {
+        var longest = ofKind.MaxBy(static one => one.Length) ?? form;
+        var present = Array.Find([form, Watched], own => own.Samples > 0 == longest.Samples > 0) ?? longest;
+        return Math.Clamp(MaxBytes / Math.Max(1, classes * present.Length * sizeof(float)), 1, MaxPerClass);
     }
 
     // The answers with the most rows are thinned first, so that each keeps some. Only then are the oldest answers removed.

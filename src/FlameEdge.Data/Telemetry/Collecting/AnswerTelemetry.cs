@@ -10,6 +10,7 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class AnswerTelemetry(IStateStore state, TelemetrySettings settings)
 {
     private readonly AnswerRows _people = new(state, settings.Name, RowForm.Of(settings));
+    private readonly AnswerRows _watched = new(state, settings.Name, RowForm.Of(settings.Watched()));
     private IReadOnlyList<int> _counts = [];
     private long? _countedAt;
     private (IWindowLearner Learner, long At, int Version)? _passed;
@@ -76,7 +77,7 @@ internal sealed class AnswerTelemetry(IStateStore state, TelemetrySettings setti
         using var held = await added.Answers.EnterAsync(cancellationToken);
         var classes = added.After(settings.Classes);
         var takenBack = (await _people.LoadAsync(cancellationToken)).TakenBack ?? [];
-        var answers = await _people.AllAsync(cancellationToken);
+        var answers = await _watched.AllAsync(cancellationToken);
         learner.Correct(new(added.Changes, takenBack) { Named = settings.Classes, HasLabel = settings.Label.IsGiven });
         var labelOf = LabelsOf(classes);
         learner.Learn([.. answers.Select(answer => labelOf(answer.Class) is { } label ? answer with { Class = classes[label] } : answer)]);

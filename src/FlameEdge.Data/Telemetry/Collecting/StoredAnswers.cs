@@ -60,6 +60,10 @@ internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnl
 /// <param name="Rows">The values of all rows, as little-endian floats.</param>
 internal sealed record StoredAnswer(string Device, string Class, int Number, bool IsHeldAside, string Form, long[] Times, byte[] Rows)
 {
+    /// <summary>If one answer has rows of several forms, each is a part: the number that the first part got. Otherwise null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? PartOf { get; init; }
+
     private int RowBytes => Rows.Length / Math.Max(1, Times.Length);
 
     /// <summary>The values of a row.</summary>

@@ -145,7 +145,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             var windows = await source.WindowsAsync(cancellationToken);
             if (windows.Count >= EnoughForScale)
             {
-                return (source.WithAdded(), windows);
+                return (source.WithAdded().OfLiveJob(), windows);
             }
 
             if (time.GetElapsedTime(began) >= patience)

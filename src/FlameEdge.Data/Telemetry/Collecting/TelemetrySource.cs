@@ -86,37 +86,32 @@ internal sealed class TelemetrySource : IAsyncDisposable
     {
         using var held = await _gate.EnterAsync(cancellationToken);
         _intake.Learner = learner;
-        learner?.Begin(RowForm.Of(_settings));
+        var watched = RowForm.Of(_settings.Watched());
+        learner?.Begin(watched);
         learner?.AddClasses(_added.After(_settings.Classes));
         if (withPast && learner is not null && _numbers is null)
         {
-            foreach (var row in _reservoir.Rows.OrderBy(static row => row.Number))
+            foreach (var row in RowsAs(watched, _reservoir.Rows.OrderBy(static row => row.Number)))
             {
                 learner.Learn(null, row.Features, _settings.Classes[row.Label]);
             }
         }
     }
 
-    /// <summary>The stored rows and the latest windows, without their classes.</summary>
+    /// <summary>The stored rows and the latest windows with the features of a live job, without their classes.</summary>
     public async Task<Dataset> WindowsAsync(CancellationToken cancellationToken)
     {
-        if (_settings.IsRaw)
-        {
-            throw new DatasetException(
-                $"telemetry '{_settings.Name}' has raw samples, and a live job learns from features; "
-                    + "remove its 'features', or use a federated job"
-            );
-        }
-
         using var held = await _gate.EnterAsync(cancellationToken);
+        var form = RowForm.Of(_settings.OfLiveJob());
+        var watched = RowForm.Of(_settings.Watched());
         IReadOnlyList<float[]> windows =
         [
-            .. _numbers is null ? _reservoir.Rows.Select(static row => row.Features) : [],
-            .. _intake.Latest(),
+            .. _numbers is null ? RowsAs(form, _reservoir.Rows).Select(static row => row.Features) : [],
+            .. _intake.Latest().Select(window => form.Read(window, watched)).OfType<float[]>(),
         ];
         return new(
             _settings.Name,
-            [WindowFeatures.CountOf(_settings)],
+            [form.Length],
             Math.Max(1, _settings.Classes.Count),
             windows.SelectMany(static window => window).ToArray(),
             new int[windows.Count]
@@ -279,6 +274,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
             DroppedPercent = _intake.Health.DroppedPercent,
             Waiting = _intake.Waiting,
             SetAside = SetAside,
+            IsRaw = _settings.IsRaw,
         };
     }
 
@@ -317,6 +313,16 @@ internal sealed class TelemetrySource : IAsyncDisposable
 
             await rebirths.AskAsync(nodes, cancellationToken);
         }
+    }
+
+    // The reservoir's rows as features. Only raw samples need to be converted.
+    private IEnumerable<TelemetryRow> RowsAs(RowForm form, IEnumerable<TelemetryRow> rows)
+    {
+        var own = RowForm.Of(_settings);
+        return _settings.IsRaw
+            ? rows.Select(row => form.Read(row.Features, own) is { } features ? row with { Features = features } : null)
+                .OfType<TelemetryRow>()
+            : rows;
     }
 
     private void Keep(IReadOnlyList<TelemetryRow> rows)

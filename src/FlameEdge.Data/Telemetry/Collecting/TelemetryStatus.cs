@@ -38,4 +38,7 @@ public sealed record TelemetryStatus(
 
     /// <summary>Rows that are set aside, because they do not fit the settings.</summary>
     internal int SetAside { get; init; }
+
+    /// <summary>True if the rows hold raw samples.</summary>
+    internal bool IsRaw { get; init; }
 }

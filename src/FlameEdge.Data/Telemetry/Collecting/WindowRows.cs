@@ -31,7 +31,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
     /// <summary>Windows so far, with a class or without.</summary>
     public long Count { get; private set; }
 
-    /// <summary>The latest windows, labelled or not. Without a monitor, they are kept only from the first call on.</summary>
+    /// <summary>The watched features of the latest windows. Without a monitor, they are kept only from the first call on.</summary>
     public IReadOnlyCollection<float[]> Latest()
     {
         _remembersLatest = true;
@@ -65,24 +65,22 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         var features = WindowFeatures.Of(settings, window.Fields, window.Weights);
         var measured = Numbers?.Take(device, window, features);
         var level = Learner is null ? device.Level : Observer?.LevelOf(device.Name) ?? device.Level;
+        var isWatched = Observer is not null || Learner is not null || _remembersLatest;
+        var watched = settings.IsRaw && isWatched ? WindowFeatures.Of(_watched, window.Fields, window.Weights) : features;
 
         // A monitor evaluates the current state, so it does not receive late windows.
-        if (!window.IsLate && settings.IsRaw)
+        if (!window.IsLate)
         {
-            Observer?.TakeRaw(device.Name, WindowFeatures.Of(_watched, window.Fields, window.Weights), measured?.Values ?? [], features);
-        }
-        else if (!window.IsLate)
-        {
-            Remember(features);
+            Remember(watched);
 
             // The learner is first: the monitor asks it for the window's class.
-            Learner?.See(level, features);
-            Observer?.Take(device.Name, features, measured?.Values ?? []);
+            Learner?.See(level, watched);
+            Observer?.Take(device.Name, watched, measured?.Values ?? [], settings.IsRaw ? features : []);
         }
 
         if (label is { } known)
         {
-            Learner?.Learn(level, features, settings.Classes[known]);
+            Learner?.Learn(level, watched, settings.Classes[known]);
             _rows.Add(new(features, known));
         }
 

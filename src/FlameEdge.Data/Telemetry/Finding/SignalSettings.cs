@@ -1,13 +1,12 @@
 using System.Numerics;
 using System.Text.Json.Nodes;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>Chooses window, features and rate for a raw signal, so that gateways with the same sensor agree.</summary>
 internal static class SignalSettings
 {
-    private const string Spectrum = "spectrum";
+    private const string Spectrum = RawFeatures.Spectrum;
 
     // Each band is then the sum of eight frequencies. With fewer, its power varies too much by chance.
     private const int MinSamples = 256;
@@ -15,9 +14,6 @@ internal static class SignalSettings
     // A fast stream gets a longer window. The steps are coarse, and their limit lies between usual lengths such as 0.128 and 0.16 s.
     private const double ShortestSeconds = 0.14;
     private const int Growth = 8;
-
-    // A specialist for this many values stays under 1 kB.
-    private const int MaxValues = 100;
 
     /// <summary>The keys <c>window</c> and <c>features</c>.</summary>
     public static (string Key, JsonNode? Value)[] Window(RawSignal signal)
@@ -29,8 +25,7 @@ internal static class SignalSettings
             samples *= Growth;
         }
 
-        var fitsOnlyBands = MaxValues / signal.Fields.Count is >= WindowSpec.SpectrumBands and < WindowSpec.SpectrumBands + 2;
-        JsonArray features = fitsOnlyBands ? new(Spectrum) : new("mean", "std", Spectrum);
+        var features = new JsonArray([.. RawFeatures.Fewest(signal.Fields.Count).Select(static name => (JsonNode)name)]);
         return [("window", new JsonObject { ["samples"] = samples }), ("features", features)];
     }
 

@@ -1,4 +1,5 @@
 using FlameEdge.Live.History;
+using FlameEdge.Live.Samples;
 using FlameEdge.State;
 
 namespace FlameEdge.Agent.Serving;
@@ -21,7 +22,8 @@ internal sealed class WaitingChanges(long maxBytes)
     public bool IsEmpty => Interlocked.Read(ref _bytes) == 0;
 
     /// <summary>True for a change that no other document depends on.</summary>
-    public static bool IsHistory(StateChange change) => change.Collection is LiveHistory.Collection or HourHistory.Collection;
+    public static bool IsHistory(StateChange change) =>
+        change.Collection is LiveHistory.Collection or HourHistory.Collection or SampleStore.Collection;
 
     /// <summary>Keeps all changes. If they do not fit, it keeps none and returns false.</summary>
     public bool TryAdd(IReadOnlyList<StateChange> changes)

@@ -1,0 +1,89 @@
+using FlameEdge.Live.Detecting;
+using FlameEdge.Live.Devices.Incidents;
+using FlameEdge.Models.Description;
+using FlameEdge.Telemetry;
+
+namespace FlameEdge.Live.Devices;
+
+/// <summary>The values of a window that a device's checks for unusual behaviour judge. As a rule these are all.</summary>
+/// <remarks>
+/// Agents up to 47035ed8 watched raw samples without a spectrum. With further values, the checks of such a device would lose their limits
+/// and accepted levels. So they keep their values, and only the history, questions and live jobs get the spectrum.
+/// </remarks>
+internal sealed class JudgedValues
+{
+    private readonly int _all;
+    private readonly int[] _places;
+
+    /// <param name="all">The names of a window's values.</param>
+    /// <param name="memory">The stored state of the device's checks; null for none.</param>
+    public JudgedValues(IReadOnlyList<string> all, UsualMemory? memory)
+    {
+        Some = memory?.Values?.SequenceEqual(all) == true && memory.Judged?.All(all.Contains) == true ? memory.Judged : null;
+        Names = Some ?? all;
+        _all = all.Count;
+        _places = Some is null ? [] : Array.ConvertAll(Some, all.ToList().IndexOf);
+    }
+
+    /// <summary>The names of the judged values.</summary>
+    public IReadOnlyList<string> Names { get; }
+
+    /// <summary>The same names; null if all values are judged.</summary>
+    public string[]? Some { get; }
+
+    /// <summary>Adapts the state of a device whose raw samples were watched without a spectrum. Any other state stays as it is.</summary>
+    public static DeviceMemory? Migrate(DeviceMemory? memory, MonitorRules terms)
+    {
+        if (
+            terms.Raw is null
+            || memory?.Usual is not { Values: { } known } usual
+            || known.Length == terms.Values.Count
+            || !known.SequenceEqual(terms.Values.Where(static name => WindowNames.Split(name)?.Feature != RawFeatures.Spectrum))
+        )
+        {
+            return memory;
+        }
+
+        usual = usual with { Values = [.. terms.Values], Judged = known };
+        var judged = new JudgedValues(terms.Values, usual);
+        return memory with
+        {
+            Usual = usual,
+            Unusual = memory.Unusual is { Window: { } last } ? memory.Unusual with { Window = judged.Widen(last) } : memory.Unusual,
+            Question = memory.Question is { } open ? open with { Window = judged.Widen(open.Window) } : null,
+            LimitMode = Widen(memory.LimitMode),
+            ClassMode = Widen(memory.ClassMode),
+            BehaviourMode = Widen(memory.BehaviourMode),
+        };
+
+        ModeMark? Widen(ModeMark? mark) => mark is null ? null : mark with { Window = judged.Widen(mark.Window) };
+    }
+
+    /// <summary>The judged values of a window, followed by what was appended to it.</summary>
+    public float[] Narrow(float[] window) =>
+        Some is null || window.Length < _all ? window : [.. NamedValues.Pick(window, _places, samples: 0), .. window.AsSpan(_all)];
+
+    /// <summary>The reverse of <see cref="Narrow"/>. The other values are missing.</summary>
+    public float[] Widen(float[] judged)
+    {
+        if (Some is null || judged.Length < _places.Length)
+        {
+            return judged;
+        }
+
+        var window = new float[judged.Length + _all - _places.Length];
+        Array.Fill(window, float.NaN);
+        foreach (var (index, value) in judged.Index())
+        {
+            window[PlaceOf(index)] = value;
+        }
+
+        return window;
+    }
+
+    /// <summary>The place in a whole window of the value that has this place after <see cref="Narrow"/>.</summary>
+    public int PlaceOf(int index) =>
+        Some is null ? index
+        : index < _places.Length ? _places[index]
+        : index + _all - _places.Length;
+}
