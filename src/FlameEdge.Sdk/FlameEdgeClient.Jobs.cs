@@ -103,8 +103,10 @@ public sealed partial class FlameEdgeClient
     internal async Task<JobStatus> LearnAsync(string dataset, bool isShared, CancellationToken cancellationToken)
     {
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
-        new LearningFleet(await FleetReading.ReadAsync(session, cancellationToken).ConfigureAwait(false), dataset).Require();
-        return await SubmitTextAsync(SensorJob.Yaml(dataset, isShared), $"{dataset}.yaml", cancellationToken).ConfigureAwait(false);
+        var fleet = new LearningFleet(await FleetReading.ReadAsync(session, cancellationToken).ConfigureAwait(false), dataset);
+        fleet.Require();
+        var text = SensorJob.Yaml(dataset, isShared, fleet.IsRaw);
+        return await SubmitTextAsync(text, $"{dataset}.yaml", cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>The content of a job's <c>predictor.onnx</c>.</summary>

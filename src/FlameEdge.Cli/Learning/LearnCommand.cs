@@ -56,7 +56,7 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
         fleet.Require();
         await RequireControllerAsync(cancellationToken);
         var file = new LearnFile(Folder, dataset);
-        var parcel = file.Prepare(isShared);
+        var parcel = file.Prepare(isShared, fleet.IsRaw);
         await output.WriteLineAsync($"Job: {file.Path}{(file.IsChanged ? ", with your changes" : string.Empty)}");
         FleetReading.WarnOfMembers(agents, parcel.Text, error);
         if (fleet.LeftOut is { } leftOut)

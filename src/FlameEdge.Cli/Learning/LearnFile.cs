@@ -20,17 +20,18 @@ internal sealed class LearnFile(string folder, string dataset)
         && File.ReadAllText(Path).ReplaceLineEndings("\n") is var text
         && text != SensorJob.Yaml(dataset, isShared: false)
         && text != SensorJob.Yaml(dataset, isShared: true)
+        && text != SensorJob.Yaml(dataset, isShared: true, isRaw: true)
         && text != SensorJob.FormerShared(dataset);
 
     /// <summary>Writes the job unless the user has changed the file, and then reads the file.</summary>
     /// <exception cref="TopologyException">The changed file has a mistake, or is another job.</exception>
     /// <exception cref="StateException">The file cannot be written.</exception>
-    public JobParcel Prepare(bool isShared)
+    public JobParcel Prepare(bool isShared, bool isRaw = false)
     {
         if (!IsChanged)
         {
             Directory.CreateDirectory(folder);
-            var text = Encoding.UTF8.GetBytes(SensorJob.Yaml(dataset, isShared));
+            var text = Encoding.UTF8.GetBytes(SensorJob.Yaml(dataset, isShared, isRaw));
             DurableFile.Write(System.IO.Path.GetFullPath(Path), new ReadOnlySequence<byte>(text));
         }
 

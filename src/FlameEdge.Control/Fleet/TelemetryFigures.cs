@@ -31,4 +31,7 @@ public sealed record TelemetryFigures
 
     /// <summary>Rows that do not fit the present settings, and return with their own. Missing if there are none.</summary>
     public int? SetAside { get; init; }
+
+    /// <summary><c>true</c> if the rows hold raw samples. Missing otherwise, and from older agents.</summary>
+    public bool? Raw { get; init; }
 }

@@ -28,6 +28,9 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
     public bool LacksClasses =>
         Gateways.SelectMany(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Rows.Keys ?? []).Distinct().Count() < 2;
 
+    /// <summary>True if a gateway collects raw samples.</summary>
+    public bool IsRaw => Gateways.Any(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Raw == true);
+
     /// <summary>Checks that the job can work. One gateway is enough.</summary>
     /// <exception cref="TopologyException">The job cannot work on this fleet.</exception>
     public void Require()

@@ -18,6 +18,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>The default number of rounds for a network.</summary>
     public const int NetworkRounds = 20;
 
+    /// <summary>Adam's learning rate for a network of many layers.</summary>
+    public const string DeepLearningRate = "0.002";
+
     /// <summary>The job's title.</summary>
     public string Title { get; init; } = $"learn {Label}";
 
@@ -73,7 +76,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     {
         var files = DeviceFiles.Of(Paths);
         var learningRate =
-            IsDeep ? "0.002"
+            IsDeep ? DeepLearningRate
             : Model.Kind is "softmax" or "linear" ? "0.5"
             : "0.1";
         return Map(

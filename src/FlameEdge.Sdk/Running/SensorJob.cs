@@ -7,7 +7,9 @@ internal static class SensorJob
 
     /// <param name="dataset">The dataset's name on all agents.</param>
     /// <param name="isShared">True for one federated model, false for a live Canoe job.</param>
-    public static string Yaml(string dataset, bool isShared) => (isShared ? Shared(dataset) : Canoe(dataset)).ReplaceLineEndings("\n");
+    /// <param name="isRaw">True if the dataset has raw samples. A shared model is then a network that takes them.</param>
+    public static string Yaml(string dataset, bool isShared, bool isRaw = false) =>
+        (isShared ? Shared(dataset, isRaw) : Canoe(dataset)).ReplaceLineEndings("\n");
 
     /// <summary>The shared job as earlier releases wrote it.</summary>
     public static string FormerShared(string dataset) => Yaml(dataset, isShared: true).Replace(EarlyStop, "", StringComparison.Ordinal);
@@ -29,7 +31,7 @@ internal static class SensorJob
 
             """;
 
-    private static string Shared(string dataset) =>
+    private static string Shared(string dataset, bool isRaw) =>
         $$"""
             # All gateways train one model from their labelled rows, again every hour.
             job: "{{dataset}}"
@@ -41,8 +43,8 @@ internal static class SensorJob
                 - { name: param, pair: [trainer, aggregator] }
             datasets:
               - { name: "{{dataset}}", onBoard: "{{dataset}}", standardize: pooled, holdOut: 20% }
-            model: { kind: softmax }
-            training: { learningRate: 0.5, epochs: 2 }
+            model: { kind: {{(isRaw ? "cnn" : "softmax")}} }
+            training: { {{(isRaw ? $"optimizer: adam, learningRate: {CsvJob.DeepLearningRate}" : "learningRate: 0.5")}}, epochs: 2 }
             rounds: { count: 20{{EarlyStop}} }
             fleet: { repeat: 1h }
 

@@ -37,6 +37,36 @@ public sealed class RawFleetTests
     }
 
     [Fact]
+    public async Task The_same_labels_serve_live_canoe_and_then_a_shared_network()
+    {
+        await using var plant = new Plant { Rows = Raw };
+        await plant.StartAsync("gw-1", "gw-2");
+        await plant.LabelAsync("gw-1/a", "ok");
+        plant.Faults["gw-1/a"] = "bearing";
+        await plant.LabelAsync("gw-1/a", "bearing");
+        plant.Faults.Clear();
+        await plant.StopAsync("gw-1");
+        await plant.JoinAsync("gw-1");
+
+        var learning = plant.LearnAsync("cnc");
+        await plant.UntilAsync("fleet/gw-1/state", _ => learning.IsCompleted);
+        Assert.Equal(ExitCode.Ok, (await learning).Code);
+        await plant.UntilKnownAsync("gw-2", "bearing", static known => known["from"] is not null);
+        plant.Faults["gw-2/b"] = "bearing";
+        await plant.UntilAsync("live/gw-2/cnc/b/alarm", static alarm => Has(alarm, "looks like bearing"));
+
+        await plant.Fleet.AskAsync("job", "stop", "cnc");
+        var shared = await plant.LearnAsync("cnc", "--shared");
+        Assert.True(shared.Code == ExitCode.Ok, shared.Error);
+        Assert.Contains(
+            "kind: cnn",
+            await File.ReadAllTextAsync(plant.JobFile, TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
+        await plant.UntilAsync("live/gw-2/cnc/model", static model => $"{model["model"]}".StartsWith("cnc@", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task An_autoencoder_learns_without_labels_and_raises_the_alarm()
     {
         await using var plant = new Plant { Rows = $$"""{{Raw}}, "label": { "otherwise": "ok" }, "reservoir": { "least": 100 } """ };

@@ -47,7 +47,9 @@ internal static class LiveChecks
         {
             graph.Problems.Add(
                 root["model"] ?? root,
-                "a live site needs a model of kind mlp or softmax with relu, without a runtime, such as: model: { kind: mlp, hidden: [64, 32] }"
+                "a live site needs a model of kind mlp or softmax with relu, without a runtime. "
+                    + "Train another network on the same labels with 'flame-edge learn DATASET --shared', "
+                    + "or write: model: { kind: mlp, hidden: [64, 32] }"
             );
         }
 

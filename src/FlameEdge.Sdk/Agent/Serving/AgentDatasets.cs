@@ -202,6 +202,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
             DroppedPercent = status.DroppedPercent,
             Waiting = status.Waiting,
             SetAside = status.SetAside > 0 ? status.SetAside : null,
+            Raw = status.IsRaw ? true : null,
         };
 
     // Limits the number of names, because a thousand classes would fill the message.
