@@ -55,7 +55,9 @@ internal static class JobShowVerb
                     }
 
                     NumberTable.Write(output, status.Numbers);
-                    WriteWorkers(output, status, await JobWorkers.ReadAsync(session, status, cancellationToken));
+                    var workers = await JobWorkers.ReadAsync(session, status, cancellationToken);
+                    WriteWorkers(output, status, workers);
+                    WriteSites(output, status, workers);
                     WorthText.Write(output, status.Matrix, status.Importance);
                 }
 
@@ -112,6 +114,17 @@ internal static class JobShowVerb
         if (workers.Count > 0)
         {
             Terminal.Show(output, table);
+        }
+    }
+
+    // Agents report no workers of a job that has ended.
+    private static void WriteSites(TextWriter output, JobStatus status, IReadOnlyList<JobWorker> reported)
+    {
+        foreach (var site in (status.Sites ?? []).Where(site => reported.All(worker => worker.Name != site.Worker)))
+        {
+            output.WriteLine(
+                $"{site.Worker} on {site.Agent}: {site.Result ?? "it has left no model; upgrade the agent and run the job again"}"
+            );
         }
     }
 

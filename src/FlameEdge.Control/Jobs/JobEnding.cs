@@ -147,7 +147,10 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         }
         else if (Report?.State == "completed" || now.Own - _doneSince >= s_reportGrace)
         {
-            var reason = string.Join("; ", Doubts().Prepend(JobReasons.WithModelRound($"after round {record.Round}", record)));
+            var outcome = DoneSite.In(record, Reading.Job).Any(static site => site.Result is not null)
+                ? $"each site's results stay on its gateway, in results/{record.Job}/"
+                : JobReasons.WithModelRound($"after round {record.Round}", record);
+            var reason = string.Join("; ", Doubts().Prepend(outcome));
             End(JobPhase.Completed, JobReasons.WithMissing(reason, record), now);
         }
         else

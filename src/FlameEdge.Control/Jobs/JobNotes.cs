@@ -9,6 +9,7 @@ internal static class JobNotes
 {
     // A retained message holds 4 KiB, and letters of other scripts take up to three bytes each.
     private const int LongestReason = 700;
+    private const int MaxSites = 10;
     private static readonly Dictionary<WorkPhase, string> s_phaseNames = Enum.GetValues<WorkPhase>()
         .ToDictionary(static phase => phase, static phase => phase.ToString().ToLowerInvariant());
 
@@ -37,6 +38,7 @@ internal static class JobNotes
                 Missing = life.IsOver ? null : MissingWorkers.Listed(record),
                 MissingCount =
                     !life.IsOver && record.Workers.Count(worker => worker.MissingWhy is not null) is > 0 and var missing ? missing : null,
+                Sites = DoneSite.In(record, life.Job).Take(MaxSites).ToList() is [_, ..] sites ? sites : null,
                 Controller = controller,
                 Epoch = epoch,
                 Request = record.Request,

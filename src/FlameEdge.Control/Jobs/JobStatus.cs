@@ -56,6 +56,9 @@ public sealed record JobStatus
     /// <summary>Number of missing workers.</summary>
     public int? MissingCount { get; init; }
 
+    /// <summary>Up to ten sites of a Canoe job that are done, with their models. Left out if they do not fit.</summary>
+    public IReadOnlyList<DoneSite>? Sites { get; init; }
+
     /// <summary>Number of this run, for a job that repeats.</summary>
     public int? Run { get; init; }
 

@@ -5,14 +5,14 @@ namespace FlameEdge.Control.Jobs;
 
 /// <summary>Writes a job's status so that it fits a retained message.</summary>
 /// <remarks>
-/// If it is too long, the reasons of missing workers are dropped first. Next go the matrix and the last run's scores, then the lists. Texts
-/// are shortened last.
+/// If it is too long, the done sites and the reasons of missing workers are dropped first.
+/// Next go the matrix and the last run's scores, then the lists. Texts are shortened last.
 /// </remarks>
 internal static class JobStatusText
 {
     public static byte[] Write(JobStatus status)
     {
-        var brief = status with { Missing = status.Missing?.Select(worker => worker with { Reason = null }).ToList() };
+        var brief = status with { Sites = null, Missing = status.Missing?.Select(worker => worker with { Reason = null }).ToList() };
         var bare = brief with { Matrix = null, FormerNumbers = null, Importance = null };
         var named = bare with { Missing = brief.Missing?.Take(3).ToList() };
         var shortest = bare with
@@ -25,6 +25,7 @@ internal static class JobStatusText
         var unscored = shortest with { Numbers = null }; // The scores may be too long, because their eight columns may have long names.
         return RetainedForm.FirstThatFits([
             () => Json(status),
+            () => Json(status with { Sites = status.Sites?.Take(3).ToList() }),
             () => Json(brief),
             () => Json(brief with { Matrix = brief.Matrix?.WithoutCounts() }),
             () => Json(bare with { Importance = status.Importance }),

@@ -286,6 +286,7 @@ public sealed class FleetJsonTests
                     Workers = new Dictionary<string, int> { ["unplaced"] = 1 },
                     Missing = [new("w", DateTimeOffset.UnixEpoch, "lost", "a")],
                     MissingCount = 1,
+                    Sites = [new("s", "a", "its model")],
                     Run = 3,
                     NextRun = DateTimeOffset.UnixEpoch,
                     FormerAccuracy = 0.25,
@@ -305,6 +306,7 @@ public sealed class FleetJsonTests
                     + ""","numbers":[{"label":"power","unit":"kW","rows":4,"mae":1,"rmse":2,"r2":0.5,"mean":{"mae":3,"rmse":4},"last":{"mae":5"""
                     + ""","rmse":6}}],"importance":[{"feature":"speed","share":1}],"workers":{"unplaced":1}"""
                     + ""","missing":[{"worker":"w","since":"1970-01-01T00:00:00Z","why":"lost","agent":"a"}],"missingCount":1"""
+                    + ""","sites":[{"worker":"s","agent":"a","result":"its model"}]"""
                     + ""","run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2"""
                     + ""","rmse":3}],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
                     + ""","model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2"""

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Jobs;
 using FlameEdge.Mqtt.Access;
+using FlameEdge.Onnx.Predicting;
 using FlameEdge.Scenarios.Fleet;
 using FlameEdge.Scenarios.Kill;
 using FlameEdge.Testing;
@@ -59,6 +60,18 @@ public class CanoeFleetTests
         await fleet.UntilAsync(Name, JobPhase.Completed);
 
         Assert.Empty(fleet.Twice);
+        var shown = await fleet.CallAsync("job", "show", Name, "--out", fleet.PathOf("fetched"));
+        Assert.Contains($"stay on its gateway, in results/{Name}/", shown.Output, StringComparison.Ordinal);
+        Assert.Contains($"copy results/{Name}/SITE/predictor.onnx", shown.Error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(fleet.PathOf("fetched")));
+        foreach (var (site, agent) in s_agents.Index())
+        {
+            var file = $"results/{Name}/site_{site}/predictor.onnx";
+            Assert.Contains($"site_{site} on {agent}: its model is {file}; accuracy", shown.Output, StringComparison.Ordinal);
+            using var model = Predictor.Open(fleet.PathOf(agent, "state", file));
+            Assert.Equal([0, 1, 2], model.Predict(new(3, [-1, -1, 1, -1, -1, 1], [])).Select(static found => found.Index));
+        }
+
         foreach (
             var step in new[]
             {

@@ -364,7 +364,7 @@ internal sealed partial class AgentService(
         return new RunResults(folder, plan, () => RuntimeText.Of(plan, [worker.Id], host.Engines), plots: null)
         {
             KeepsEarlierModel = true,
-            PlaceOf = name => $"results/{plan.Job.Name}/{name} on its agent",
+            PlaceOf = name => $"results/{plan.Job.Name}/{name}",
         };
     }
 
