@@ -1,5 +1,5 @@
+using System.Globalization;
 using System.Text.Json;
-using FlameEdge.Collaborative.Roles;
 using FlameEdge.State;
 using FlameEdge.Topology;
 
@@ -30,14 +30,9 @@ internal sealed class LoanBook(IStateStore state, WorkerId owner, ISite site, IR
         }
     }
 
-    /// <summary>Notes the size of a packet that has arrived. Other events are ignored.</summary>
-    public void Note(CanoeEvent happened)
+    /// <summary>Notes the size of a packet that has arrived. <paramref name="content"/> is its hash in 16 hexadecimal digits.</summary>
+    public void Note(string helper, string content, int bytes)
     {
-        if (happened is not { Event: "received", Content: { } content, Peer: { } helper, Bytes: { } bytes })
-        {
-            return;
-        }
-
         _unused.RemoveAll(packet => packet.Content == content);
         _unused.Add(new(content, helper, bytes));
         _unused.RemoveRange(0, Math.Max(0, _unused.Count - MaxUnused));
@@ -77,7 +72,7 @@ internal sealed class LoanBook(IStateStore state, WorkerId owner, ISite site, IR
     // A packet may hold several classes. Its bytes count for the first one.
     private UnusedPacket? Use(ulong content)
     {
-        var packet = _unused.Find(packet => packet.Content == SiteEvents.Hex(content));
+        var packet = _unused.Find(packet => packet.Content == content.ToString("x16", CultureInfo.InvariantCulture));
         return packet is not null && _unused.Remove(packet) ? packet : null;
     }
 

@@ -17,8 +17,8 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     private readonly string _self = context.Worker.Id.Value;
     private long? _publicScore;
 
-    /// <summary>Also receives each event.</summary>
-    public Action<CanoeEvent>? Listener { get; init; }
+    /// <summary>Gets the helper, the hash and the size of each packet that arrives.</summary>
+    public Action<string, string, int>? Listener { get; init; }
 
     /// <summary>Reports that a live site's needs have changed.</summary>
     public void Waiting(long batch, string agent, string needs) =>
@@ -124,8 +124,11 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             bytes == 0 ? $"cannot help {Agent(target)}" : $"sends {Agent(target)} {bytes} bytes"
         );
 
-    public void Received(long batch, uint number, string helper, int bytes, string content, bool isRelative = false) =>
+    public void Received(long batch, uint number, string helper, int bytes, string content, bool isRelative = false)
+    {
+        Listener?.Invoke(helper, content, bytes);
         Publish(Event("received", batch, isRelative) with { Request = number, Peer = helper, Bytes = bytes, Content = content }, null);
+    }
 
     public void Judged(long batch, Verdict verdict, ulong source)
     {
@@ -265,7 +268,6 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             happened = happened with { Agent = Agent(_self), PeerAgent = happened.Peer is { } peer ? Agent(peer) : null };
         }
 
-        Listener?.Invoke(happened);
         context.Observer.Happened(context.Worker.Id, new JobEvent(happened.ToJson(), isForAll));
         if (line is not null)
         {

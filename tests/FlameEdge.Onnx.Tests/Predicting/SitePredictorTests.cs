@@ -20,6 +20,11 @@ public sealed class SitePredictorTests
 {
     private static readonly ModelOrigin s_origin = new("waves", 1, "00");
     private static readonly CanoeSettings s_patches = CanoeTerms.SettingsForPatches(new CanoeSpec());
+    private static readonly ModelSpec s_file = new()
+    {
+        Kind = "onnx",
+        Path = Path.Combine(SharedData.RepositoryRoot, "samples", "pytorch-cnn", "net.onnx"),
+    };
 
     [Theory]
     [InlineData(12, 4)]
@@ -101,16 +106,26 @@ public sealed class SitePredictorTests
     [Trait("group", "all")]
     public void A_file_with_batch_normalization_and_dropout_keeps_its_patch()
     {
-        var spec = new ModelSpec { Kind = "onnx", Path = Path.Combine(SharedData.RepositoryRoot, "samples", "pytorch-cnn", "net.onnx") };
-        using var sites = new HelpedSites([.. ((IModelInputs)new OnnxEngine()).SampleOf(spec)!])
+        using var sites = new HelpedSites([.. ((IModelInputs)new OnnxEngine()).SampleOf(s_file)!])
         {
             Settings = s_patches,
             Classes = 3,
             Borrowed = 1,
         };
-        var site = sites.Target(() => sites.Own(new OnnxEngine(), spec));
+        var site = sites.Target(() => sites.Own(new OnnxEngine(), s_file));
 
         Assert.NotEmpty(site.Ensemble.Stages[0].Patched!.Parameters());
+        AssertAnswersAlike(sites, site);
+    }
+
+    [Fact]
+    [Trait("group", "all")]
+    public void A_file_with_a_spare_output_gives_only_the_classes_of_the_site()
+    {
+        using var sites = new HelpedSites([.. ((IModelInputs)new OnnxEngine()).SampleOf(s_file)!]) { Settings = s_patches, Classes = 2 };
+        var site = sites.Open("target", () => sites.Own(new OnnxEngine(), s_file));
+        sites.Learn(site, classes: 2, batches: 2);
+
         AssertAnswersAlike(sites, site);
     }
 

@@ -22,7 +22,7 @@ public partial class FolderOrderTests
         ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] =
             "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance | Drift | . | "
-            + "Relative | Regression, Stored, Live | Messages | Roles, Bench",
+            + "Relative | Regression, Stored, Live | Messages, Results | Roles, Bench",
     };
 
     // Where a type lies, by its full name: a few public ones keep the namespace of their first release in another folder.
