@@ -2,7 +2,10 @@ using FlameEdge.Collaborative;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Drift;
 using FlameEdge.Collaborative.Networks;
+using FlameEdge.Collaborative.Packets;
+using FlameEdge.Collaborative.Results;
 using FlameEdge.Models;
+using FlameEdge.State;
 
 namespace FlameEdge.Tests.Collaborative;
 
@@ -30,6 +33,32 @@ public class BorrowTests
         Assert.True(
             isSound == Distance(now, theirs) < Distance(now, own),
             $"{Distance(now, theirs)} from theirs, {Distance(now, own)} from its own"
+        );
+    }
+
+    [Theory]
+    [InlineData(0, "has borrowed a whole model from helper in {0} bytes")]
+    [InlineData(1, "")]
+    public async Task Only_a_model_that_is_taken_in_counts_as_borrowed_and_only_once(int shift, string expected)
+    {
+        var token = TestContext.Current.CancellationToken;
+        var state = new MemoryStateStore();
+        var target = Learned("target", 120, shift: 0);
+        var packet = Learned("helper", 60, shift).Help(Request(target))!; // It has learned enough.
+        LoanBook Book() => new(state, new("target"), target, ["c0", "c1", "c2"]);
+        var book = Book();
+
+        book.Note("helper", $"{PacketWriter.ContentHash(packet):x16}", packet.Length);
+        target.Deliver(packet, "helper");
+        Batch(target, shift: 0);
+        await book.KeepAsync(token);
+        var restored = Book();
+        await restored.RecallAsync(token);
+        await restored.KeepAsync(token);
+
+        Assert.Equal(
+            expected.Replace("{0}", $"{packet.Length}", StringComparison.Ordinal),
+            string.Concat(restored.Loans.Select(static loan => loan.Line()))
         );
     }
 
