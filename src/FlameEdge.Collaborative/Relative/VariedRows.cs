@@ -1,5 +1,6 @@
 using System.Numerics.Tensors;
 using FlameEdge.Models;
+using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Relative;
 
@@ -21,6 +22,9 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
     // On another machine a fault is half to twice as large, and moves each value by another factor of about e^±0.5.
     private const double MaxSize = 2;
     private const double LogDeviationOfValue = 0.5;
+
+    // Such variations of a fault mostly keep this cosine with it.
+    private const double SameDirection = 0.8;
 
     /// <summary>Rows of <see cref="ModeDifferences"/>; may be empty. They are not of the class, and they vary its rows.</summary>
     public IReadOnlyList<float[]> HealthyChanges { get; init; } = [];
@@ -101,6 +105,13 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
         for (var value = 0; value < values.Length; value++)
         {
             values[value] = fault[order[value]] * (random.Below(2) == 0 ? size : -size);
+        }
+
+        // If a fault moves one of a few values, chance often gives the fault itself. The specialist would then tell both apart by noise.
+        // A weaker copy still keeps its threshold away from the usual rows.
+        if (PortableSums.Dot(values, fault) > SameDirection * size * PortableSums.Dot(fault, fault))
+        {
+            TensorPrimitives.Divide(values, (float)MaxSize, values);
         }
     }
 }

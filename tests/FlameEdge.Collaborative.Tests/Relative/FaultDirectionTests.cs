@@ -43,6 +43,24 @@ public sealed class FaultDirectionTests
         Assert.Equal(["amps up"], texts.Where(static text => text is not null).Select(static text => text!.Values).Distinct());
     }
 
+    // A specialist that is too eager fires on the target's usual windows, and then gives only hints.
+    [Theory]
+    [InlineData(0)]
+    [InlineData(36)]
+    [InlineData(46)]
+    public void A_fault_in_one_value_is_named_and_healthy_windows_are_not(int machine)
+    {
+        float[] fault = [12, 0, 0, 0, 0, 0];
+        var helper = TestSite.Knowing(machine, 0);
+        helper.Answer("leak", helper.Machine.Windows(30, fault));
+        var site = TestSite.Knowing(machine + 1, 0);
+
+        site.Borrow(helper);
+
+        Assert.Equal(1, site.ShareOf("leak", fault));
+        Assert.InRange(site.ShareOf("leak", Healthy), 0, 0.04);
+    }
+
     [Fact]
     public void A_change_that_is_mostly_in_other_values_gets_no_hint_until_a_label_comes()
     {
