@@ -24,6 +24,7 @@ halls               fleet      check        Twelve real agents in three halls: e
 kill-cases          kills      check        Kills with workers that stay away, and with a damaged disk
 kill-cycles         kills      check        Kills trainers, aggregators and the broker, and compares the bits of each round
 live-months         table      check        Five live Canoe sites for 60 simulated days
+live-pumps          table      check        200 seeds and timings: a fault that is labelled at one new pump raises its alarm at the other
 live-restarts       live       check        Ten restarts of a gateway during a borrowed fault on the first day of its machine
 live-vibration      live       check        Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
 live-weeks          table      check        False alarms in five simulated weeks of fifty monitored machines
@@ -114,6 +115,15 @@ fleet_month() {
 live_months() {
   build tests/FlameEdge.Tests
   run_explicit Tests -trait long=live-months -showLiveOutput
+}
+
+# ./test long live-pumps [FIRST_SEED [COUNT]]
+# Plays a gateway's first minutes on a virtual clock, with the settings of watch and learn. ./test has a few seeds. Takes half a minute.
+# Fails if an alarm is false, or does not come within 45 s.
+live_pumps() {
+  [[ $# -le 2 && "${1:-1} ${2:-200}" =~ ^[0-9]+\ [1-9][0-9]*$ ]] || usage
+  build tests/FlameEdge.Tests
+  FLAMEEDGE_SEED=${1:-1} FLAMEEDGE_SEEDS=${2:-200} run_explicit Tests -trait long=live-pumps -showLiveOutput
 }
 
 # ./test long live-weeks

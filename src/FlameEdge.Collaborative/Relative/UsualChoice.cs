@@ -1,4 +1,3 @@
-using FlameEdge.Parameters;
 using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;
@@ -19,9 +18,11 @@ internal sealed record UsualChoice(
     IReadOnlyList<float[]> Old
 )
 {
-    // If a fifth of the windows shows a fault, the spread includes the fault, and its z stays below 2. A z of 4 is a clear fault.
+    /// <summary>A fault that moves a value by this z is clear.</summary>
+    public const double Clear = 4;
+
+    // If a fifth of the windows shows a fault, the spread includes the fault, and its z stays below 2.
     private const double Hidden = 2;
-    private const double Clear = 4;
     private const double RareShare = 0.2;
     private const double BetweenShare = 0.1;
 
@@ -45,16 +46,15 @@ internal sealed record UsualChoice(
         UsualWindow[] unlabelled = [.. windows.Where(window => !labelled.Contains(RelativeRows.KeyOf(window.Values)))];
         float[][] all = [.. unlabelled.Select(static window => window.Values)];
         float[][] old = [.. unlabelled.Where(static window => window.IsOld).Select(static window => window.Values)];
-        var first =
-            healthy.Count >= UsualWindow.Fewest
-                ? Quantiles.Thinned(healthy, UsualWindow.MaxCount)
-                : [.. all.Take(Math.Max(UsualWindow.Fewest, all.Length / 4))];
-        if (first.Count < UsualWindow.Fewest)
+
+        // Among old windows, those that look like a fault may be a mode of the machine.
+        var isYoung = old.Length < UsualWindow.Fewest;
+        if (FirstWindows.Of(all, healthy, isYoung ? faults : []) is not { } first)
         {
             return null;
         }
 
-        var trusted = old.Length >= UsualWindow.Fewest && !Hide(old, first, faults) ? old : first;
+        var trusted = isYoung || Hide(old, first, faults) ? first : old;
         var taken = trusted.Select(RelativeRows.KeyOf).ToHashSet();
         float[][] doubtful = [.. all.Where(window => !taken.Contains(RelativeRows.KeyOf(window)))];
 
@@ -65,9 +65,11 @@ internal sealed record UsualChoice(
         modes = modes.Count > 1 || doubtful.Length == 0 ? modes : ModeSplit.Of(modes is [var only] ? only.Windows : trusted);
         var known = joint.Except(later).SelectMany(static mode => mode.Windows).ToHashSet();
         var count = modes.Sum(static mode => mode.Windows.Count);
+
+        // A later mode is often the rest of a marked fault, and few windows can differ by chance. So it must differ clearly to stay.
         return new(
-            modes.FindAll(mode => !(IsRare(mode, count) && HasFault(mode))),
-            later.FindAll(mode => !HasFault(mode)),
+            modes.FindAll(mode => !(IsRare(mode, count) && HasFault(mode, Hidden))),
+            later.FindAll(mode => !HasFault(mode, Clear)),
             [.. doubtful.Where(known.Contains)],
             old
         )
@@ -75,7 +77,7 @@ internal sealed record UsualChoice(
             Present = later.Find(mode => doubtful.SkipWhile(window => window != mode.Windows[0]).All(mode.Windows.Contains)),
         };
 
-        bool HasFault(DeviceMode mode) => faults.Any(rows => Shows(mode, rows));
+        bool HasFault(DeviceMode mode, double within) => faults.Any(rows => Shows(mode, rows, within));
     }
 
     /// <summary>The doubtful windows, without those of a fault that came as a step. A drift passes through the levels in between.</summary>
@@ -103,11 +105,11 @@ internal sealed record UsualChoice(
     }
 
     // A few windows can lie close together by chance. Then the fault's rows give the better scale.
-    private static bool Shows(DeviceMode mode, IReadOnlyList<float[]> fault) =>
-        new ModeScale([mode]).LargestShift(fault) < Hidden
+    private static bool Shows(DeviceMode mode, IReadOnlyList<float[]> fault, double within) =>
+        new ModeScale([mode]).LargestShift(fault) < within
         || (
             mode.Windows.Count < Math.Min(fault.Count, 2 * UsualWindow.Fewest)
-            && new ModeScale([new(fault)]).LargestShift(mode.Windows) < Hidden
+            && new ModeScale([new(fault)]).LargestShift(mode.Windows) < within
         );
 
     // True if a labelled fault is clear against the first windows but not against the old ones. The old windows then contain that fault.
