@@ -5,6 +5,9 @@ internal static class SensorJob
 {
     private const string EarlyStop = ", earlyStop: 5";
 
+    // An answer may give only 40 rows. Two epochs of those are so few steps that a network stays at chance on real vibration.
+    private const string RawTraining = $"optimizer: adam, learningRate: {CsvJob.DeepLearningRate}, steps: 100";
+
     /// <param name="dataset">The dataset's name on all agents.</param>
     /// <param name="isShared">True for one federated model, false for a live Canoe job.</param>
     /// <param name="isRaw">True if the dataset has raw samples. A shared model is then a network that takes them.</param>
@@ -44,7 +47,7 @@ internal static class SensorJob
             datasets:
               - { name: "{{dataset}}", onBoard: "{{dataset}}", standardize: pooled, holdOut: 20% }
             model: { kind: {{(isRaw ? "cnn" : "softmax")}} }
-            training: { {{(isRaw ? $"optimizer: adam, learningRate: {CsvJob.DeepLearningRate}" : "learningRate: 0.5")}}, epochs: 2 }
+            training: { {{(isRaw ? RawTraining : "learningRate: 0.5, epochs: 2")}} }
             rounds: { count: 20{{EarlyStop}} }
             fleet: { repeat: 1h }
 

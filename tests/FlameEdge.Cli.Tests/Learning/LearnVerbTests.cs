@@ -59,6 +59,19 @@ public sealed class LearnVerbTests
         Assert.Equal(own, await File.ReadAllTextAsync(plant.JobFile, Token));
     }
 
+    [Fact]
+    public void The_shared_job_of_raw_samples_is_a_network_whose_steps_do_not_shrink_with_the_rows()
+    {
+        using var folder = new TemporaryFolder();
+        var file = new LearnFile(folder["flame-edge"], "cnc");
+
+        var job = file.Prepare(isShared: true, isRaw: true).Text;
+
+        Assert.Equal("cnn", $"{job.GetProperty("model").GetProperty("kind")}");
+        Assert.Equal("100", $"{job.GetProperty("training").GetProperty("steps")}");
+        Assert.False(file.IsChanged);
+    }
+
     [Theory]
     [InlineData("cnc")]
     [InlineData("007")]
