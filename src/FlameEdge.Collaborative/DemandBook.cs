@@ -29,6 +29,9 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     private long _alarm = long.MinValue / 2;
     private long _borrowed = long.MinValue / 2;
 
+    /// <summary>Returns the number of distinct rows of a class. If it is set, a class with few rows is requested once, however old it is.</summary>
+    internal Func<int, long>? DistinctRows { get; init; }
+
     /// <summary>True within <see cref="CanoeSettings.AloneBatches"/> batches after a new label.</summary>
     public bool IsHurried => _batch - _appeared.Max() < settings.AloneBatches;
 
@@ -250,6 +253,12 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     private bool IsWanted(int label, RecentBatches recent)
     {
         if (recent.Seen(label) >= 1 && _batch - _appeared[label] < Window)
+        {
+            return true;
+        }
+
+        // Such a class appeared while the site could not ask, as in the warm-up.
+        if (_asked[label] < 0 && DistinctRows?.Invoke(label) is > 0 and < KnownFrom)
         {
             return true;
         }

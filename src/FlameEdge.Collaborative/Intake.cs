@@ -363,11 +363,11 @@ public sealed class Intake(
                 System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(row * classes, classes)) == label ? 1.0 : 0
             );
 
-    // At a live site that has just started, all classes are new. All other classes then serve as the base.
+    // At a site that has just started, all classes are new. All other classes then serve as the base.
     private List<float[]> Base(int label)
     {
         List<float[]> older = [.. replay.Classes.Where(other => other != label && isBase(other)).SelectMany(replay.Rows)];
-        return older.Count == 0 && settings.IsLive ? Others(label) : older;
+        return older.Count == 0 ? Others(label) : older;
     }
 
     private List<float[]> Others(int label) => [.. replay.Classes.Where(other => other != label).SelectMany(replay.Rows)];

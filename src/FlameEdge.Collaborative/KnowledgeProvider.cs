@@ -46,6 +46,12 @@ internal sealed class KnowledgeProvider : IRemembered
     /// <summary>The lineage of the site's network.</summary>
     public uint Lineage => _lineage.Id;
 
+    /// <summary>The network that patches are extracted from; null for the site's main network.</summary>
+    public OwnNetwork? PatchSource { get; init; }
+
+    /// <summary>The distinct rows that the site keeps of each class.</summary>
+    public ExampleStore Examples => _examples;
+
     private ulong ModelHash => PacketWriter.ContentHash(MemoryMarshal.AsBytes(_ensemble.Model.Parameters));
 
     /// <summary>Keeps a row.</summary>
@@ -148,7 +154,7 @@ internal sealed class KnowledgeProvider : IRemembered
         var key = $"{request.BudgetBytes}: {string.Join(' ', wanted.Select(static one => one.Label))}";
         if (_lastPatch is not { Packet: not null } last || last.Key != key || _rows - last.Row >= CacheRows)
         {
-            _patches ??= new(network, _examples, _random);
+            _patches ??= new(PatchSource ?? network, network.Front, _examples, _random);
             var packet = _patches.Extract(wanted, SettingsFor(request)) is var (patch, known)
                 ? PacketOf(known, network.Front.Width) with
                 {

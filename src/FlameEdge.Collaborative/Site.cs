@@ -29,8 +29,10 @@ public sealed class Site : ISite
     private readonly KnowledgeProvider _provider;
     private readonly DemandBook _demand;
     private readonly SiteWatch _watch;
+    private readonly ClassRecall _recall;
     private readonly SiteRequests _requests;
     private readonly SiteTraining _training;
+    private readonly BalancedBatches? _balanced;
     private readonly SiteSnapshot _snapshot;
     private readonly UnaidedLearner? _twin;
 
@@ -55,16 +57,21 @@ public sealed class Site : ISite
         };
         var lineage = new Lineage(model);
         _twin = UnaidedLearner.Of(model, settings, setup.Seed);
-        _demand = new DemandBook(settings, setup.Classes.Count);
+
+        // While an own network has help it learns slowly, so its twin knows later classes better.
+        var lender = model is OwnNetwork && _twin is not null ? _twin.Alone : _ensemble;
+        _provider = new KnowledgeProvider(setup, settings, _ensemble, lineage, clock) { PatchSource = lender.Model as OwnNetwork };
+        _recall = new ClassRecall(lender, _replay);
+        _balanced = settings.IsLive ? null : new BalancedBatches(_provider.Examples, setup.Seed);
+        _demand = new DemandBook(settings, setup.Classes.Count) { DistinctRows = settings.IsLive ? null : _provider.Examples.Seen };
         _intake = new Intake(setup, settings, _ensemble, _replay, lineage, label => !_demand.IsOpen(label), clock);
         _refreshes = new RefreshIntake(setup, settings, _ensemble, _replay, _intake.Revoked.Contains, clock);
-        _provider = new KnowledgeProvider(setup, settings, _ensemble, lineage, clock);
         _watch = new SiteWatch(setup.Classes.Count, settings, trigger ?? new ErrorTrigger(16), _replay, _demand);
         _models = new ModelIntake(setup, _ensemble, _watch.Recent, _intake.Revoked.Contains, hasTwin: _twin is not null);
         _requests = new SiteRequests(setup, settings, _ensemble, _replay, _watch.Recent, _demand, _intake, _refreshes, lineage);
         _training = new SiteTraining(settings, _ensemble, _replay, _demand, setup.Seed);
         IRemembered[] stored = [_replay, _provider, _intake, _demand, .. _watch.Stored];
-        _snapshot = new SiteSnapshot(setup, lineage, model, stored, _training, _watch.Recall, _twin);
+        _snapshot = new SiteSnapshot(setup, lineage, model, stored, _training, _recall.Values, _twin);
         _model.LearningRate = settings.LearningRate;
     }
 
@@ -97,6 +104,9 @@ public sealed class Site : ISite
 
     private bool MayAsk => IsAsking && _settings.Collaborates;
 
+    // A single class teaches a network only to name it. Further steps would make the next class harder to learn.
+    private bool NeedsStep => _settings.IsLive || KnownClasses > 1 || _watch.HadErrors;
+
     /// <summary>
     /// Learns one batch of samples [rows, features] with a label each. It also tests and installs received help, and decides what to ask
     /// for.
@@ -105,14 +115,22 @@ public sealed class Site : ISite
     {
         Batches++;
         samples = Rows(samples);
-        var classes = _model.ClassCount;
-        var own = new float[labels.Length * classes];
-        var combined = new float[labels.Length * classes];
+        var own = new float[labels.Length * _model.ClassCount];
+        var combined = new float[own.Length];
         _ensemble.Combine(samples, own, combined);
-        _twin?.Judge(samples, labels, combined);
         var (alarm, isBroad) = _watch.AddLabelled(samples, labels, combined);
-        List<Verdict> verdicts = [.. _intake.Review(own, combined, labels)];
+        _recall.Add(samples, labels, (_ensemble, combined));
+        var balanced = _balanced?.Of(samples, labels, Batches);
+        var batch = balanced ?? new Batch(samples, labels.ToArray());
+        if (balanced is not null)
+        {
+            _ensemble.Combine(batch.Samples, own, combined);
+        }
+
+        _twin?.Judge(batch.Samples, batch.Labels.Span, combined);
+        List<Verdict> verdicts = [.. _intake.Review(own, combined, batch.Labels.Span)];
         Store(samples, labels);
+        _intake.Count(batch.Labels.Span);
         verdicts.AddRange(_intake.Install());
         _models.Install();
         _requests.Follow(verdicts);
@@ -130,10 +148,21 @@ public sealed class Site : ISite
             _twin?.Credit();
         }
 
-        _twin?.Learn(samples.Span, labels, _replay);
-        _training.Learn(samples, labels, MayAsk);
+        if (NeedsStep)
+        {
+            Step(batch);
+        }
+
+        if (!_settings.IsLive)
+        {
+            _recall.MeasureAbsent(Batches, _provider.Examples, _watch.Recent);
+        }
+
         return new SiteStep(alarm, asked, verdicts) { Retired = retired, Recalled = recalled };
     }
+
+    /// <summary>Repeats stored rows at the end of a recording, if a class needs it. Returns the number of steps.</summary>
+    internal int Practise(int batchRows) => Practice.Run(_provider.Examples, _recall, batchRows, _setup, Step);
 
     /// <summary>True if the site has had a label of this class.</summary>
     internal bool Knows(int label) => _replay.Seen(label) > 0;
@@ -260,7 +289,7 @@ public sealed class Site : ISite
     public byte[]? Help(KnowledgeRequest request) => _provider.Answer(request);
 
     /// <summary>Returns the record that this site sends to the directory.</summary>
-    public SiteRecord Record() => _provider.Record(Batches, label => _replay.Seen(label), label => _watch.Recall[label]);
+    public SiteRecord Record() => _provider.Record(Batches, label => _replay.Seen(label), label => _recall.Values[label]);
 
     IEnumerable<(int Label, PacketOrigin Origin)> ITarget.Specialists => _ensemble.Stages.Select(stage => (stage.Label, stage.Origin));
 
@@ -291,6 +320,12 @@ public sealed class Site : ISite
 
     private ReadOnlyMemory<float> Rows(ReadOnlyMemory<float> samples) => _setup.Backbone?.Apply(samples) ?? samples;
 
+    private void Step(Batch batch)
+    {
+        _twin?.Learn(batch.Samples.Span, batch.Labels.Span, _replay);
+        _training.Learn(batch.Samples, batch.Labels.Span, MayAsk);
+    }
+
     private void Store(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels)
     {
         var width = _model.FeatureCount;
@@ -299,7 +334,5 @@ public sealed class Site : ISite
             _replay.Add(samples.Span.Slice(row * width, width), labels[row]);
             _provider.Add(samples.Span.Slice(row * width, width), labels[row]);
         }
-
-        _intake.Count(labels);
     }
 }

@@ -12,17 +12,14 @@ namespace FlameEdge.Collaborative;
 /// <param name="demand">Gets the start of each batch, and its alarm.</param>
 internal sealed class SiteWatch(int classes, CanoeSettings settings, IDriftDetector trigger, ExampleStore replay, DemandBook demand)
 {
-    // A class's recall is a running mean over about this many of its rows.
-    private const int RecallRows = 50;
-
     private readonly BroadDrift _broad = new(settings.BorrowAtRise);
     private readonly HistogramTrigger _histogram = new(classes);
 
     /// <summary>The last batches with labels.</summary>
     public RecentBatches Recent { get; } = new(classes);
 
-    /// <summary>The recent recall of each class, in [0, 1].</summary>
-    public double[] Recall { get; } = new double[classes];
+    /// <summary>True if the site got a row of the last labelled batch wrong.</summary>
+    public bool HadErrors { get; private set; }
 
     /// <summary>The parts that a snapshot stores, in the stored order.</summary>
     public IEnumerable<IRemembered> Stored => new object[] { Recent, trigger, _broad }.OfType<IRemembered>();
@@ -45,10 +42,9 @@ internal sealed class SiteWatch(int classes, CanoeSettings settings, IDriftDetec
                 knownRows++;
                 knownErrors += error;
             }
-
-            Recall[label] += (1 - error - Recall[label]) / Math.Min(replay.Seen(label) + 1, RecallRows);
         }
 
+        HadErrors = !labels.SequenceEqual(predicted);
         Recent.Add(samples, labels, predicted);
         demand.Begin(labels, replay.Seen, alarm);
         return (alarm, _broad.Add(knownRows, knownErrors, demand.IsHurried));

@@ -72,6 +72,9 @@ internal sealed class UnaidedLearner : IRemembered
     /// <summary>The twin's network.</summary>
     public ISiteModel Network => _network;
 
+    /// <summary>The twin's network, as an ensemble without specialists.</summary>
+    public Ensemble Alone => _alone;
+
     /// <summary>Restarts the twin from these parameters.</summary>
     public void Begin(ReadOnlySpan<float> parameters) => _network.Load(parameters);
 

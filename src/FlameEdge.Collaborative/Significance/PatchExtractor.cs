@@ -9,7 +9,7 @@ namespace FlameEdge.Collaborative.Significance;
 
 /// <summary>Extracts the knowledge of a network of any layers: one patch of its front, and a linear head for each class.</summary>
 /// <remarks>A parameter's significance is the sum over the classes of |gradient of the margin × change since the start|.</remarks>
-internal sealed class PatchExtractor(OwnNetwork network, ExampleStore examples, PortableRandom random)
+internal sealed class PatchExtractor(OwnNetwork network, NetworkFront front, ExampleStore examples, PortableRandom random)
 {
     private const int RankedRows = 48;
 
@@ -35,7 +35,7 @@ internal sealed class PatchExtractor(OwnNetwork network, ExampleStore examples, 
         }
 
         var first = classes[0].Rows;
-        _isInFront ??= network.Front.FindTensors(BinaryTraining.Stack([first.Positives[0], first.Negatives[0]]));
+        _isInFront ??= front.FindTensors(BinaryTraining.Stack([first.Positives[0], first.Negatives[0]]));
         var significance = settings.Significance is RandomSignificance ? Drawn() : Significance(classes);
         var changed = PatchOf(significance, CountFor(settings, classes.Count), _isInFront);
         if (
@@ -46,11 +46,11 @@ internal sealed class PatchExtractor(OwnNetwork network, ExampleStore examples, 
             return null;
         }
 
-        var front = new PatchedFront(network.Front, patch);
+        var patched = new PatchedFront(front, patch);
         var heads = new SpecialistExtractor(settings.Significance, settings);
         ClassKnowledge[] known =
         [
-            .. classes.Select(one => heads.Head(one.Id, OutputsOf(front, one.Rows), random)).OfType<ClassKnowledge>(),
+            .. classes.Select(one => heads.Head(one.Id, OutputsOf(patched, one.Rows), random)).OfType<ClassKnowledge>(),
         ];
         return known.Length == 0 ? null : (patch, known);
     }
@@ -58,8 +58,8 @@ internal sealed class PatchExtractor(OwnNetwork network, ExampleStore examples, 
     // A head learns slowly from outputs that share a large mean, as those after a ReLU do. Returns null if the outputs do not vary.
     private Patch? Centred(Patch patch, float[] samples)
     {
-        float[][] rows = [.. network.Front.Apply(patch, samples).ToArray().Chunk(network.Front.Width)];
-        float[] means = [.. Enumerable.Range(0, network.Front.Width).Select(output => rows.Average(row => row[output]))];
+        float[][] rows = [.. front.Apply(patch, samples).ToArray().Chunk(front.Width)];
+        float[] means = [.. Enumerable.Range(0, front.Width).Select(output => rows.Average(row => row[output]))];
         var gaps = rows.SelectMany(row => row.Zip(means, static (value, mean) => (double)value - mean));
         var divisor = (float)Math.Sqrt(gaps.Average(static gap => gap * gap));
         if (!float.IsNormal(divisor))
@@ -78,7 +78,7 @@ internal sealed class PatchExtractor(OwnNetwork network, ExampleStore examples, 
         var statistics = network
             .Layout.Entries.Where(static entry => entry.Kind == ParameterKind.Buffer)
             .Sum(static entry => (long)entry.Length);
-        var head = 2L * network.Front.Width; // The centres are as large as a head.
+        var head = 2L * front.Width; // The centres are as large as a head.
         var left = (classes * (settings.BudgetBytes - head)) - head - (sizeof(float) * statistics);
         return (int)Math.Clamp(left / BytesOfChange, 0, settings.Share * network.Layout.Length);
     }
@@ -93,7 +93,7 @@ internal sealed class PatchExtractor(OwnNetwork network, ExampleStore examples, 
             var contrast = Gradients(rows.Positives, label);
             TensorPrimitives.Subtract(contrast, Gradients(rows.Negatives, label), contrast);
             var now = network.Parameters;
-            var start = network.Front.Start;
+            var start = front.Start;
             for (var at = 0; at < sums.Length; at++)
             {
                 sums[at] += Math.Abs(contrast[at] * (now[at] - start[at]));
@@ -120,7 +120,7 @@ internal sealed class PatchExtractor(OwnNetwork network, ExampleStore examples, 
             .Take(count)
             .ToHashSet();
         var changes = network.Parameters.ToArray();
-        TensorPrimitives.Subtract(changes, network.Front.Start, changes);
+        TensorPrimitives.Subtract(changes, front.Start, changes);
         return new([.. learned.Select(ChangeOf)], network.Parameters[learned.Sum(static tensor => tensor.Length)..].ToArray());
 
         SparseValues ChangeOf(ParameterEntry tensor) =>
@@ -130,10 +130,10 @@ internal sealed class PatchExtractor(OwnNetwork network, ExampleStore examples, 
             );
     }
 
-    private HeldOutRows OutputsOf(PatchedFront front, HeldOutRows rows)
+    private HeldOutRows OutputsOf(PatchedFront patched, HeldOutRows rows)
     {
         return new(Of(rows.Positives), Of(rows.Negatives), Of(rows.HeldPositives), Of(rows.HeldNegatives), rows.Rest);
 
-        float[][] Of(IReadOnlyList<float[]> samples) => [.. front.Apply(BinaryTraining.Stack(samples)).Chunk(network.Front.Width)];
+        float[][] Of(IReadOnlyList<float[]> samples) => [.. patched.Apply(BinaryTraining.Stack(samples)).Chunk(front.Width)];
     }
 }
