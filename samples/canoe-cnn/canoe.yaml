@@ -24,7 +24,4 @@ model: { kind: onnx, path: first-month/model.onnx }
 training: { batchSize: 16 }
 canoe:
   classes: [ok, unbalance, looseness, bearing]
-  warmUp: 60 # The press's data change here, so the story counts batches from the change. The default works too.
-  batches: 60
-  batchesPerSecond: 2 # A real machine may take an hour for a batch.
   scoreEvery: 1

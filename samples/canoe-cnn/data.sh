@@ -10,7 +10,7 @@ write_data() {
 press-earlier 300:$known
 lathe-earlier 300:$known
 pump-earlier 300:$known
-press 960:$known 960:$known,bearing
+press 800:$known 960:$known,bearing
 lathe 1920:$known
 pump 1920:$known,bearing
 test 200:$known,bearing

@@ -24,9 +24,18 @@ public sealed record CanoeSpec
     public IReadOnlyList<string> Classes { get; init; } = [];
 
     /// <summary>The number of batches that a site learns at once at the start, without requesting help.</summary>
-    public int WarmUp { get; init; } = 50;
+    /// <remarks>The default is 50. If it is not set, a recording of at most 50 batches has a warm-up of a third of them.</remarks>
+    public int WarmUp
+    {
+        get => GivenWarmUp ?? 50;
+        init => GivenWarmUp = value;
+    }
+
+    /// <summary>The warm-up that the job sets; null for the default.</summary>
+    internal int? GivenWarmUp { get; init; }
 
     /// <summary>The number of batches after the warm-up; null for one pass over the dataset. A shorter dataset is repeated.</summary>
+    /// <remarks>By default, folders and datasets that end within <see cref="WarmUp"/> batches get one more pass after that many.</remarks>
     public int? Batches { get; init; }
 
     /// <summary>Batches per second; 0 for as fast as they can be learned.</summary>

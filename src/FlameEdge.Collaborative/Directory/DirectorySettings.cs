@@ -17,4 +17,7 @@ public sealed record DirectorySettings
 
     /// <summary>Sites that are never chosen as helpers.</summary>
     public IReadOnlyList<string> Denied { get; init; } = [];
+
+    /// <summary>True if a site knows a class well enough to help. A record's count is right to within 5 %.</summary>
+    internal bool IsEnough(ClassRecord known) => known.Count >= LeastCount * 0.95 && known.Recall >= LeastRecall;
 }

@@ -45,22 +45,29 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     public void Leave(string site)
     {
         _records.Remove(site);
-        _openRequests.RemoveAll(request => request.Target == site);
+        Close(site);
     }
+
+    /// <summary>Drops the open requests of a site that can use no more help.</summary>
+    internal void Close(string site) => _openRequests.RemoveAll(request => request.Target == site);
 
     /// <summary>Returns the helpers for a request, best first. Classes without a helper stay open until a site can help.</summary>
     public IReadOnlyList<RankedHelper> Ask(KnowledgeRequest request)
     {
-        var ranked = HelperRanking.Rank(
+        var ranked = Rank(request);
+        KeepOpen(request, ranked);
+        return ranked;
+    }
+
+    /// <summary>Returns the helpers that a request would get now.</summary>
+    internal IReadOnlyList<RankedHelper> Rank(KnowledgeRequest request) =>
+        HelperRanking.Rank(
             request,
             _records.Values.Where(record => isPresent?.Invoke(record.Site) ?? true),
             _trust.Of,
             clock.GetUtcNow(),
             settings
         );
-        KeepOpen(request, ranked);
-        return ranked;
-    }
 
     /// <summary>Records a target's verdict, which changes the trust in its helper.</summary>
     public void Take(Verdict verdict) => _trust.Add(verdict);

@@ -85,7 +85,7 @@ public static class HelperRanking
         }
 
         var takesCommonScale = !request.IsRelative || demand.Held == 0;
-        return takesCommonScale && known.Count >= settings.LeastCount * 0.95 && known.Recall >= settings.LeastRecall;
+        return takesCommonScale && settings.IsEnough(known);
     }
 
     private static double Score(KnowledgeRequest request, SiteRecord record, double trust, DateTimeOffset now, DirectorySettings settings)

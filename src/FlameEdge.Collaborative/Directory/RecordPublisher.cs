@@ -16,6 +16,9 @@ public sealed class RecordPublisher(TimeProvider clock)
     /// </summary>
     internal double CountedUpTo { get; init; }
 
+    /// <summary>If set, a record is due as soon as the site can help with a further class by these rules.</summary>
+    internal DirectorySettings? Rules { get; init; }
+
     /// <summary>The least time between two records.</summary>
     internal TimeSpan Pause { get; init; }
 
@@ -40,8 +43,12 @@ public sealed class RecordPublisher(TimeProvider clock)
         return true;
     }
 
+    private IEnumerable<ulong> Offered(SiteRecord record) =>
+        record.Classes.Where(known => Rules?.IsEnough(known) == true).Select(static known => known.LabelId);
+
     private bool HasGrown(SiteRecord last, SiteRecord record) =>
         last.HasRelative != record.HasRelative
+        || Offered(record).Except(Offered(last)).Any()
         || record.Classes.Any(known =>
             (last.Classes.FirstOrDefault(former => former.LabelId == known.LabelId)?.Count ?? 0) is var before
             && before < CountedUpTo

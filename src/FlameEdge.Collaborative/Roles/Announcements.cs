@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Messages;
+using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
@@ -13,9 +14,22 @@ internal sealed class Announcements(IChannel metadata, ISite site, SiteSender ou
 {
     private readonly HashSet<(WorkerId Worker, long Incarnation)> _informed = [];
     private bool _isHeldBack;
+    private long? _waitsAt;
 
     /// <summary>True once the site's stream is over.</summary>
     public bool IsDone { get; private set; }
+
+    /// <summary>Returns the rules by which a site of this job sends its records.</summary>
+    public static RecordPublisher PublisherOf(RoleContext context)
+    {
+        var rules = CanoeTerms.DirectoryOf(context.Job.Canoe);
+        return new(context.Time)
+        {
+            Rules = rules,
+            CountedUpTo = context.Job.Canoe.IsLive ? Math.Max(RelativeHelp.MaxRows, rules.LeastCount) : 0,
+            Pause = ManySites.Has(context.Plan, context.Worker) ? ManySites.RecordPause : TimeSpan.Zero,
+        };
+    }
 
     /// <summary>Sends the record to all peers, if it is due.</summary>
     public void Announce()
@@ -31,6 +45,20 @@ internal sealed class Announcements(IChannel metadata, ISite site, SiteSender ou
         outbox.SendToAll(metadata, MessageKind.Record, RecordMessage.Write(record), isLast: false);
     }
 
+    /// <summary>Announces the batch at which a site that ranks helpers itself waits for one; null once it goes on.</summary>
+    /// <remarks>Without this, two sites could wait for each other.</remarks>
+    public void AnnounceWait(long? batch)
+    {
+        if (batch != _waitsAt)
+        {
+            _waitsAt = batch;
+            foreach (var peer in metadata.Peers)
+            {
+                SendWait(peer.Worker);
+            }
+        }
+    }
+
     /// <summary>Sends a record that was delayed by the pause, even if no further batch arrives.</summary>
     public void CatchUp()
     {
@@ -43,6 +71,11 @@ internal sealed class Announcements(IChannel metadata, ISite site, SiteSender ou
     /// <summary>Sends the record to a peer that has joined, unless this run of the peer already has it.</summary>
     public void Greet(Peer peer)
     {
+        if (_waitsAt is not null)
+        {
+            SendWait(peer.Worker);
+        }
+
         if (!_informed.Add((peer.Worker, peer.Incarnation)))
         {
             return;
@@ -68,4 +101,6 @@ internal sealed class Announcements(IChannel metadata, ISite site, SiteSender ou
         IsDone = true;
         outbox.SendToAll(metadata, MessageKind.Done, ReadOnlyMemory<byte>.Empty, isLast: true);
     }
+
+    private void SendWait(WorkerId to) => outbox.Send(metadata, to, MessageKind.Request, ReadOnlyMemory<byte>.Empty, _waitsAt ?? -1);
 }

@@ -23,12 +23,13 @@ public sealed class DirectoryRole(RoleContext context) : IRole
     private readonly SiteEvents _events = new(context, context.Job.Canoe.Classes);
     private readonly TrustStore _trust = new(context.State, context.Worker.Id);
     private readonly Dictionary<WorkerId, int> _recordRounds = [];
-    private readonly Queue<MessageArrived> _held = new();
+    private readonly Queue<MessageArrived> _duringGather = new();
     private readonly TravellingClass? _travel = context.Job.Canoe is { Lockstep: not null, Stream: { } stream } canoe
         ? TravellingClass.Of(canoe.Folder, stream)
         : null;
     private ExpectedWorkers? _expectedWorkers;
     private HelperDirectory? _directory;
+    private HeldRequests? _held;
     private Inbox? _inbox;
 
     private TimeSpan Patience => context.Job.Rounds.Patience;
@@ -59,6 +60,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
         _directory = new HelperDirectory(context.Worker.Role.Value, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, site =>
             _expectedWorkers.IsHere(new WorkerId(site))
         );
+        _held = new HeldRequests(context.Job, _directory, _expectedWorkers, context.Time);
         await _trust.LoadAsync(_directory, cancellationToken);
         _inbox = new Inbox([_metadata, _requests], context.Time);
         await _requests.JoinAsync(new PeerCard(0), cancellationToken);
@@ -67,13 +69,20 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
     private async Task ServeAsync(CancellationToken cancellationToken)
     {
-        if (_held.TryDequeue(out var waiting))
+        if (_duringGather.TryDequeue(out var waiting))
         {
             await TakeAsync(waiting, cancellationToken);
         }
         else if (await _inbox!.NextAsync(s_pollInterval, cancellationToken) is { } next)
         {
             await TakeAsync(next, cancellationToken);
+        }
+
+        foreach (var (request, batch) in _held!.TakeReady()) // The first step has set _held and _directory.
+        {
+            var helpers = _directory!.Ask(request);
+            CrashPoint.Reach("helpers-ranked");
+            Answer(request, (int)batch + 1, helpers);
         }
     }
 
@@ -112,6 +121,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
                         break;
                     case MessageKind.Done:
                         _expectedWorkers!.Done(arrived.Worker);
+                        _directory!.Close(site);
                         break;
                 }
             }
@@ -152,9 +162,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
             await GatherAsync(new WorkerId(request.Target), round, lockstep.Wait, cancellationToken);
         }
 
-        var helpers = _directory!.Ask(request);
-        CrashPoint.Reach("helpers-ranked");
-        Answer(request, round, helpers);
+        _held!.Add(request, round - 1); // The first step has set _held.
     }
 
     // In a stream with bad packets, the same helper is always chosen, however low the trust in it.
@@ -217,7 +225,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
             if (next.Event is MessageArrived { Message.Kind: MessageKind.Request } another)
             {
-                _held.Enqueue(another);
+                _duringGather.Enqueue(another);
             }
             else
             {

@@ -26,6 +26,10 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
     /// <summary>The planned workers that have not reported the end of their stream.</summary>
     public IEnumerable<WorkerId> Unfinished => planned().Where(worker => !_done.Contains(worker));
 
+    /// <summary>The workers that will learn further batches: they have not finished, and are present or may still start.</summary>
+    public IEnumerable<WorkerId> Learning =>
+        Unfinished.Where(worker => _here.Contains(worker) || (!_absent.ContainsKey(worker) && time.GetElapsedTime(_start) < patience));
+
     /// <summary>Records that a worker has finished its stream.</summary>
     public void Done(WorkerId worker) => _done.Add(worker);
 

@@ -22,6 +22,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="requests">The channel to the directory; null if the site ranks helpers itself.</param>
 /// <param name="packets">The channel to helpers.</param>
 /// <param name="own">The site's own ranking; null if a directory ranks.</param>
+/// <param name="held">The requests that wait for the site's own ranking; null if a directory ranks.</param>
 internal sealed class KnowledgeRequester(
     RoleContext context,
     ISite site,
@@ -30,7 +31,8 @@ internal sealed class KnowledgeRequester(
     SiteSender outbox,
     IChannel? requests,
     IChannel packets,
-    HelperDirectory? own
+    HelperDirectory? own,
+    HeldRequests? held
 )
 {
     private const int MaxPacketBytes = 16 << 20;
@@ -88,6 +90,26 @@ internal sealed class KnowledgeRequester(
         {
             events.Ranking(batch, request.Number, site.Name, [helper]);
             Pull(request.Number, [helper], batch - 1);
+        }
+    }
+
+    /// <summary>Ranks the helpers for the held requests that are ready, at a site that ranks helpers itself.</summary>
+    public void RankReady()
+    {
+        foreach (var (request, batch) in held?.TakeReady() ?? [])
+        {
+            var helpers = own!.Ask(request); // Only a site with its own ranking holds requests.
+            events.Ranking(batch, request.Number, site.Name, helpers);
+            Pull(request.Number, helpers, batch);
+        }
+    }
+
+    /// <summary>Asks other helpers for what a helper that has left still owes.</summary>
+    public void Replace(WorkerId helper)
+    {
+        foreach (var (request, batch) in Pending.Owed(helper.Value))
+        {
+            Ask([request with { Excluded = [.. request.Excluded, helper.Value] }], batch);
         }
     }
 
@@ -155,9 +177,8 @@ internal sealed class KnowledgeRequester(
         }
         else
         {
-            var helpers = own.Ask(request);
-            events.Ranking(batch, request.Number, site.Name, helpers);
-            Pull(request.Number, helpers, batch);
+            held?.Add(request, batch);
+            RankReady();
         }
     }
 
@@ -183,7 +204,7 @@ internal sealed class KnowledgeRequester(
             IsFree
             && !part.Request.WantsModel
             && part.Request.Classes.All(demand =>
-                demand.Held == 0 && site.Specialists.Any(held => labelIds[held.Label] == demand.LabelId && held.Origin.Helper == helper)
+                demand.Held == 0 && site.Specialists.Any(used => labelIds[used.Label] == demand.LabelId && used.Origin.Helper == helper)
             )
         )
         {
@@ -213,7 +234,7 @@ internal sealed class KnowledgeRequester(
         events.Judged(
             batch,
             verdict,
-            site.Specialists.Select(held => held.Origin).FirstOrDefault(origin => origin.Content == verdict.Content)?.ModelHash ?? 0
+            site.Specialists.Select(used => used.Origin).FirstOrDefault(origin => origin.Content == verdict.Content)?.ModelHash ?? 0
         );
         own?.Take(verdict);
         foreach (var peer in requests?.Peers ?? [])

@@ -61,6 +61,17 @@ internal sealed class PendingRequests(TimeProvider time)
     public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Unanswered =>
         [.. _open.Where(open => !open.IsRanked || open.LacksHelper).Select(open => (open.Unhelped, open.Batch))];
 
+    /// <summary>True if a request has not been ranked yet.</summary>
+    public bool HasUnranked => _open.Exists(static open => !open.IsRanked);
+
+    /// <summary>The helpers that have not answered yet.</summary>
+    public IEnumerable<string> Owing =>
+        _open
+            .SelectMany(static open => open.Parts)
+            .Where(static part => !part.IsAnswered)
+            .Select(static part => part.Helper)
+            .OfType<string>();
+
     /// <summary>Returns the requests that <paramref name="helper"/> has not answered. A helper that returns needs them again.</summary>
     public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Owed(string helper) =>
         [

@@ -231,6 +231,15 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         Publish(Event("score", batch) with { Accuracy = score.Accuracy, Error = score.Error }, null, isForAll);
     }
 
+    /// <summary>Reports the steps that the site has made on stored rows after its last batch, if any.</summary>
+    public void Practised(int steps)
+    {
+        if (steps > 0)
+        {
+            context.Observer.Say(context.Worker.Id, $"has repeated its stored rows for {steps} steps, because it had not learned a class");
+        }
+    }
+
     public void Done(long batch) => Publish(Event("done", batch), $"has processed all {batch} batches of its stream");
 
     public static string Hex(ulong hash) => hash.ToString("x16", CultureInfo.InvariantCulture);

@@ -6,6 +6,7 @@ using FlameEdge.Collaborative.Streams;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Tasklets;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
@@ -34,7 +35,10 @@ internal static class SiteFactory
         var rows = await context.LoadAsync(dataset, cancellationToken);
         var test =
             job.Evaluation is { } evaluation && job.Canoe.ScoreEvery > 0 ? await context.LoadAsync(evaluation, cancellationToken) : null;
-        return job.Canoe.Value is { } value ? new ValueBatches(rows, test, value, job) : new DatasetBatches(rows, test, job);
+        var isByClass = context.Description?.Format is SampleFormats.Pictures or SampleFormats.Sound;
+        return job.Canoe.Value is { } value
+            ? new ValueBatches(rows, test, value, job)
+            : new DatasetBatches(rows, test, job, isByClass ? Seeds.Derive(job.Seed, context.Worker.Id.Value, 1) : null);
     }
 
     /// <summary>

@@ -29,6 +29,8 @@ internal sealed class SiteMessages : IAsyncDisposable
     private readonly ExpectedWorkers _expectedWorkers;
     private readonly Announcements _announcements;
     private readonly KnowledgeRequester _target;
+    private readonly HeldRequests? _held;
+    private readonly HelpWait _wait;
     private readonly KnowledgeResponder _helper;
     private readonly Revocations _revocations;
     private readonly LockstepOrder? _turns;
@@ -66,10 +68,12 @@ internal sealed class SiteMessages : IAsyncDisposable
                 _expectedWorkers.IsHere(new WorkerId(peer))
             )
             : null;
-        var counted = context.Job.Canoe.IsLive ? Math.Max(RelativeHelp.MaxRows, CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount) : 0;
-        var pause = ManySites.Has(context.Plan, context.Worker) ? ManySites.RecordPause : TimeSpan.Zero;
-        _announcements = new(_metadata, site, _outbox, new RecordPublisher(context.Time) { CountedUpTo = counted, Pause = pause });
-        _target = new KnowledgeRequester(context, site, setup.LabelIds, events, _outbox, _requests, _packets, Own);
+        _announcements = new(_metadata, site, _outbox, Announcements.PublisherOf(context));
+        _held = Own is null ? null : new HeldRequests(context.Job, Own, _expectedWorkers, context.Time);
+        _target = new KnowledgeRequester(context, site, setup.LabelIds, events, _outbox, _requests, _packets, Own, _held);
+        _wait = new HelpWait(context, _target.Pending, () =>
+            _requests is null ? [] : context.CohortOf(_requests).Select(static one => one.Id)
+        );
         _helper = new KnowledgeResponder(context, site, events, _outbox, _packets, comeTo, offers);
         _revocations = new Revocations(site, events, _outbox, _packets, keep);
         _turns = LockstepOrder.Of(context, _packets, _outbox);
@@ -137,12 +141,17 @@ internal sealed class SiteMessages : IAsyncDisposable
         _announcements.CatchUp();
         if (await _inbox.NextAsync(wait, cancellationToken) is not var (from, item))
         {
+            RankReady();
             return false;
         }
 
         if (from == _metadata)
         {
             _expectedWorkers.Note(item);
+        }
+        else
+        {
+            _wait.Note(item);
         }
 
         if (item is MessageArrived arrived)
@@ -157,6 +166,7 @@ internal sealed class SiteMessages : IAsyncDisposable
             Meet(from, item);
         }
 
+        RankReady();
         return true;
     }
 
@@ -175,6 +185,7 @@ internal sealed class SiteMessages : IAsyncDisposable
     }
 
     /// <summary>Delivers the received answers to the site before a batch. In lockstep, it delivers exactly those that are due.</summary>
+    /// <remarks>A site without a pace first waits for its answers.</remarks>
     public async Task DeliverAsync(long batch, CancellationToken cancellationToken)
     {
         var due = batch - 1;
@@ -182,6 +193,10 @@ internal sealed class SiteMessages : IAsyncDisposable
         {
             due = batch - lockstep.Delay;
             await AwaitAsync(() => !_target.Pending.IsWaiting(due), batch, "an answer is overdue", cancellationToken);
+        }
+        else if (_wait.IsWaiting)
+        {
+            await _wait.WaitAsync(left => TakeUntilAsync(left, cancellationToken));
         }
 
         _target.Deliver(due, batch);
@@ -201,8 +216,12 @@ internal sealed class SiteMessages : IAsyncDisposable
     public void Done(long batch)
     {
         _events.Done(batch);
+        Own?.Close(_site.Name);
         _announcements.Done();
     }
+
+    /// <summary>True if the site waits for help, or has received some that only a further batch can test.</summary>
+    public bool ExpectsHelp => HelpWait.IsUsedBy(_context.Job) && (_wait.IsWaiting || HasAnswers);
 
     /// <summary>True if a helper's answer has come that the site has not taken.</summary>
     public bool HasAnswers => _target.Pending.HasAnswers;
@@ -264,12 +283,23 @@ internal sealed class SiteMessages : IAsyncDisposable
         }
     }
 
+    private void RankReady()
+    {
+        _target.RankReady();
+        _announcements.AnnounceWait(_held?.Earliest);
+    }
+
     // Handles an arrival or a departure. A worker that returns has lost its pending requests.
     private void Meet(IChannel from, ChannelEvent item)
     {
         if (item is PeerLeft && from == _metadata)
         {
             _announcements.Forget(item.Worker);
+            _held?.NoteWaiting(item.Worker, null);
+        }
+        else if (item is PeerLeft && from == _packets && HelpWait.IsUsedBy(_context.Job))
+        {
+            _target.Replace(item.Worker);
         }
         else if (item is PeerJoined { Peer: var peer } && from == _metadata && Batch >= 0)
         {
@@ -307,6 +337,9 @@ internal sealed class SiteMessages : IAsyncDisposable
                     break;
                 case MessageKind.Record when Own is not null:
                     _target.Publish(RecordMessage.Read(message.Head.Span, sender.Value, arrived.Incarnation), Batch);
+                    break;
+                case MessageKind.Request when from == _metadata:
+                    _held?.NoteWaiting(sender, message.Round > 0 ? message.Round - 1 : null);
                     break;
                 case MessageKind.Ranking when from == _requests:
                     var (number, helpers) = RankingMessage.Read(message.Head.Span);

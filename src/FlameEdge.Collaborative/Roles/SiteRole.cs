@@ -39,6 +39,9 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
 
     private bool IsStreamOver => _source!.Length is { } length && Index >= length;
 
+    // Help for the last batch is tested with a further one. Only a dataset has one, because it starts again.
+    private bool IsFinished => IsStreamOver && !(_source is DatasetBatches or ValueBatches && _messages!.ExpectsHelp);
+
     /// <summary>True if a site has stored what it learned.</summary>
     public static async Task<bool> HasProgressAsync(IStateStore state, CancellationToken cancellationToken) =>
         (await state.ListAsync(SiteMemory.Collection, cancellationToken)).Count > 0;
@@ -47,7 +50,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     public Step Compose() =>
         new Tasklet("open", OpenAsync)
         >> Loop.Until(
-            () => IsStreamOver || _messages!.IsOver || (IsFollower && Batch >= 0),
+            () => IsFinished || _messages!.IsOver || (IsFollower && Batch >= 0),
             new Tasklet("meet", MeetAsync)
                 >> new Tasklet("learn", LearnAsync)
                 >> new Tasklet("keep", RememberAsync)
@@ -127,6 +130,11 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         _site!.IsAsking = _source!.MayAsk(index);
         var batch = _source.At(index);
         _step = await context.Compute.RunAsync(1, () => _site.Learn(batch), cancellationToken);
+        if (Index == _source.Length && _source is DatasetBatches && _site is Site site)
+        {
+            _events!.Practised(await context.Compute.RunAsync(1, () => site.Practise(batch.Labels.Length), cancellationToken));
+        }
+
         await context.LearnedAsync(cancellationToken);
     }
 

@@ -12,6 +12,7 @@ public sealed class DatasetBatches : IBatchSource
     private readonly Dataset _data;
     private readonly Dataset? _test;
     private readonly int _size;
+    private readonly int[]? _order;
 
     /// <summary>Creates the stream of <paramref name="data"/> with the settings of <paramref name="job"/>.</summary>
     /// <param name="data">The site's rows.</param>
@@ -19,6 +20,10 @@ public sealed class DatasetBatches : IBatchSource
     /// <param name="job">Batch size, warm-up, length and names of the classes.</param>
     /// <exception cref="DatasetException">There are fewer rows than a batch, or other classes than the job names.</exception>
     public DatasetBatches(Dataset data, Dataset? test, JobSpec job)
+        : this(data, test, job, shuffleSeed: null) { }
+
+    /// <summary>With a seed, the rows are shuffled. That suits folders by class, which have no order in time.</summary>
+    internal DatasetBatches(Dataset data, Dataset? test, JobSpec job, ulong? shuffleSeed)
     {
         _data = data;
         _test = test;
@@ -48,8 +53,19 @@ public sealed class DatasetBatches : IBatchSource
                         .Range(0, data.ClassCount)
                         .Select(label => label.ToString(System.Globalization.CultureInfo.InvariantCulture)),
                 ];
-        WarmUp = job.Canoe.WarmUp;
-        Length = WarmUp + (job.Canoe.Batches ?? Math.Max(0, (data.Count / _size) - WarmUp));
+        if (shuffleSeed is { } seed)
+        {
+            _order = [.. Enumerable.Range(0, data.Count)];
+            new PortableRandom(seed).Shuffle(_order);
+        }
+
+        var pass = data.Count / _size;
+        var isShort = pass <= job.Canoe.WarmUp;
+
+        // A fault that passes during the warm-up gets no help, so the default leaves most of a short recording outside it.
+        WarmUp = isShort && _order is null && job.Canoe.GivenWarmUp is null ? pass / 3 : job.Canoe.WarmUp;
+        var whole = isShort || _order is not null ? job.Canoe.WarmUp + pass : pass;
+        Length = job.Canoe.Batches is { } batches ? (long)WarmUp + batches : whole;
     }
 
     /// <inheritdoc/>
@@ -70,6 +86,11 @@ public sealed class DatasetBatches : IBatchSource
     /// <inheritdoc/>
     public Batch At(long index)
     {
+        if (_order is not null)
+        {
+            return Shuffled(index, _order);
+        }
+
         var first = First(index);
         float[] converted = [];
         return new Batch(_data.RowsAt(first, _size, ref converted), _data.Labels.Slice(first, _size));
@@ -81,4 +102,18 @@ public sealed class DatasetBatches : IBatchSource
     /// <inheritdoc/>
     public TestRows? Test(long index) =>
         _test is null ? null : new TestRows(_test.Features, _test.Labels.ToArray(), [.. _test.Labels.ToArray().Distinct().Order()]);
+
+    private Batch Shuffled(long index, int[] order)
+    {
+        var samples = new float[_size * _data.FeatureCount];
+        var labels = new int[_size];
+        for (var place = 0; place < _size; place++)
+        {
+            var row = order[((index * _size) + place) % order.Length];
+            _data.CopyRow(row, samples.AsSpan(place * _data.FeatureCount, _data.FeatureCount));
+            labels[place] = _data.Labels.Span[row];
+        }
+
+        return new Batch(samples, labels);
+    }
 }

@@ -72,7 +72,7 @@ public sealed class OwnNetworkJobTests : Tool
             datasets: [{ name: machines, devices: [press, lathe], path: '{device}.csv', label: state }]
             model: { kind: onnx, path: net.onnx }
             training: { batchSize: 16 }
-            canoe: { classes: {{classes}}, warmUp: {{WarmUp}}, batches: 100000, batchesPerSecond: 10 }
+            canoe: { classes: {{classes}}, warmUp: {{WarmUp}}, batches: 30 }
             """
         );
     }

@@ -133,6 +133,15 @@ public class RankingTests
         Assert.True(publisher.IsDue(Record("a", (1, 110, 0.75), (2, 105, 0.9), (3, 40, 0.05))));
     }
 
+    [Fact]
+    public void A_record_is_sent_as_soon_as_a_site_can_help_and_not_again_for_each_small_change()
+    {
+        var publisher = new RecordPublisher(_clock) { Rules = new() };
+        double[] recalls = [0.4, 0.45, 0.55, 0.45, 0.55];
+
+        Assert.Equal([true, false, true, false, false], recalls.Select(recall => publisher.IsDue(Record("a", (1, 100, recall)))));
+    }
+
     private HelperDirectory Directory(params SiteRecord[] records)
     {
         var directory = new HelperDirectory("directory", new DirectorySettings(), _clock);

@@ -71,7 +71,7 @@ internal static class CanoeReader
             IsLive = isLive,
             Inputs = fields.Text("inputs"),
             Classes = Distinct(fields, "classes"),
-            WarmUp = fields.Whole("warmUp", 0) ?? basis.WarmUp,
+            GivenWarmUp = fields.Whole("warmUp", 0),
             Batches = fields.Whole("batches", 1),
             BatchesPerSecond = fields.Number("batchesPerSecond", value => value is >= 0 and <= 1e6, "a number from 0 to 1000000")
                 ?? basis.BatchesPerSecond,
