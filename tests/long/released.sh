@@ -21,6 +21,83 @@ canoe_released() {
   FLAMEEDGE_RELEASED_AGENT=$base/$agent_dll run_explicit Scenarios -trait long=canoe-released
 }
 
+# ./test long sites-released [COMMIT…]
+# Each release stores two Canoe sites. One of them goes on with today's code, and borrows from the other or lends to it.
+# By default all releases. Needs mosquitto and the whole history. Building a release takes about a minute.
+sites_released() {
+  local release releases=("$@") old new=$root/$tool_dll
+  [ $# != 0 ] || releases=("${released_commits[@]}")
+  build src/FlameEdge.Cli
+  start_broker "$(random_port)"
+  write_sites_job
+  for release in "${releases[@]}"; do
+    build_release "$release" src/FlameEdge.Cli
+    mv "$work/release" "$work/$release"
+    old=$work/$release/$tool_dll
+    run_sites "$release-stored" "$old" "$old" "$old" --set canoe.batches=5
+    cp -r "$work/$release-stored" "$work/$release-borrows"
+    cp -r "$work/$release-stored" "$work/$release-lends"
+    run_sites "$release-lends" "$new" "$old" "$old" --resume
+    require_help "$release-lends"
+
+    # A released site does not wait for its help.
+    run_sites "$release-borrows" "$old" "$new" "$new" --resume --set canoe.batchesPerSecond=5
+    require_help "$release-borrows"
+  done
+}
+
+# The third class comes to site 0 twenty batches after its warm-up.
+write_sites_job() {
+  local site
+  for site in 0 1; do
+    awk -v site="$site" 'BEGIN {
+      print "x,y,label"
+      for (row = 0; row < 16 * 110; row++) {
+        label = row % (site == 1 || row >= 16 * 70 ? 3 : 2)
+        print 2 * (label % 2) + rand() "," 2 * (label == 2) + rand() "," label
+      }
+    }' >"$work/rows-$site.csv"
+  done
+  cat >"$work/sites.yaml" <<JOB
+job: sites
+topology:
+  roles: [{ name: site, isDataConsumer: true }, { name: directory }]
+  channels:
+    - { name: metadata, pair: [site, directory], funcTags: { site: [announce], directory: [collect] } }
+    - { name: request, pair: [site, directory], funcTags: { site: [ask], directory: [rank] } }
+    - { name: packet, pair: [site, site], funcTags: { site: [exchange] } }
+datasets:
+  - { name: rows-0, path: rows-0.csv, label: label, classes: 3 }
+  - { name: rows-1, path: rows-1.csv, label: label, classes: 3 }
+model: { kind: mlp, hidden: [24, 12] }
+training: { batchSize: 16 }
+canoe: { classes: [ok, leak, bearing] }
+JOB
+}
+
+# run_sites NAME TARGET HELPER DIRECTORY [OPTION…]: runs each worker with the given tool until the job ends.
+run_sites() {
+  local worker workers=(site_0 site_1 directory_0) tools=("$2" "$3" "$4") running=()
+  mkdir -p "$work/$1"
+  for worker in 0 1 2; do
+    timeout 300 dotnet "${tools[worker]}" run "$work/sites.yaml" --broker "$url" --prefix "$1" --worker "${workers[worker]}" \
+      --out "$work/$1/${workers[worker]}" "${@:5}" >"$work/$1/${workers[worker]}.log" 2>&1 &
+    running+=($!)
+  done
+  for worker in 0 1 2; do
+    wait "${running[worker]}" || fail "$(cat "$work/$1/${workers[worker]}.log")"
+  done
+}
+
+require_help() {
+  local site
+  for site in site_0 site_1; do
+    grep -q '"event":"restored".*"batch":5' "$work/$1/$site/events.jsonl" || fail "$1: $site did not go on: $(cat "$work/$1/$site.log")"
+  done
+  grep -q '"accepted":true' "$work/$1/site_0/events.jsonl" || fail "$1: site_0 got no help: $(cat "$work/$1"/*.log)"
+  echo "$1: both sites went on at batch 5, and site_0 uses the help of site_1"
+}
+
 # ./test long config-released [COMMIT…]
 # An agent of each release must put in force what fleet config posts for the spellings of job files. By default all releases.
 # Needs mosquitto and the whole history. Building a release takes about a minute.
