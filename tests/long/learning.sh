@@ -121,16 +121,18 @@ canoe_mixed() {
 }
 
 # ./test long canoe-paper [MODEL…]
-# Plays W1 with the seeds 100 to 109, and writes artifacts/reports/canoe-paper.md. Takes about 45 minutes on two cores.
+# Plays W1 with the seeds 100 to 109, and the hard cases with 200 to 209. Takes about 50 minutes on two cores.
+# Writes artifacts/reports/canoe-paper.md. A MODEL is a name in tests/FlameEdge.Benchmarks/Canoe/Paper/PaperModel.cs.
 # Needs mosquitto, 4 GB of memory, 3 GB in the temporary folder, and a python3 with torch, onnx and keras. PYTHON names another one.
 canoe_paper() {
   local table
   require mosquitto "${PYTHON:-python3}"
   build tests/FlameEdge.Benchmarks
   "${PYTHON:-python3}" tests/tools/canoe_streams.py "$shared/data" "$work/streams" {100..109} 2000 2001 || exit 1
+  "${PYTHON:-python3}" -B tests/tools/canoe_stretches.py "$shared/data" "$work/streams" {200..209} 2000 2001 || exit 1
   run_benchmark canoe-paper "$work/streams" 100 10 "$@" | tee "$work/rows"
   [ "${PIPESTATUS[0]}" = 0 ] || exit 1
-  for table in gains controls bytes rarest; do
+  for table in gains hard controls bytes rarest; do
     sed -n "s/^$table //p" "$work/rows" >"$work/$table"
   done
   write_report canoe-paper arguments="$*"

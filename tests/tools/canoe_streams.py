@@ -64,9 +64,9 @@ def layer(axes, inputs, outputs, size, stride):
     return nn.Sequential(convolution(inputs, outputs, size, stride, padding=size // 2, bias=False), normalization(outputs))
 
 
-def signal_network():
+def signal_network(classes=8):
     front = [layer(1, 1, 16, 15, 4), nn.ReLU(), layer(1, 16, 32, 5, 4), nn.ReLU(), layer(1, 32, 48, 5, 2), nn.ReLU()]
-    return nn.Sequential(*front, nn.AdaptiveAvgPool1d(1), nn.Flatten(), nn.Linear(48, 8))
+    return nn.Sequential(*front, nn.AdaptiveAvgPool1d(1), nn.Flatten(), nn.Linear(48, classes))
 
 
 def large_network():

@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Benchmarks.Canoe.Paper;
 
 /// <summary>A row of the table: a model and its data.</summary>
-/// <param name="Name">For the kind onnx, also the name of its file.</param>
+/// <param name="Name">For the kind onnx, also the name of its file, unless the case is hard.</param>
 internal sealed record PaperModel(string Name, string Dataset, string Kind)
 {
     private const float WeightDecay = 1e-4f;
@@ -25,6 +25,13 @@ internal sealed record PaperModel(string Name, string Dataset, string Kind)
         new("transformer-trained", "digits", "onnx") { HasControls = true },
         new("keras", "mnist", "onnx"),
         new("large", "mnist", "onnx"),
+        .. Hard("shuffled"),
+        .. Hard("stretches"),
+        .. Hard("loads"),
+        new("mlp-shuffled", "spectra-shuffled", "mlp") { Hidden = [64, 32], IsHard = true },
+        new("mlp-stretches", "spectra-stretches", "mlp") { Hidden = [64, 32], IsHard = true },
+        new("mlp-machines", "wells", "mlp") { Hidden = [64, 32], IsHard = true },
+        new("mlp-people", "people", "mlp") { Hidden = [64, 32], IsHard = true },
     ];
 
     public IReadOnlyList<int> Hidden { get; init; } = [];
@@ -34,6 +41,9 @@ internal sealed record PaperModel(string Name, string Dataset, string Kind)
     /// <summary>True if the model also gets random changes and swapped heads as help.</summary>
     public bool HasControls { get; init; }
 
+    /// <summary>True for a stream with one new class, as tests/tools/canoe_stretches.py writes it. Its bytes are not counted.</summary>
+    public bool IsHard { get; init; }
+
     /// <summary>True for a file that has learned the target's old classes before, from other rows.</summary>
     public bool IsTrained => Name.EndsWith("-trained", StringComparison.Ordinal);
 
@@ -41,14 +51,22 @@ internal sealed record PaperModel(string Name, string Dataset, string Kind)
     public CanoeSettings Settings =>
         Kind == "mlp" ? CanoeTerms.SettingsOf(new() { Preset = Preset }) : CanoeTerms.SettingsForPatches(new() { Preset = Preset });
 
+    private string FileName => IsHard ? "cnn-1d.onnx" : $"{Name}.onnx";
+
     public PaperStream StreamOf(string folder, int seed) => new(Path.Combine(folder, $"{Dataset}-{seed}"), seed);
+
+    private static PaperModel[] Hard(string stream) =>
+        [
+            new($"cnn-{stream}", $"gearbox-{stream}", "cnn") { IsHard = true },
+            new($"cnn-1d-{stream}", $"gearbox-{stream}", "onnx") { IsHard = true },
+        ];
 
     /// <summary>The model as a job in the stream's folder writes it.</summary>
     public string AsYaml() =>
         Kind switch
         {
             "mlp" => $"{{ kind: mlp, hidden: [{string.Join(", ", Hidden)}] }}",
-            "onnx" => $"{{ kind: onnx, path: {Name}.onnx }}",
+            "onnx" => $"{{ kind: onnx, path: {FileName} }}",
             _ => $"{{ kind: {Kind} }}",
         };
 
@@ -65,7 +83,7 @@ internal sealed record PaperModel(string Name, string Dataset, string Kind)
 
         ITrainer OpenTrainer()
         {
-            var model = new ModelSpec { Kind = Kind, Path = Kind == "onnx" ? Path.Combine(stream.Folder, $"{Name}.onnx") : null };
+            var model = new ModelSpec { Kind = Kind, Path = Kind == "onnx" ? Path.Combine(stream.Folder, FileName) : null };
             var training = OwnNetwork.TrainingOf(new() { WeightDecay = WeightDecay, Threads = 1 });
             var trainer = new OnnxEngine().Open(model, stream.SampleShape, stream.ClassCount, training);
             trainer.Initialize((ulong)stream.Seed);

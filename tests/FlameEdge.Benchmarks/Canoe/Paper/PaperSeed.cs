@@ -13,6 +13,7 @@ namespace FlameEdge.Benchmarks.Canoe.Paper;
 /// <param name="Random">The helper sends changes that it chose at random; empty without controls.</param>
 /// <param name="Swapped">Each new class gets the head of the other one; empty without controls.</param>
 /// <param name="Bytes">The bytes of the helper's packets.</param>
+/// <param name="IsHelped">True if the target has accepted help.</param>
 internal sealed record PaperSeed(
     int Parameters,
     double[] Alone,
@@ -21,7 +22,8 @@ internal sealed record PaperSeed(
     double[] Unhelped,
     double[] Random,
     double[] Swapped,
-    long Bytes
+    long Bytes,
+    bool IsHelped
 )
 {
     /// <summary>The number of batches at each end of the stream whose accuracies are compared.</summary>
@@ -50,7 +52,9 @@ internal sealed record PaperSeed(
         );
         careless.CopyFrom(helper);
         var bytes = 0L;
-        var helped = Continue(request => Counted(helper.Site.Help(request)), isWhole: true);
+        var accepted = 0;
+        var helped = Continue(request => IsOffered(helper.Site, request) ? Counted(helper.Site.Help(request)) : null, isWhole: true);
+        var isHelped = accepted > 0;
         return new(
             helper.Network.Parameters.Length,
             alone,
@@ -61,7 +65,8 @@ internal sealed record PaperSeed(
             Continue(static _ => null, isWhole: false),
             model is { HasControls: true, IsTrained: false } ? Continue(careless.Site.Help, isWhole: false) : [],
             model.HasControls ? Continue(request => WithSwappedHeads(helper.Site, request, stream), isWhole: true) : [],
-            bytes
+            bytes,
+            isHelped
         );
 
         byte[]? Counted(byte[]? packet)
@@ -74,7 +79,9 @@ internal sealed record PaperSeed(
         {
             using var target = new PaperSite(model, stream, 0, settings);
             target.CopyFrom(before);
-            return Ask(target, help, GoalOf(alone), isWhole);
+            var curve = Ask(target, help, GoalOf(alone), isWhole);
+            accepted += target.Accepted;
+            return curve;
         }
     }
 
@@ -97,6 +104,13 @@ internal sealed record PaperSeed(
 
     /// <summary>How many times sooner than alone a curve recovers.</summary>
     public double SoonerOf(IReadOnlyList<double> curve) => (double)BatchesOf(Alone) / BatchesOf(curve);
+
+    // As in a job, a helper is asked only if its record is good enough.
+    private static bool IsOffered(Site helper, KnowledgeRequest request)
+    {
+        var record = helper.Record();
+        return HelperRanking.Rank(request, [record], static _ => 1, record.At, new()).Count > 0;
+    }
 
     private static double GoalOf(double[] alone) => 0.95 * Measures.Final(alone);
 

@@ -31,6 +31,9 @@ internal sealed class PaperSite : IDisposable
 
     public Site Site { get; }
 
+    /// <summary>The number of specialists that the site has accepted.</summary>
+    public int Accepted { get; private set; }
+
     /// <summary>The settings of a site that learns alone, at one rate.</summary>
     public static CanoeSettings Alone(float rate) =>
         new()
@@ -43,7 +46,9 @@ internal sealed class PaperSite : IDisposable
     public SiteStep Learn()
     {
         var batch = _stream.At(_number, (int)Site.Batches);
-        return Site.Learn(batch.Samples, batch.Labels.Span);
+        var step = Site.Learn(batch.Samples, batch.Labels.Span);
+        Accepted += step.Verdicts.Count(static verdict => verdict.IsAccepted);
+        return step;
     }
 
     public void LearnUntil(int batches)

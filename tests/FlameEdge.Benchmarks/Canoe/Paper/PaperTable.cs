@@ -7,23 +7,31 @@ namespace FlameEdge.Benchmarks.Canoe.Paper;
 internal static class PaperTable
 {
     private const int UsualPeriod = 5;
+    private const int HardSeedOffset = 100;
     private const int TuningBatches = 60;
     private static readonly int[] s_tuningSeeds = [2000, 2001];
     private static readonly float[] s_rates = [0.005f, 0.01f, 0.02f, 0.05f];
 
     /// <param name="folder">Has the streams of the seeds, and of the seeds that choose the rate for learning alone.</param>
+    /// <param name="usualSeeds">The seeds of W1. Those of the hard cases are 100 higher.</param>
     /// <param name="names">The models to play; empty for all.</param>
-    public static async Task RunAsync(string folder, int[] seeds, string[] names, TextWriter writer)
+    public static async Task RunAsync(string folder, int[] usualSeeds, string[] names, TextWriter writer)
     {
         foreach (var model in PaperModel.All.Where(model => names.Length == 0 || names.Contains(model.Name)))
         {
+            int[] seeds = [.. usualSeeds.Select(seed => model.IsHard ? seed + HardSeedOffset : seed)];
             var bytes = new PaperBytes(model, model.StreamOf(folder, seeds[0]));
 
             // These jobs mostly wait for their next batch. A trained file has the bytes of the untrained one.
-            var counted = model.IsTrained ? null : Task.Run(() => CountAsync(bytes));
+            var counted = model.IsTrained || model.IsHard ? null : Task.Run(() => CountAsync(bytes));
             var rate = BestRate(model, folder);
             var played = seeds.AsParallel().AsOrdered().Select(seed => PaperSeed.Play(model, model.StreamOf(folder, seed), rate)).ToList();
             WriteGains(model, rate, played, writer);
+            if (model.IsHard)
+            {
+                WriteHard(model, played, writer);
+            }
+
             if (model.HasControls)
             {
                 WriteControls(model, played, writer);
@@ -84,6 +92,16 @@ internal static class PaperTable
             Points(seeds, static seed => Lead(seed.Helped, seed)),
             Points(seeds, static seed => Last(seed.Helped) - Last(seed.Alone)),
             Gain(seeds, static seed => seed.Unhelped)
+        );
+
+    private static void WriteHard(PaperModel model, List<PaperSeed> seeds, TextWriter writer) =>
+        Write(
+            writer,
+            "hard",
+            $"{model.Name}",
+            $"{seeds.Count(static seed => seed.IsHelped)} of {seeds.Count}",
+            $"{Median(seeds, static seed => Last(seed.Helped)):0} % ({seeds.Min(static seed => Last(seed.Helped)):0})",
+            $"{Median(seeds, static seed => Last(seed.Alone)):0} % ({seeds.Min(static seed => Last(seed.Alone)):0})"
         );
 
     private static void WriteControls(PaperModel model, List<PaperSeed> seeds, TextWriter writer) =>
