@@ -41,6 +41,7 @@ service-figures     service    check        Memory and writes of the native watc
 service-guest       service    check        The packages under systemd in a guest: install, kill, upgrade, reboots on bad disks, purge
 service-image       service    check        Builds the image, and runs two containers on one volume
 service-week        service    check        Writes of 100 devices on each of nine simulated days, and the memory of watch with that history
+sites-released      released   check        Stored Canoe sites of each release go on, lend to a current site and borrow from it
 steady-busy         steady     check        The tests with sockets and processes, beside two busy loops
 steady-pauses       steady     check        The tests with sockets and processes, with random pauses of up to 3 s
 storage-figures     fleet      check        How often a small update waits for the disk
