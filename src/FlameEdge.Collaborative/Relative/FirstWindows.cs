@@ -33,20 +33,13 @@ internal static class FirstWindows
         }
 
         var rough = new OwnScale([.. healthy, .. windows.Take(FewestBesideFault - healthy.Count)]);
-        var clear = faults.Select(rows => ClearestOf(rough.Apply(rows))).Where(static one => Math.Abs(one.Z) >= UsualChoice.Clear).ToList();
+        var clear = faults.Select(rows => ClearFault.Of(rough.Apply(rows))).OfType<ClearFault>().ToList();
         float[][] first =
         [
             .. windows
-                .Where(window => !clear.Exists(fault => rough.Apply(window.AsSpan())[fault.Value] / fault.Z > 0.5))
+                .Where(window => !clear.Exists(fault => fault.IsNear(rough.Apply(window.AsSpan()))))
                 .Take(Math.Max(UsualWindow.Fewest, windows.Count / 4)),
         ];
         return first.Length >= (clear.Count > 0 ? FewestBesideFault : UsualWindow.Fewest) ? first : null;
-    }
-
-    // The value that these relative rows have moved most, with its median z.
-    private static (int Value, double Z) ClearestOf(float[][] rows)
-    {
-        var value = ModeScale.Medians(rows).Index().MaxBy(static one => one.Item).Index;
-        return (value, Quantiles.Of([.. rows.Select(row => (double)row[value])], 0.5));
     }
 }

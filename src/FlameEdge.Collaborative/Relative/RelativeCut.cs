@@ -116,8 +116,10 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
         }
     }
 
-    private RelativeSpecialist? Cut(ulong labelId, VariedRows rows, float rate, PortableRandom random)
+    private RelativeSpecialist? Cut(ulong labelId, VariedRows marked, float rate, PortableRandom random)
     {
+        // Among few rows, a single healthy one would teach the specialist its noise.
+        var rows = marked with { Fault = ClearFault.Trimmed(marked.Fault) };
         using var whole = Train(rows, rate, random);
         if (!ClassKnowledge.CanHold(whole))
         {
@@ -133,7 +135,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
             return null;
         }
 
-        var claims = new KnowledgeClaims(0, 0, rows.Fault.Count, rows.Usual.Count, []);
+        var claims = new KnowledgeClaims(0, 0, marked.Fault.Count, rows.Usual.Count, []);
         var modelHash = PacketWriter.ContentHash(MemoryMarshal.AsBytes(whole.Parameters));
         var knowledge = ClassKnowledge.Of(labelId, cut.Network, cut.Units) with { Claims = claims, Range = FaultRange.Of(rows.Fault) };
         return new(knowledge, new(string.Empty, 0, modelHash, DateTimeOffset.MaxValue));

@@ -18,11 +18,9 @@ internal sealed record UsualChoice(
     IReadOnlyList<float[]> Old
 )
 {
-    /// <summary>A fault that moves a value by this z is clear.</summary>
-    public const double Clear = 4;
-
     // If a fifth of the windows shows a fault, the spread includes the fault, and its z stays below 2.
     private const double Hidden = 2;
+    private const double Clear = ClearFault.LeastZ;
     private const double RareShare = 0.2;
     private const double BetweenShare = 0.1;
 

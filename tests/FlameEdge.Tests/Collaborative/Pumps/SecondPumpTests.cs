@@ -19,6 +19,7 @@ public sealed class SecondPumpTests(ITestOutputHelper output)
     [InlineData(12)] // The first pump's fault outlasts its label, and became a usual mode.
     [InlineData(14)] // The same with too few windows for a mode.
     [InlineData(22)] // The first pump has only 16 healthy windows before its fault.
+    [InlineData(159)] // The label begins with a healthy window.
     [InlineData(1139)] // The specialist was unsure, because some of its rows of other changes were the fault.
     [InlineData(1169)]
     [InlineData(1265)] // The rest of the fault differs from its label by chance.
