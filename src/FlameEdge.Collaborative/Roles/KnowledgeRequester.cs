@@ -76,6 +76,11 @@ internal sealed class KnowledgeRequester(
     /// <summary>Sends the request to the helpers that a directory has named.</summary>
     public void Pull(uint number, IReadOnlyList<RankedHelper> helpers, long batch)
     {
+        if (HelpWait.IsUsedBy(context.Job) && Pending.RankedIn(number) is { } asked)
+        {
+            helpers = StillUseful(helpers, batch - asked);
+        }
+
         foreach (var part in Pending.Rank(number, helpers))
         {
             // Rank returns only parts with a helper, so the helper is not null.
@@ -146,6 +151,16 @@ internal sealed class KnowledgeRequester(
         {
             Deliver(part, batch);
         }
+    }
+
+    // The site has waited in vain, and has learned alone since. Help for a class that it knows by now does harm, and displaces other help.
+    private RankedHelper[] StillUseful(IReadOnlyList<RankedHelper> late, long batchesSince)
+    {
+        var rules = CanoeTerms.DirectoryOf(context.Job.Canoe);
+        var known = site.Record().Classes.Where(rules.IsEnough).Select(static one => one.LabelId).ToList();
+        return batchesSince < CanoeTerms.SettingsOf(context.Job.Canoe).AloneBatches
+            ? [.. late.Select(helper => helper with { Classes = [.. helper.Classes.Except(known)] })]
+            : [];
     }
 
     // Outside lockstep, a request is skipped while an equal one is pending.

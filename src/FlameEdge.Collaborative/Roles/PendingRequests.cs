@@ -61,6 +61,9 @@ internal sealed class PendingRequests(TimeProvider time)
     public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Unanswered =>
         [.. _open.Where(open => !open.IsRanked || open.LacksHelper).Select(open => (open.Unhelped, open.Batch))];
 
+    /// <summary>The batch of a request that has been ranked before; null for any other number.</summary>
+    public long? RankedIn(uint number) => _open.Find(open => open.Number == number && open.IsRanked)?.Batch;
+
     /// <summary>True if a request has not been ranked yet.</summary>
     public bool HasUnranked => _open.Exists(static open => !open.IsRanked);
 

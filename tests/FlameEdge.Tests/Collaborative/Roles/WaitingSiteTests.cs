@@ -34,15 +34,16 @@ public class WaitingSiteTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Of_sites_that_all_wait_the_earliest_goes_on_and_then_helps_the_others(bool hasDirectory)
+    public async Task Of_sites_that_all_wait_the_earliest_goes_on_helps_the_others_and_takes_no_late_help(bool hasDirectory)
     {
         await using var sites = new RunningSites(Job(3, hasDirectory), spec =>
-            Stretches((0, 80), (1, IsTarget(spec) ? 80 : 90), (2, 20), (0, 20))
+            Stretches((0, 80), (1, IsTarget(spec) ? 80 : 90), (2, 20), (0, IsTarget(spec) ? 400 : 20))
         );
 
         await sites.EndAsync();
 
         Assert.Contains(sites.Lines, static line => line.Contains("no site can help site_0", StringComparison.Ordinal));
+        Assert.DoesNotContain(sites.Told("site_0"), static happened => happened.Event == "received");
         Assert.All(["site_1", "site_2"], site =>
             Assert.Contains(sites.Told(site), static happened => happened is { Event: "verdict", Accepted: true, Batch: 21 })
         );
