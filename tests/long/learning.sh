@@ -121,7 +121,7 @@ canoe_mixed() {
 }
 
 # ./test long canoe-paper [MODEL…]
-# Plays W1 with the seeds 100 to 109, and the hard cases with 200 to 209. Takes about 50 minutes on two cores.
+# Plays W1 with the seeds 100 to 109, and the hard cases with 200 to 209. Takes about an hour on two cores.
 # Writes artifacts/reports/canoe-paper.md. A MODEL is a name in tests/FlameEdge.Benchmarks/Canoe/Paper/PaperModel.cs.
 # Needs mosquitto, 4 GB of memory, 3 GB in the temporary folder, and a python3 with torch, onnx and keras. PYTHON names another one.
 canoe_paper() {
@@ -132,7 +132,11 @@ canoe_paper() {
   "${PYTHON:-python3}" -B tests/tools/canoe_stretches.py "$shared/data" "$work/streams" {200..209} 2000 2001 || exit 1
   run_benchmark canoe-paper "$work/streams" 100 10 "$@" | tee "$work/rows"
   [ "${PIPESTATUS[0]}" = 0 ] || exit 1
-  for table in gains hard controls bytes rarest; do
+  if [ $# = 0 ]; then
+    build src/FlameEdge.Cli
+    "${PYTHON:-python3}" tests/tools/canoe_jobs.py "$tool_dll" "$work/streams" {200..209} >>"$work/rows" || exit 1
+  fi
+  for table in gains hard jobs controls bytes rarest; do
     sed -n "s/^$table //p" "$work/rows" >"$work/$table"
   done
   write_report canoe-paper arguments="$*"
