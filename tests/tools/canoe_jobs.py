@@ -70,7 +70,7 @@ def main(tool: str, streams: str, *seeds: str) -> None:
         rows.append((helped.is_helped, alone.batches_to(goal) / helped.batches_to(goal), gained, helped.final, alone.final, shuffled.final))
         print(seed, *(round(figure, 1) for figure in rows[-1]), file=sys.stderr)
 
-    helps, sooner, gains, *finals = zip(*rows)
+    helps, sooner, gains, *finals = zip(*rows, strict=True)
     cells = [f"{sum(helps)} of {len(helps)}", f"**{median(sooner):.1f}** ({min(sooner):.1f})", f"{median(gains):+.1f} ({min(gains):+.1f})"]
     print("jobs |", " | ".join(cells + [f"{median(final):.0f} % ({min(final):.0f})" for final in finals]), "|")
 

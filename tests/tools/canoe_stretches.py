@@ -62,7 +62,7 @@ def read_loads(data: Path) -> Recording:
         for label in range(8):
             sensor, is_broken = divmod(label, 2)
             blocks = (table[(table[:, 4] != "healthy") == is_broken, sensor].astype(float) / 5).reshape(-1, 1024)
-            for block, part in zip(blocks, target_or_test(len(blocks), 1)):
+            for block, part in zip(blocks, target_or_test(len(blocks), 1), strict=True):
                 windows = numpy.lib.stride_tricks.sliding_window_view(block, 256)[::32]
                 rows.extend(windows[:, None])
                 labels.extend([label] * len(windows))

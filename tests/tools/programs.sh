@@ -4,7 +4,7 @@
 #   tests/tools/programs.sh install [GROUP]   installs it; this is ./test setup
 set -u
 cd "$(dirname "$0")/../.." || exit 1
-export PATH=$PATH:/usr/sbin:$PWD/artifacts/ntfy/bin
+export PATH=$PATH:/usr/sbin:$PWD/artifacts/ntfy/bin:$PWD/artifacts/ruff/bin
 eslint=tests/tools/eslint
 group=${2:-all}
 
@@ -12,7 +12,7 @@ group=${2:-all}
 broker=(mosquitto mosquitto-clients=mosquitto_sub openssl)
 scripts=(shellcheck npm eslint)
 all=(
-  "${broker[@]}" "${scripts[@]}" rabbitmq-server nats-server clang chromium-headless-shell prometheus=promtool gcc g++ git ntfy
+  "${broker[@]}" "${scripts[@]}" rabbitmq-server nats-server clang chromium-headless-shell prometheus=promtool gcc g++ git ntfy ruff
   zlib1g-dev=/usr/include/zlib.h libmosquitto-dev=/usr/include/mosquitto.h
   'libclang-rt-dev=/usr/lib/llvm-*/lib/clang/*/lib/*/libclang_rt.asan*.a'
 )
@@ -41,7 +41,7 @@ missing() {
 
 install_packages() {
   local packages guard=/usr/sbin/policy-rc.d
-  mapfile -t packages < <(missing | grep -vxE 'eslint|ntfy')
+  mapfile -t packages < <(missing | grep -vxE 'eslint|ntfy|ruff')
   [ ${#packages[@]} != 0 ] && has apt-get || return 0
   echo "Installing with apt-get: ${packages[*]}"
   as_root=()
@@ -64,9 +64,10 @@ install_eslint() {
   npm ci --prefix "$eslint/obj" --ignore-scripts --no-audit --no-fund --loglevel error
 }
 
-# Debian 12 has no package of ntfy.
-install_ntfy() {
-  timeout 300 micromamba create --quiet --yes --prefix "$PWD/artifacts/ntfy" --override-channels --channel conda-forge ntfy
+# Debian 12 has no packages of ntfy and ruff.
+install_from_conda() {
+  [[ $(missing) = *$1* ]] && has micromamba || return 0
+  timeout 300 micromamba create --quiet --yes --prefix "$PWD/artifacts/$1" --override-channels --channel conda-forge "$1"
 }
 
 case $group:$# in
@@ -88,10 +89,13 @@ fi
 
 install_packages
 [[ $(missing) != *eslint* ]] || install_eslint
-[[ $(missing) != *ntfy* ]] || ! has micromamba || install_ntfy
-case $(missing) in
+install_from_conda ntfy
+install_from_conda ruff
+case $(missing | xargs) in
   '') echo "All programs for ./test $group are installed." ;;
-  ntfy) echo "Only ntfy is missing, so its test is skipped. Install it, or install micromamba and run ./test setup again." ;;
+  ntfy | ruff | 'ntfy ruff')
+    echo "The checks with these programs are skipped: $(missing | xargs). Install them, or install micromamba and run ./test setup again."
+    ;;
   *)
     echo "These could not be installed: $(missing | xargs). Install them with your package manager." >&2
     exit 1
