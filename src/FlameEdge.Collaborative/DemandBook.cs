@@ -29,7 +29,7 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     private long _alarm = long.MinValue / 2;
     private long _borrowed = long.MinValue / 2;
 
-    /// <summary>Returns the number of distinct rows of a class. If it is set, a class with few rows is requested once, however old it is.</summary>
+    /// <summary>Counts the distinct rows of a class. If it is set, a class with few rows is requested once, whatever its age.</summary>
     internal Func<int, long>? DistinctRows { get; init; }
 
     /// <summary>True within <see cref="CanoeSettings.AloneBatches"/> batches after a new label.</summary>

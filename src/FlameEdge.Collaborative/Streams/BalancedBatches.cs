@@ -15,7 +15,7 @@ internal sealed class BalancedBatches(ExampleStore stored, ulong seed)
     private const double LargestShare = 0.75;
     private const ulong RandomStream = 5;
 
-    /// <summary>Returns a balanced batch of the same size, or null if the batch is mixed already. Call it before the rows are stored.</summary>
+    /// <summary>Returns a balanced batch of the same size, or null for a mixed batch. Call it before the rows are stored.</summary>
     /// <param name="samples">[rows, features].</param>
     /// <param name="labels">[rows].</param>
     /// <param name="number">The batch's number. It seeds the draws, so a restart needs no stored state.</param>

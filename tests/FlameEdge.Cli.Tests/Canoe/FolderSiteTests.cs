@@ -27,7 +27,8 @@ public sealed class FolderSiteTests : Tool
               channels:
                 - { name: metadata, pair: [site, site], funcTags: { site: [announce] } }
                 - { name: packet, pair: [site, site], funcTags: { site: [exchange] } }
-            datasets: [{ name: machines, devices: [press, lathe], path: '{device}', format: wav, window: { samples: 64, features: samples } }]
+            datasets:
+              - { name: machines, devices: [press, lathe], path: '{device}', format: wav, window: { samples: 64, features: samples } }
             model: { kind: cnn }
             training: { batchSize: 16 }
             canoe: { classes: [ok, unbalance, worn] }
