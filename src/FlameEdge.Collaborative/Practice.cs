@@ -1,7 +1,8 @@
 using FlameEdge.Collaborative.Directory;
+using FlameEdge.Collaborative.Streams;
 using FlameEdge.Models;
 
-namespace FlameEdge.Collaborative.Streams;
+namespace FlameEdge.Collaborative;
 
 /// <summary>Repeats stored rows at the end of a recording, if a site has many rows of a class that it has not learned.</summary>
 /// <remarks>A recording may end soon after its fault. The site could then neither recognise the fault nor help with it.</remarks>

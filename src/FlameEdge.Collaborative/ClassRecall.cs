@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Drift;
 
-namespace FlameEdge.Collaborative.Directory;
+namespace FlameEdge.Collaborative;
 
 /// <summary>Measures how well a site knows each class, for its record. Not thread-safe.</summary>
 /// <param name="lender">The model that the site's help is extracted from.</param>
