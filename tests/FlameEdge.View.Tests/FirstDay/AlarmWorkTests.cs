@@ -125,6 +125,10 @@ public sealed class AlarmWorkTests(Chromium chromium) : IDisposable
     {
         await SendAsync(tab, "Pause", ("Length of the pause", "3"), ("Unit of the pause", "d"));
         await tab.UntilAsync("document.querySelector('.journal').innerText.includes('for 3 days')");
+
+        // The device's state may arrive after its journal. It redraws the buttons, which takes the question of "Remove…" away.
+        const string Buttons = "[...document.querySelectorAll('main:not([hidden]) button strong')].map(one => one.textContent)";
+        await tab.UntilAsync($"{Buttons}.includes('Resume') && !{Buttons}.includes('Repaired')");
         await tab.PressAsync("Remove…");
         await tab.PressUntilTakenAsync(() => tab.PressAsync("Remove cnc-1"));
         await tab.PressAsync("Journal");
