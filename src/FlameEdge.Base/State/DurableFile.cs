@@ -16,7 +16,7 @@ public static partial class DurableFile
     /// <exception cref="StateException">The folder is full, read-only or absent; the old file, if any, is untouched.</exception>
     public static void Write(string path, ReadOnlySequence<byte> content)
     {
-        var temporary = $"{path}.{Environment.ProcessId}.tmp";
+        var temporary = $"{path}.{Environment.ProcessId}-{Environment.CurrentManagedThreadId}.tmp";
         try
         {
             using (var file = File.OpenHandle(temporary, FileMode.Create, FileAccess.Write, FileShare.None, FileOptions.None))

@@ -49,6 +49,9 @@ internal sealed class Deadline : IDisposable
     /// <summary>Restarts the timeout with a new limit, unless it has already expired.</summary>
     public void Restart(TimeSpan limit) => _timer.CancelAfter(limit);
 
+    /// <summary>Ends the time now.</summary>
+    public void Expire() => _timer.Cancel();
+
     /// <inheritdoc/>
     public void Dispose()
     {

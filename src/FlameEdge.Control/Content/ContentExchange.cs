@@ -71,6 +71,9 @@ public sealed class ContentExchange : IAsyncDisposable
     /// <summary>The underlying channel, through which the placement can be changed; null if the channel does not support that.</summary>
     public IPlacedChannel? Placed => _channel as IPlacedChannel;
 
+    /// <summary>The bytes that the channel has moved; zero if it does not count them.</summary>
+    internal ChannelTraffic Traffic => (_channel as IMeteredChannel)?.Traffic ?? default;
+
     /// <summary>The name of <paramref name="content"/>: SHA-256 in lower-case hex.</summary>
     public static string HashOf(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
@@ -79,7 +82,7 @@ public sealed class ContentExchange : IAsyncDisposable
 
     /// <summary>Fetches content from a peer and checks its hash. Waits for a peer that has not joined yet.</summary>
     /// <exception cref="ChannelException">
-    /// The peer does not have the content, or did not join or answer within <paramref name="bound"/>.
+    /// The peer does not have the content, or did not join or send anything within <paramref name="bound"/>.
     /// </exception>
     public async Task<byte[]> FetchAsync(WorkerId from, string hash, TimeSpan bound, CancellationToken cancellationToken) =>
         (await RequestAsync(from, hash, null, bound, cancellationToken)).Body;
@@ -121,7 +124,7 @@ public sealed class ContentExchange : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
-        using var deadline = new Deadline(bound, _time, cancellationToken);
+        using var deadline = new TransferDeadline(bound, _time, () => Traffic.Received, cancellationToken);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, _tasks.Stopping);
         try
         {

@@ -27,7 +27,8 @@ internal sealed class JobRequests(
     public void Take(string job, string from, DesiredJob request, Moment now)
     {
         var known = jobs.GetValueOrDefault(job);
-        if (request.Request is not null && request.Request == known?.Record.Request)
+        // An operator repeats its request until the answer comes, also while a large file is on its way.
+        if (request.Request is { } id && (id == known?.Record.Request || id == _awaited.GetValueOrDefault(job)?.Wish.Request))
         {
             return;
         }

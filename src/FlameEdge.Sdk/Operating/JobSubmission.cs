@@ -22,7 +22,7 @@ internal static class JobSubmission
             Files = parcel.Files.Count == 0 ? null : parcel.Files,
         };
         // Only a deleted job has no status, so the result is not null.
-        return (await session.AskAsync(parcel.Job, desired, cancellationToken).ConfigureAwait(false))!;
+        return (await session.AskAsync(parcel.Job, desired, () => serving?.Traffic.Sent ?? 0, cancellationToken).ConfigureAwait(false))!;
     }
 
     private static async Task<ContentExchange> ServeAsync(

@@ -131,7 +131,12 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     /// </summary>
     /// <exception cref="JobFailedException">The controller did not answer in time.</exception>
     /// <exception cref="TopologyException">The controller rejected the request.</exception>
-    public async Task<JobStatus?> AskAsync(JobId job, DesiredJob desired, CancellationToken cancellationToken)
+    public Task<JobStatus?> AskAsync(JobId job, DesiredJob desired, CancellationToken cancellationToken) =>
+        AskAsync(job, desired, static () => 0, cancellationToken);
+
+    /// <inheritdoc cref="AskAsync(JobId, DesiredJob, CancellationToken)"/>
+    /// <param name="sent">Returns the bytes of the job's files that were sent so far. The timeout begins again while they grow.</param>
+    public async Task<JobStatus?> AskAsync(JobId job, DesiredJob desired, Func<long> sent, CancellationToken cancellationToken)
     {
         var request = $"{Self.Value}-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
         var json = FleetJson.Write(desired with { Request = request }, FleetJson.Default.DesiredJob);
@@ -143,7 +148,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         }
 
         var question = BulletinTopic.OfJob(job, Self, BulletinKind.Desired);
-        if (await AskAsync(question, json, BulletinTopic.OfJob(job, Controller, BulletinKind.State), IsAnswer, cancellationToken))
+        if (await AskAsync(question, json, BulletinTopic.OfJob(job, Controller, BulletinKind.State), IsAnswer, sent, cancellationToken))
         {
             return answer?.Refusal is { } why ? throw new TopologyException($"refused by {Controller}: {why}") : answer;
         }
@@ -204,7 +209,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         var json = FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion);
         var answers = BulletinTopic.OfFleet(Controller, BulletinKind.Event);
         static bool IsListing(Bulletin notice) => FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is not null;
-        if (await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsListing, cancellationToken))
+        if (await AskAsync(BulletinTopic.OfFleet(Self, BulletinKind.Event), json, answers, IsListing, static () => 0, cancellationToken))
         {
             return;
         }
@@ -227,16 +232,21 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         byte[] json,
         BulletinTopic answers,
         Func<Bulletin, bool> isAnswer,
+        Func<long> sent,
         CancellationToken cancellationToken
     )
     {
         var isAnswered = false;
-        await Deadline.TryAsync(
-            timeout,
-            TimeProvider.System,
-            token => TaskGroup.RunAsync(token, RepeatAsync, ListenAsync),
-            cancellationToken
-        );
+        using var deadline = new TransferDeadline(timeout, TimeProvider.System, sent, cancellationToken);
+        try
+        {
+            await TaskGroup.RunAsync(deadline.Token, RepeatAsync, ListenAsync);
+        }
+        catch (OperationCanceledException) when (deadline.IsOver)
+        {
+            // The caller reports that no answer has come.
+        }
+
         return isAnswered;
 
         async Task ListenAsync(CancellationToken token) =>

@@ -21,6 +21,19 @@ public class WholeFileJobTests
         Assert.Empty(fleet.WorkersOf("a"));
     }
 
+    [Fact]
+    public void A_request_that_is_repeated_while_its_file_is_on_its_way_starts_no_second_fetch()
+    {
+        var fleet = Fleet();
+        var job = ScriptedFleet.Job(datasets: """[{"name":"d-1"}]""", more: File);
+        var request = $$$"""{"state":"running","request":"r","text":{{{job}}},"files":{"net.onnx":"{{{new string('a', 64)}}}"}}""";
+
+        fleet.Wish("demo", request);
+        Assert.Single(fleet.Review().Last.Fetches);
+        fleet.Wish("demo", request);
+        Assert.Empty(fleet.Review().Last.Fetches);
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -1,0 +1,65 @@
+namespace FlameEdge.Waiting;
+
+/// <summary>A timeout that begins again while bytes keep moving, so that a large file does not fail on a slow line.</summary>
+internal sealed class TransferDeadline : IDisposable
+{
+    /// <summary>The bytes within one timeout that count as progress. Requests and receipts alone stay far below this.</summary>
+    public const long LeastProgress = 256 << 10;
+
+    // No message is this large, so other traffic cannot prolong the wait for ever.
+    private const long MostBytes = 4L << 30;
+
+    private readonly Deadline _end;
+    private readonly ITimer _timer;
+    private readonly TimeSpan _limit;
+    private readonly Func<long> _moved;
+    private readonly long _first;
+    private long _last;
+
+    /// <summary>Starts the timeout.</summary>
+    /// <param name="moved">Returns the number of bytes that have moved so far.</param>
+    public TransferDeadline(TimeSpan limit, TimeProvider time, Func<long> moved, CancellationToken cancellationToken)
+    {
+        _limit = limit;
+        _moved = moved;
+        _first = moved();
+        _last = _first;
+        _end = new(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        _timer = time.CreateTimer(_ => Check(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _timer.Change(limit, Timeout.InfiniteTimeSpan);
+    }
+
+    /// <inheritdoc cref="Deadline.Token"/>
+    public CancellationToken Token => _end.Token;
+
+    /// <inheritdoc cref="Deadline.IsOver"/>
+    public bool IsOver => _end.IsOver;
+
+    public void Dispose()
+    {
+        _timer.Dispose();
+        _end.Dispose();
+    }
+
+    private void Check()
+    {
+        var now = _moved();
+        var isMoving = now - _last >= LeastProgress && now - _first < MostBytes;
+        _last = now;
+        try
+        {
+            if (isMoving)
+            {
+                _timer.Change(_limit, Timeout.InfiniteTimeSpan);
+            }
+            else
+            {
+                _end.Expire();
+            }
+        }
+        catch (ObjectDisposedException)
+        {
+            // The wait has ended meanwhile.
+        }
+    }
+}
