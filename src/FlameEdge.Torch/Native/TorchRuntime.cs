@@ -37,9 +37,14 @@ internal static partial class TorchRuntime
 
     private static string? Load()
     {
-        if (!OperatingSystem.IsLinux() || RuntimeInformation.ProcessArchitecture != Architecture.X64)
+        if (!OperatingSystem.IsLinux())
         {
-            return $"libtorch is included for linux-x64 only, and this is {RuntimeInformation.RuntimeIdentifier}; train with the onnx runtime here";
+            return LoadElsewhere();
+        }
+
+        if (RuntimeInformation.ProcessArchitecture != Architecture.X64)
+        {
+            return $"libtorch has no package for {RuntimeInformation.RuntimeIdentifier}; train with the onnx runtime here";
         }
 
         // Threads that spin at a barrier starve other work on the core (measured: 10 to 170 times slower). libgomp reads these variables
@@ -47,6 +52,20 @@ internal static partial class TorchRuntime
         _ = SetEnvironment("OMP_WAIT_POLICY", "PASSIVE", overwrite: 0);
         _ = SetEnvironment("GOMP_SPINCOUNT", "0", overwrite: 0);
         return NativeLibraries.FaultOf(NativeLibraries.Folders()) ?? CheckConvolutions();
+    }
+
+    // On Windows and macOS, TorchSharp loads libtorch at its first call.
+    private static string? LoadElsewhere()
+    {
+        Notice = $"FlameEdge is not tested with libtorch on {RuntimeInformation.RuntimeIdentifier}";
+        try
+        {
+            return CheckConvolutions();
+        }
+        catch (Exception error) when (error is TypeInitializationException or DllNotFoundException or NotSupportedException)
+        {
+            return $"TorchSharp cannot load libtorch; the program must reference its package for {RuntimeInformation.RuntimeIdentifier}";
+        }
     }
 
     // Uses one thread, because a faulty kernel then fails every known convolution. The process-wide thread count is restored afterwards.
