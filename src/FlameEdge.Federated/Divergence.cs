@@ -2,6 +2,7 @@ using System.Globalization;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
+using FlameEdge.Tasklets;
 
 namespace FlameEdge.Federated;
 
@@ -22,6 +23,17 @@ internal static class Divergence
     // Guessing has a loss of ln(classes). A useful model with a few confident errors may have a higher loss.
     private const double TimesGuessing = 10;
     private const double MostlyRight = 0.9;
+
+    /// <summary>Why the last model of a run is no result; null if it is one. An own loop need not give a loss.</summary>
+    public static string? FailureOf(RoleContext context, RoundResult last, Dataset? rows) =>
+        context.Job.Model is not { IsOwn: true } && HasNoFiniteLoss(last) ? Of(context, last, rows) : null;
+
+    /// <summary>Describes the divergence in a run's last round; null if there is none.</summary>
+    public static string? Of(RoleContext context, RoundResult last, Dataset? rows) =>
+        context.Job.Model is not { IsOwn: true } ? Of(last, rows, context.Description, context.Job.Training.LearningRate)
+        : last.Outcome == RoundOutcome.NoQuorum && AreOutOfRange(last)
+            ? "learning diverged: the loop's changes are not finite, or beyond rounds.largestValue; lower its learning rate"
+        : null;
 
     /// <summary>Describes the divergence and its remedy. Returns null if the round is sound, or failed for other reasons.</summary>
     /// <param name="round">The last round.</param>

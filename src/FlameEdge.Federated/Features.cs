@@ -15,6 +15,7 @@ using FlameEdge.Federated.Selection;
 using FlameEdge.Federated.Training;
 using FlameEdge.Federated.Trees;
 using FlameEdge.Models;
+using FlameEdge.Models.Loops;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
@@ -33,7 +34,7 @@ internal static class Features
     /// <summary>Opens a model that needs no engine; null for all others.</summary>
     /// <exception cref="Diagnostics.ModelMismatchException">The model cannot be built for such samples.</exception>
     public static ITrainer? OpenWithoutEngine(ModelSpec model, IReadOnlyList<int> shape, int outputs, TrainingSpec training) =>
-        TreePart.Open(model, shape, outputs, training);
+        model.IsOwn ? OwnModel.Open(model) : TreePart.Open(model, shape, outputs, training);
 
     /// <summary>The model's own learning method; null if its updates are changes of its values.</summary>
     public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer) => TreeUpdates.For(job, trainer);
@@ -53,13 +54,13 @@ internal static class Features
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var trees = TreePart.For(local);
+        var ownMethod = (TrainerPart?)TreePart.For(local) ?? LoopPart.For(local, channel);
         yield return await DeviceScores.ForAsync(local, channel, cancellationToken);
         yield return PersonalPart.For(local);
-        yield return trees is null ? local.Step : null;
+        yield return ownMethod is null ? local.Step : null;
         yield return MeasuredLosses.For(local);
         yield return FairnessPart.For(local);
-        yield return trees;
+        yield return ownMethod;
         yield return SamplerPart.For(local);
         yield return PrivacyPart.For(local.Context);
         yield return MaskedUpload.For(local, channel);

@@ -90,7 +90,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         _outbox = new LastUpdateStore(state, Context.Worker.Id);
         _writer = new UpdateWriter(Context.UpCodecOf(channel), state, Context.Worker.Id);
         _sender = new UpdateSender(Context, channel);
-        await _aggregator.JoinAsync(new PeerCard(_local.WeightOf(_local.Rows.Count)), cancellationToken);
+        await _aggregator.JoinAsync(new PeerCard(_local.Weight), cancellationToken);
     }
 
     // Even a simulation stores an update if the next one builds on it, or if the privacy ledger has counted its noise.

@@ -388,10 +388,9 @@ public abstract class TopAggregator : IRole
 
         var outgoing = _writer!.Next(_model!, _modelHash);
         var terms = new RoundTerms(_run, _rounds.Count + 1, outgoing.Base, StepOf(_rounds.Count + 1));
-        if (
-            await _scores.AskAsync(terms.Head(s_lastScore, null), terms.Round, outgoing.Whole.Value, s_lastScore, cancellationToken) is
-            { } score
-        )
+        // A user's loop may need as long for a score as for a round.
+        var wait = _context.Job.Model is { IsOwn: true } && Rounds.Deadline > s_lastScore ? Rounds.Deadline : s_lastScore;
+        if (await _scores.AskAsync(terms.Head(wait, null), terms.Round, outgoing.Whole.Value, wait, cancellationToken) is { } score)
         {
             _rounds[^1] = _rounds[^1].With(score, _context.Description);
             await SaveAsync(_rounds[^1], [], cancellationToken);
@@ -464,9 +463,8 @@ public abstract class TopAggregator : IRole
         await _committing;
         await ScoreLastAsync(cancellationToken);
         await ReturnToBestAsync(cancellationToken);
-        var divergence =
-            _rounds.Count == 0 ? null : Divergence.Of(_rounds[^1], _evaluation, _context.Description, _context.Job.Training.LearningRate);
-        var hasFailed = HasFailed || (_rounds is [.., var last] && Divergence.HasNoFiniteLoss(last));
+        var divergence = _rounds.Count == 0 ? null : Divergence.Of(_context, _rounds[^1], _evaluation);
+        var hasFailed = HasFailed || (_rounds is [.., var last] && Divergence.FailureOf(_context, last, _evaluation) is not null);
         var reason =
             hasFailed
                 ? divergence

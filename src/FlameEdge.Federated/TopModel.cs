@@ -1,6 +1,7 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
+using FlameEdge.Models.Loops;
 using FlameEdge.Parameters;
 using FlameEdge.Tasklets;
 
@@ -17,6 +18,11 @@ internal static class TopModel
             ?? throw new TopologyException(
                 $"job '{context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}"
             );
+        if (spec.IsOwn)
+        {
+            return (OwnModel.Open(spec), null);
+        }
+
         var evaluation = await EvaluationData.LoadAsync(context, cancellationToken);
         var shape = spec.Input ?? evaluation?.SampleShape ?? context.Description?.SampleShape;
         var classes = spec.Classes ?? evaluation?.ClassCount ?? context.Description?.Count;

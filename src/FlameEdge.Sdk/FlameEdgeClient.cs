@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
@@ -5,6 +6,7 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Operating;
+using FlameEdge.State;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 using FlameEdge.Watching;
@@ -115,6 +117,20 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
             (await ReadFromControllerAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).ToArray(),
             $"the model of '{job}'"
         );
+
+    /// <summary>Writes the weights of the last checkpoint of a job with <c>kind: own</c> as a safetensors file.</summary>
+    /// <param name="job">Name of the job.</param>
+    /// <param name="path">The file to write or replace.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <exception cref="DatasetException">There is no checkpoint yet.</exception>
+    /// <exception cref="ModelMismatchException">The job has another kind of model. Use <see cref="FetchModelAsync"/>.</exception>
+    /// <exception cref="ChannelException">The broker cannot be reached.</exception>
+    public async Task SaveWeightsAsync(string job, string path, CancellationToken cancellationToken = default)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(path);
+        var weights = await ReadFromControllerAsync(job, JobResults.FetchWeightsAsync, cancellationToken).ConfigureAwait(false);
+        DurableFile.Write(path, new ReadOnlySequence<byte>(weights));
+    }
 
     /// <summary>Lists the agents of the fleet, ordered by name.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>

@@ -21,7 +21,8 @@ public sealed class FlameEdgeResult : IDisposable
     }
 
     /// <summary>The folder with all files of the run: <c>result.json</c>, <c>predictor.onnx</c>, <c>personal/</c> and others.</summary>
-    /// <remarks>Each site of a Canoe job has its own <c>SITE/predictor.onnx</c>. Open it with <see cref="FlameEdgeModel"/>.</remarks>
+    /// <remarks>Each site of a Canoe job has its own <c>SITE/predictor.onnx</c>. Open it with <see cref="FlameEdgeModel"/>.
+    /// A job with an own loop has <c>model.safetensors</c>.</remarks>
     public string Folder { get; }
 
     /// <summary>All rounds with their scores, and the outcome of each worker.</summary>

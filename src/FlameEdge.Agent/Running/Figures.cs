@@ -1,5 +1,6 @@
 using System.Globalization;
 using FlameEdge.Rounds;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Running;
 
@@ -31,6 +32,17 @@ internal static class Figures
         numbers is { Count: > 0 }
             ? $"{string.Join(", ", NumberSummary.Brief(numbers))}{(rows is null ? string.Empty : Invariant($" on {rows} rows"))}"
             : $"accuracy {Score(accuracy, rows)}";
+
+    /// <summary>Formats the score of a round's model. Of an own loop, only the numbers that it gives are named.</summary>
+    public static string Score(JobSpec job, RoundResult? round) =>
+        job.Model is not { IsOwn: true } ? Score(round?.Accuracy, round?.Numbers, round?.EvaluationRows)
+        : round is { EvaluationRows: not null } ? OfLoop(round.Accuracy, round.Loss, round.Metrics, round.EvaluationRows)
+        : "no score";
+
+    /// <summary>Formats the numbers of an own loop, with the rows that they were measured on.</summary>
+    public static string OfLoop(double? accuracy, double? loss, IReadOnlyDictionary<string, double>? metrics, long? rows) =>
+        $"{(OwnMetrics.TextOf(accuracy, loss, OwnMetrics.Checked(metrics)) is { Length: > 0 } numbers ? numbers : "no number")}"
+        + (rows is null ? string.Empty : Invariant($" on {rows} rows"));
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -35,7 +35,7 @@ internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserv
 
         Write(
             $"{(plan.Servers.Count > 1 ? $"{worker}: " : string.Empty)}round {round.Round}/{plan.Job.Rounds.Count} scored by its "
-                + $"gateways: {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss {Figures.Score(round.Loss)}"
+                + $"gateways: {ScoreOf(round)}"
         );
     }
 
@@ -67,10 +67,16 @@ internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserv
                     ? string.Empty
                     : $"  ({string.Join(", ", others)}{(round.Verdicts.Count - counted > 3 ? ", …" : string.Empty)})"
             );
-        return $"round {round.Round}/{plan.Job.Rounds.Count}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  "
-            + $"loss {Figures.Score(round.Loss)}  workers {counted}/{round.Verdicts.Count}  up {Figures.Bytes(round.BytesUp)}  down "
+        return $"round {round.Round}/{plan.Job.Rounds.Count}  {ScoreOf(round)}  "
+            + $"workers {counted}/{round.Verdicts.Count}  up {Figures.Bytes(round.BytesUp)}  down "
             + $"{Figures.Bytes(round.BytesDown)}  {Figures.Seconds(round.Seconds)}{note}";
     }
+
+    // The score of an own loop arrives with the next round, so its round first shows the loss in training.
+    private string ScoreOf(RoundResult round) =>
+        plan.Job.Model is not { IsOwn: true } ? $"{Figures.Score(plan.Job, round)}  loss {Figures.Score(round.Loss)}"
+        : round.EvaluationRows is null ? $"training loss {OwnMetrics.TextOf(round.TrainingLoss)}"
+        : Figures.Score(plan.Job, round);
 
     private bool IsShown(WorkerId worker, RoundResult round)
     {

@@ -8,6 +8,7 @@ using FlameEdge.Rounds;
 using FlameEdge.Running;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
+using FlameEdge.Trainers;
 
 namespace FlameEdge.Agent.Verbs;
 
@@ -60,6 +61,7 @@ internal static class RunVerb
                     IsResume = parsed.GetValue(options.Resume),
                     IsSimulated = isTool && parsed.GetValue(options.Simulate),
                     Replay = parsed.GetValue(options.Replay),
+                    Trainers = [.. (parsed.GetValue(options.Trainer) ?? []).Select(TrainerCommand.Parse)],
                     Telemetry = parsed.GetValue(options.Telemetry),
                     IsJson = arguments.Format(parsed) == "json",
                     Doubts = made is null ? null : made.DoubtsAbout,
@@ -144,21 +146,21 @@ internal static class RunVerb
 
         foreach (var result in all)
         {
-            Show(result, parts, output);
+            Show(result, plan.Job, parts, output);
             (made is null ? parts.Tool?.ShowWorth : made.ShowWorth)?.Invoke(output, plan.Job, result);
         }
 
         output.WriteLine($"results in {Path.GetFullPath(request.Out)}: {string.Join(", ", results.Files)}");
     }
 
-    private static void Show(JobResult result, HostParts parts, TextWriter output)
+    private static void Show(JobResult result, JobSpec job, HostParts parts, TextWriter output)
     {
         parts.Tool?.ShowRounds(output, result);
         var last = result.Rounds.Count > 0 ? result.Rounds[^1] : null;
         output.WriteLine(
             $"{result.Title}{(result.Server is { } server ? $", {server}" : string.Empty)}: "
                 + $"{result.State} after {result.Rounds.Count} rounds, "
-                + $"{Figures.Score(last?.Accuracy, last?.Numbers, last?.EvaluationRows)}"
+                + Figures.Score(job, last)
         );
     }
 }

@@ -15,7 +15,7 @@ internal sealed class RunVerbOptions
         Runtime.Validators.Add(option => RunOptionChecks.Runtime(option, parts.Engines));
         Port.Validators.Add(RunOptionChecks.Port);
         Folder.Validators.Add(RunOptionChecks.Folder);
-        foreach (var option in new Option[] { Worker, Runtime, Folder, Resume, Replay, Telemetry })
+        foreach (var option in new Option[] { Worker, Runtime, Trainer, Folder, Resume, Replay, Telemetry })
         {
             verb.Add(option);
         }
@@ -48,6 +48,14 @@ internal sealed class RunVerbOptions
         {
             Description = "repeat the run of this result.json: count the same workers in the same rounds",
             HelpName = "RESULT",
+        };
+
+    public Option<string[]> Trainer { get; } =
+        new("--trainer")
+        {
+            Description =
+                "command of a trainer that a job of kind own names, such as 'defects=python3 train.py'; can be given several times",
+            HelpName = "NAME=COMMAND",
         };
 
     public Option<string?> Runtime { get; } = new("--runtime") { HelpName = "NAME" };

@@ -73,8 +73,8 @@ public enum ChannelFault
 public sealed class StateException(string message, Exception? inner = null) : FlameEdgeException(message, inner);
 
 /// <summary>
-/// Custom code has failed: a role, an engine, a selector, a robust rule or an optimizer. The exception that it threw is the inner
-/// exception.
+/// Custom code has failed: a role, an engine, a trainer, a selector, a robust rule or an optimizer.
+/// The exception that it threw is the inner exception.
 /// </summary>
 /// <param name="kind">The kind of code that failed, such as <c>role</c> or <c>robust rule</c>.</param>
 /// <param name="name">The name of the custom code in the job.</param>
@@ -84,12 +84,18 @@ public sealed class UserCodeException(string kind, string name, string message, 
     : FlameEdgeException(message, inner)
 {
     /// <summary>
-    /// The kind of code that failed: <c>role</c>, <c>engine</c>, <c>selector</c>, <c>robust rule</c> or <c>optimizer</c>.
+    /// The kind of code that failed: <c>role</c>, <c>engine</c>, <c>trainer</c>, <c>selector</c>, <c>robust rule</c> or <c>optimizer</c>.
     /// </summary>
     public string Kind { get; } = kind;
 
     /// <summary>The name of the custom code in the job.</summary>
     public string Name { get; } = name;
+
+    /// <summary>What the code has printed or thrown; null for nothing. It can quote data, so it must stay on this machine.</summary>
+    internal string? Detail { get; init; }
+
+    /// <summary>The same error with its detail in the message, for the local user.</summary>
+    internal UserCodeException WithDetail() => Detail is null ? this : new(Kind, Name, $"{Message}: {Detail}", InnerException);
 }
 
 /// <summary>

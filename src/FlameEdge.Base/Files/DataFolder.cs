@@ -85,6 +85,17 @@ internal sealed class DataFolder
         }
     }
 
+    /// <summary>The reason why a file or a folder is refused; null if it is allowed or does not exist yet.</summary>
+    public string? RefusalOfFileOrFolder(string path) =>
+        !Directory.Exists(path) ? Refusal(path)
+        : IsEverywhere || (IsBelow(_folders, Path.Join(path, "_")) && IsInside(path)) ? null
+        : Outside().Message;
+
+    /// <summary>True if a path is a folder or lies below it. On Linux, links are followed in both.</summary>
+    public static bool Contains(string folder, string path) => IsBelow([Resolved(folder)], Path.Join(Resolved(path), "_"));
+
+    private static string Resolved(string path) => (OperatingSystem.IsLinux() ? RealPath(path) : null) ?? Path.GetFullPath(path);
+
     private static FileStream OpenAny(string path) =>
         new(path, FileMode.Open, FileAccess.Read, FileShare.Read, BufferBytes, FileOptions.SequentialScan);
 

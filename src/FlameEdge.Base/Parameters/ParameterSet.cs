@@ -29,7 +29,7 @@ public sealed class ParameterSet
     public Span<float> Values => _values;
 
     /// <summary>The values, for code that cannot hold a span.</summary>
-    internal ReadOnlyMemory<float> Memory => _values;
+    internal Memory<float> Memory => _values;
 
     /// <summary>The values of one tensor, row-major.</summary>
     public Span<float> this[ParameterEntry entry] => _values.AsSpan(entry.Offset, entry.Length);

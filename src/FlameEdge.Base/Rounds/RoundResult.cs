@@ -41,6 +41,9 @@ public sealed record RoundResult
     /// </summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 
+    /// <summary>The numbers that an own loop gives for the new model, apart from loss and accuracy. They are averaged by rows.</summary>
+    public IReadOnlyDictionary<string, double>? Metrics { get; init; }
+
     /// <summary>
     /// The round whose model <c>rounds.earlyStop</c> has chosen. Only the last round has it, with the chosen model and its scores.
     /// </summary>

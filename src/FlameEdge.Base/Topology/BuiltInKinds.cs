@@ -10,6 +10,7 @@ internal static class BuiltInKinds
         Optimizer = "optimizer",
         Format = "format",
         Codec = "codec",
+        Trainer = "trainer",
         Runtime = "runtime";
 
     // A test compares these names with the names that the readers accept.

@@ -105,9 +105,12 @@ public sealed record DatasetSpec
 /// <summary>Files with rows, or settings of generated rows.</summary>
 public sealed record SourceSpec
 {
+    /// <summary>The <see cref="Format"/> of data that a user's own loop reads.</summary>
+    internal const string OwnFormat = "own";
+
     private static readonly CsvSpec s_foundByLooking = new();
 
-    /// <summary><c>csv</c>, <c>idx</c>, <c>npz</c>, <c>images</c>, <c>wav</c>, <c>vibration</c>, or the name of a custom format.</summary>
+    /// <summary><c>csv</c>, <c>idx</c>, <c>npz</c>, <c>images</c>, <c>wav</c>, <c>vibration</c>, <c>own</c>, or a custom format.</summary>
     public required string Format { get; init; }
 
     /// <summary>The custom format; null for a built-in one.</summary>

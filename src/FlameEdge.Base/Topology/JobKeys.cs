@@ -175,6 +175,8 @@ public static class JobKeys
         "activation",
         "path",
         "module",
+        "trainer",
+        "settings",
         "freeze",
         "trainLast",
         "trainingMode",

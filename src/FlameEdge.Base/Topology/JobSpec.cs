@@ -82,6 +82,7 @@ public sealed record JobSpec
                 .Channels.Where(channel => channel.Pair.First == role.Name || channel.Pair.Second == role.Name)
                 .SelectMany(static channel => new[] { channel.UpCodec.Own, channel.DownCodec.Own }),
             .. read.Select(id => Datasets.GetValueOrDefault(id)?.Source?.Own),
+            role.IsDataConsumer && Model is { IsOwn: true, Trainer: { } trainer } ? OwnKind.OfTrainer(trainer) : null,
         ];
         return kinds.OfType<OwnKind>().DistinctBy(static kind => kind.Id);
     }
@@ -90,6 +91,10 @@ public sealed record JobSpec
     /// The training settings of a role. The role's own settings override the job's. Unknown settings are left to the user's program.
     /// </summary>
     public TrainingSpec TrainingOf(RoleName role) => TrainingReader.Above(Training, Graph.Roles.First(spec => spec.Name == role).Settings);
+
+    /// <summary>The engine of a role, among those of a program in their order. ONNX Runtime cannot open a module of TorchSharp.</summary>
+    internal string RuntimeOf(RoleName role, IReadOnlyList<string> engines) =>
+        TrainingOf(role).Runtime ?? (Model?.Kind == "torch" && engines[0] == "onnx" && engines.Contains("torch") ? "torch" : engines[0]);
 
     /// <summary>True if the role is a Canoe site with an own network. A stored stream brings its own model.</summary>
     internal bool IsPatchedIn(RoleSpec role) => role.Program == Programs.Site && Model is { IsPatched: true } && Canoe.Stream is null;
@@ -101,7 +106,10 @@ public sealed record ModelSpec
     /// <summary>The <see cref="Kind"/> of boosted trees.</summary>
     internal const string TreesKind = "trees";
 
-    /// <summary><c>trees</c>, <c>softmax</c>, <c>mlp</c>, <c>lenet</c>, <c>onnx</c> or <c>torch</c>.</summary>
+    /// <summary>The <see cref="Kind"/> of a model that the user's own loop trains.</summary>
+    internal const string OwnKind = "own";
+
+    /// <summary><c>trees</c>, <c>softmax</c>, <c>mlp</c>, <c>lenet</c>, <c>cnn</c>, <c>onnx</c>, <c>torch</c> or <c>own</c>.</summary>
     public required string Kind { get; init; }
 
     /// <summary>Number of boosted trees of kind <c>trees</c>, from 1 to 2000; null for the default.</summary>
@@ -112,6 +120,15 @@ public sealed record ModelSpec
 
     /// <summary>True for boosted trees.</summary>
     internal bool IsTrees => Kind == TreesKind;
+
+    /// <summary>The name of the loop that trains a model of kind <c>own</c>.</summary>
+    public string? Trainer { get; init; }
+
+    /// <summary>The settings of that loop, as a flat JSON object of at most 4096 bytes; null for none.</summary>
+    public string? Settings { get; init; }
+
+    /// <summary>True for a model that the user's own loop trains.</summary>
+    internal bool IsOwn => Kind == OwnKind;
 
     /// <summary>Widths of the hidden layers of an <c>mlp</c>.</summary>
     public IReadOnlyList<int> Hidden { get; init; } = [];
@@ -125,7 +142,7 @@ public sealed record ModelSpec
     /// <summary>Number of classes; null to take it from the evaluation data.</summary>
     public int? Classes { get; init; }
 
-    /// <summary>Path of the forward model of kind <c>onnx</c>, resolved against the job file's folder.</summary>
+    /// <summary>The file of kind <c>onnx</c>, or the first weights of kind <c>own</c>, resolved against the job file's folder.</summary>
     public string? Path { get; init; }
 
     /// <summary>Controls access to the model file.</summary>

@@ -43,7 +43,7 @@ public sealed class KindCatalog : IKindOwner
 
     /// <summary>Adds a kind.</summary>
     /// <param name="family">
-    /// The family: <c>selector</c>, <c>robust</c>, <c>optimizer</c>, <c>format</c>, <c>codec</c> or <c>runtime</c>.
+    /// The family: <c>selector</c>, <c>robust</c>, <c>optimizer</c>, <c>format</c>, <c>codec</c>, <c>trainer</c> or <c>runtime</c>.
     /// </param>
     /// <param name="kind">The kind's name in job files: 1 to 36 characters of a-z, 0-9 and dashes.</param>
     /// <param name="create">The factory that creates the kind.</param>
@@ -120,6 +120,10 @@ internal sealed record OwnKind(string Family, string Name, KindSettings Settings
 
     /// <summary>The family and name, as agents list them.</summary>
     public string Id => $"{Family}/{Name}";
+
+    /// <summary>A user's loop. It has no factory here, because only the workers that train look it up, when they start.</summary>
+    public static OwnKind OfTrainer(string name) =>
+        new(BuiltInKinds.Trainer, name, new("model", new SpecMapping(default, []), new()), null);
 
     /// <summary>Returns the kind's factory.</summary>
     /// <exception cref="Diagnostics.TopologyException">This program does not include the kind.</exception>

@@ -82,6 +82,12 @@ internal sealed class DataCheck
     {
         try
         {
+            if (dataset.Source is { Format: SourceSpec.OwnFormat, Own: null })
+            {
+                LoopSetup.ExistingPathOf(dataset);
+                return;
+            }
+
             _loader.Read(dataset, loader => loader.Load(dataset), cancellationToken);
             _reports.Add(_loader.Read(dataset, loader => loader.Survey(dataset), cancellationToken));
         }

@@ -2,6 +2,7 @@ using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
+using FlameEdge.Models.Loops;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -56,6 +57,12 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
     {
         try
         {
+            if (job.Model is { IsOwn: true } own)
+            {
+                CheckOwn(own);
+                return null;
+            }
+
             if (data is { SampleShape: { } shape, ClassCount: { } classes })
             {
                 ModelFit.Require(job, engines, shape, classes, data.Classes);
@@ -72,5 +79,18 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
         {
             return fault;
         }
+    }
+
+    // Validation starts no program of the user.
+    private void CheckOwn(ModelSpec own)
+    {
+        Found.Note($"not checked: the trainer '{own.Trainer}', and whether its tensors fit; a run checks both at its start");
+        if (own.Path is null)
+        {
+            Found.Note("model: without a path, the job runs only with all workers in one process");
+            return;
+        }
+
+        OwnModel.Check(own);
     }
 }

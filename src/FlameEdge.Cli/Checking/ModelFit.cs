@@ -33,14 +33,13 @@ internal static class ModelFit
                     $"job '{job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}"
                 );
             var training = job.TrainingOf(role.Name);
-            var engine = training.Runtime is not { } runtime
-                ? engines[0]
-                : engines.FirstOrDefault(engine => engine.Name == runtime)
-                    ?? throw new TopologyException(
-                        $"role '{role.Name}' asks for the runtime '{runtime}', which this program does not include; "
-                            + $"it has {string.Join(", ", engines.Select(engine => engine.Name))}. "
-                            + "Use a program that has it, or change training.runtime"
-                    );
+            var runtime = job.RuntimeOf(role.Name, [.. engines.Select(static engine => engine.Name)]);
+            var engine = engines.FirstOrDefault(engine => engine.Name == runtime)
+                ?? throw new TopologyException(
+                    $"role '{role.Name}' asks for the runtime '{runtime}', which this program does not include; "
+                        + $"it has {string.Join(", ", engines.Select(engine => engine.Name))}. "
+                        + "Use a program that has it, or change training.runtime"
+                );
             var shape = model.Input ?? sampleShape;
             var outputs = model.Classes ?? (job.IsPatchedIn(role) && job.Canoe.Classes.Count > 0 ? job.Canoe.Classes.Count : classCount);
             using var trainer = Features.OpenWithoutEngine(model, shape, outputs, training)

@@ -43,7 +43,7 @@ internal static class JobViews
             "job",
             "state",
             "round",
-            jobs.Any(static job => job.Status.Numbers is not null) ? "score" : "accuracy",
+            jobs.Any(static job => job.Status.Numbers is not null || IsOfLoop(job.Status)) ? "score" : "accuracy",
             "workers",
             "why"
         );
@@ -54,9 +54,7 @@ internal static class JobViews
                 doubt is null ? Word(status.State) : Unknown,
                 status.IsLive == true ? "live" : $"{status.Round}/{status.Rounds}",
                 Terminal.Cell(
-                    status.Numbers is null
-                        ? Figures.Score(status.Accuracy, status.EvaluationRows)
-                        : Figures.Score(null, status.Numbers, status.EvaluationRows)
+                    status.Numbers is null && !IsOfLoop(status) ? Figures.Score(status.Accuracy, status.EvaluationRows) : ScoreOf(status)
                 ),
                 Terminal.Cell(Workers(status)),
                 Terminal.Cell(doubt ?? RunsText.WithReason(status))
@@ -73,7 +71,7 @@ internal static class JobViews
         [
             Word(status.State),
             status.IsLive == true ? null : $"round {status.Round}/{status.Rounds}",
-            status is { Accuracy: null, Numbers: null } ? null : Figures.Score(status.Accuracy, status.Numbers, status.EvaluationRows),
+            status is { Accuracy: null, Numbers: null } && !IsOfLoop(status) ? null : ScoreOf(status),
             status.Workers.Count == 0 ? null : Workers(status),
         ];
         var why = RunsText.WithReason(status);
@@ -88,6 +86,13 @@ internal static class JobViews
 
     /// <summary>A phase in lower case, as in JSON.</summary>
     public static string Word(Enum phase) => phase.ToString().ToLowerInvariant();
+
+    private static bool IsOfLoop(JobStatus status) => status is not { Loss: null, Metrics: null };
+
+    private static string ScoreOf(JobStatus status) =>
+        IsOfLoop(status)
+            ? Figures.OfLoop(status.Accuracy, status.Loss, status.Metrics, status.EvaluationRows)
+            : Figures.Score(status.Accuracy, status.Numbers, status.EvaluationRows);
 
     private static string Json(FleetJob job)
     {

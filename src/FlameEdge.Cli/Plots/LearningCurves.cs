@@ -1,5 +1,6 @@
 using FlameEdge.Rounds;
 using FlameEdge.Running;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Plots;
 
@@ -11,10 +12,25 @@ internal static class LearningCurves
         [
             .. Curve(result, "accuracy", round => round.Accuracy, isShare: true, MostFrequentShare(result.Rounds)),
             .. Curve(result, "loss", round => round.Loss),
+            .. Metrics(result),
             .. Confusion(result),
             .. NumberPlots.Of(result.Title, result.Rounds),
             .. Importance(result),
         ];
+
+    // The names come from a user's loop, so each file gets a safe name, with a number if that is taken.
+    private static IEnumerable<(string Name, Action<string> Write)> Metrics(JobResult result)
+    {
+        HashSet<string> taken = new(StringComparer.Ordinal);
+        foreach (var (place, name) in OwnMetrics.NamesIn(result.Rounds).Index())
+        {
+            var file = SafeName.From($"metric-{name}") is { } safe && taken.Add(safe) ? safe : $"metric_{place + 1}";
+            foreach (var (_, write) in Curve(result, name, round => OwnMetrics.ValueOf(round, name)))
+            {
+                yield return ($"{file}.png", write);
+            }
+        }
+    }
 
     private static IEnumerable<(string Name, Action<string> Write)> Curve(
         JobResult result,

@@ -50,7 +50,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
     private string Name(WorkerId worker) => plan.Servers.Count > 1 ? $"{worker}: " : string.Empty;
 
     private string Text(WorkerId worker, RoundResult round) =>
-        $"{Name(worker)}round {round.Round}/{Rounds}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}";
+        $"{Name(worker)}round {round.Round}/{Rounds}  {Figures.Score(plan.Job, round)}";
 
     // In a job with one experiment, all workers that report share one bar.
     private Bar BarOf(WorkerId worker)

@@ -62,7 +62,9 @@ internal static class CompareVerb
             var last = result.Rounds.Count > 0 ? result.Rounds[^1] : null;
             table.AddRow(
                 Terminal.Cell(name),
-                last?.Numbers is { } numbers ? Terminal.Cell(NumberTable.Errors(numbers)) : Figures.Score(last?.Accuracy),
+                last?.Numbers is { } numbers ? Terminal.Cell(NumberTable.Errors(numbers))
+                    : last?.Metrics is { } metrics ? Terminal.Cell(Figures.OfLoop(last.Accuracy, null, metrics, null))
+                    : Figures.Score(last?.Accuracy),
                 Figures.Score(last?.Loss),
                 $"{last?.EvaluationRows?.ToString() ?? "-"}",
                 $"{result.Rounds.Count}",
@@ -76,15 +78,21 @@ internal static class CompareVerb
     // The name of the measure in the table and in the picture.
     private static string MeasureOf(List<(string Name, JobResult Result)> runs) =>
         runs.TrueForAll(IsOfNumbers) ? "error"
-        : runs.Exists(IsOfNumbers) ? "score"
+        : runs.Exists(run =>
+            IsOfNumbers(run)
+            || run.Result.Rounds.Any(static round => round is { EvaluationRows: not null, Accuracy: null } or { Metrics: not null })
+        )
+            ? "score"
         : "accuracy";
 
     private static bool IsOfNumbers((string Name, JobResult Result) run) =>
         run.Result.Rounds.Any(static round => round.Numbers is not null);
 
-    // If the model predicts several values, only the error of the first is drawn.
+    // Of several values, only the error of the first is drawn. An own loop without an accuracy gets its first metric, or its loss.
     private static double? ScoreOf(RoundResult round) =>
-        NumberSummary.Brief(round.Numbers ?? []) is [var first, ..] ? first.Mae : round.Accuracy;
+        NumberSummary.Brief(round.Numbers ?? []) is [var first, ..]
+            ? first.Mae
+            : round.Accuracy ?? round.Metrics?.Values.Cast<double?>().FirstOrDefault() ?? round.Loss;
 
     // A run of one round is a baseline, such as an untrained model. It is drawn as a level line over all rounds.
     private static (string Name, IReadOnlyList<double> Rounds, IReadOnlyList<double> Accuracies) CurveOf(

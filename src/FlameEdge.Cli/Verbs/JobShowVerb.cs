@@ -24,7 +24,8 @@ internal static class JobShowVerb
         var name = JobControlVerbs.Name();
         var folder = new Option<string?>("--out")
         {
-            Description = "folder for model.parameters, model.onnx, predictor.onnx, and, for trees, importance.png",
+            Description =
+                "folder for model.parameters, model.onnx and predictor.onnx; trees add importance.png, an own loop model.safetensors",
             HelpName = "DIR",
         };
         verb.Add(name);

@@ -6,6 +6,7 @@ using FlameEdge.Agent.Verbs;
 using FlameEdge.Cli.Checking;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models.Loops;
 using FlameEdge.Onnx;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.State;
@@ -92,6 +93,11 @@ internal static class ModelExportVerb
     private static byte[] Exported(JobPlan plan, string? parameters)
     {
         var spec = plan.Job.Model ?? throw new TopologyException($"job '{plan.Job.Name}' names no model: add a section 'model'");
+        if (spec.IsOwn)
+        {
+            throw new TopologyException(OwnModel.NoPredictor);
+        }
+
         var data = spec is { Input: not null, Classes: not null } ? null : DataCheck.Of(plan, CancellationToken.None);
         if ((spec.Input ?? data?.SampleShape) is not { } shape || (spec.Classes ?? data?.ClassCount) is not { } classes)
         {

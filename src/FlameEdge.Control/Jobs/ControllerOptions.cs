@@ -58,7 +58,7 @@ public sealed class ControllerOptions
     /// <summary>First pause before a failed worker is started again; doubled up to a minute.</summary>
     public TimeSpan RetryAfter { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Timeout for fetching a file or a checkpoint.</summary>
+    /// <summary>Timeout for fetching a file or a checkpoint. It begins again while bytes keep arriving.</summary>
     public TimeSpan FetchTimeout { get; set; } = TimeSpan.FromMinutes(2);
 
     /// <summary>The maximum number of agents with metrics of their own, such as their memory. Totals count all agents.</summary>

@@ -44,11 +44,14 @@ public static class Fitness
             training.Runtime is { } runtime && !agent.Runtimes.ContainsKey(runtime)
                 ? $"runtime: needs {runtime}, has {string.Join(", ", agent.Runtimes.Keys)}"
                 : null,
+            wanted.OpensModule && agent.Runtimes.Keys.All(static name => name == "onnx") ? "runtime: needs torch, has onnx" : null,
             role.IsDataConsumer && training.BatchSize is { } batch && batch > limits.LargestBatch
                 ? $"batch: needs {batch}, at most {limits.LargestBatch}"
                 : null,
             agent.Programs.Contains(role.Program) ? null : $"program: needs {role.Program}, has {string.Join(", ", agent.Programs)}",
-            .. wanted.Kinds.Where(kind => agent.Kinds?.Contains(kind.Id) != true).Select(kind => $"program: needs the {kind.Title}"),
+            .. wanted
+                .Kinds.Where(kind => agent.Kinds?.Contains(kind.Id) != true)
+                .Select(kind => $"{(kind.Family == BuiltInKinds.Trainer ? "trainers" : "program")}: needs the {kind.Title}"),
             .. needs.Labels.Select(label =>
                 agent.Labels.GetValueOrDefault(label.Key) == label.Value
                     ? null

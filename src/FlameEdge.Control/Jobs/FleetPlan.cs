@@ -1,6 +1,7 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Models.Declared;
+using FlameEdge.Models.Loops;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
@@ -45,12 +46,11 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
 
     private static long? BytesOf(JobPlan plan)
     {
-        if (plan.Job.Model is not { Input: { } input, Classes: { } classes } model || !DeclaredModel.IsDeclared(model))
+        if (LengthOf(plan.Job.Model) is not { } length)
         {
             return null;
         }
 
-        var length = DeclaredModel.Of(model, input, classes).Layout.Length;
         return plan
             .Job.Graph.Channels.Where(channel => (channel.Backend ?? plan.Job.Backend) == "mqtt")
             .Sum(channel => RingOf(plan, channel.Pair.First) == channel ? RingBytes(channel) : TreeBytes(channel));
@@ -83,6 +83,14 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
         // A codec that this program does not have counts as uncompressed.
         long BytesIn(CodecSpec codec) =>
             Codecs.Of(codec.Own is { Create: null } ? codec with { Own = null } : codec).LargestBytesOf(length) + HeadBytes;
+    }
+
+    private static int? LengthOf(ModelSpec? model)
+    {
+        using var own = model is { IsOwn: true } && File.Exists(model.Path) ? OwnModel.Open(model) : null;
+        return model is { Input: { } input, Classes: { } classes } && DeclaredModel.IsDeclared(model)
+            ? DeclaredModel.Of(model, input, classes).Layout.Length
+            : own?.Layout.Length;
     }
 
     private static ChannelSpec? RingOf(JobPlan plan, RoleName role) =>

@@ -95,7 +95,14 @@ internal sealed class JobLife
 
         Record.Round = Math.Max(Record.Round, Possible(report.Round));
         Record.HasLearned |= report.Outcome == "completed";
-        if (report.Accuracy is >= 0 and <= 1)
+        if (report.EvaluationRows > 0 && Job?.Model is { IsOwn: true })
+        {
+            Record.Accuracy = report.Accuracy is >= 0 and <= 1 ? report.Accuracy : null;
+            Record.Loss = report.Loss is { } loss && double.IsFinite(loss) ? loss : null;
+            Record.Metrics = OwnMetrics.Checked(report.Metrics);
+            Record.EvaluationRows = report.EvaluationRows;
+        }
+        else if (report.Accuracy is >= 0 and <= 1)
         {
             Record.Accuracy = report.Accuracy;
             Record.Matrix = report.Matrix;

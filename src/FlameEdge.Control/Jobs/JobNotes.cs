@@ -30,6 +30,8 @@ internal static class JobNotes
                 EvaluationRows = record.EvaluationRows,
                 Matrix = record.Matrix,
                 Numbers = record.Numbers,
+                Loss = record.Loss,
+                Metrics = record.Metrics,
                 Importance = record.Importance,
                 Workers = new SortedDictionary<string, int>(
                     record.Workers.CountBy(PhaseOf, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal),

@@ -142,6 +142,10 @@ internal sealed class JobRecord
 
     public IReadOnlyList<NumberScore>? Numbers { get; set; }
 
+    public double? Loss { get; set; }
+
+    public IReadOnlyDictionary<string, double>? Metrics { get; set; }
+
     public IReadOnlyList<FeatureShare>? Importance { get; set; }
 
     /// <summary>The parts that are stored beside the record; null for a small job.</summary>
@@ -247,6 +251,8 @@ internal sealed record TopAggregatorReport(string? State, int? Round, double? Ac
     public double? Seconds { get; init; }
 
     public double? Loss { get; init; }
+
+    public IReadOnlyDictionary<string, double>? Metrics { get; init; }
 
     public int Counted { get; init; }
 

@@ -40,6 +40,12 @@ public sealed record JobStatus
     /// <summary>Errors in each measured value, in a job with <c>predict: number</c>.</summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 
+    /// <summary>The loss that an own loop gives for the model. Missing for other kinds of model.</summary>
+    public double? Loss { get; init; }
+
+    /// <summary>The other numbers of an own loop, by name. Left out if they do not fit.</summary>
+    public IReadOnlyDictionary<string, double>? Metrics { get; init; }
+
     /// <summary>The ten features that boosted trees learned most from, once the job has ended. Left out if they do not fit.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 

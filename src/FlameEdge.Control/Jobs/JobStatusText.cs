@@ -22,7 +22,7 @@ internal static class JobStatusText
             RefusedModel = null,
             Workers = new Dictionary<string, int>(StringComparer.Ordinal),
         };
-        var unscored = shortest with { Numbers = null }; // The scores may be too long, because their eight columns may have long names.
+        var unscored = shortest with { Numbers = null, Metrics = null }; // The scores may have long names.
         return RetainedForm.FirstThatFits([
             () => Json(status),
             () => Json(status with { Sites = status.Sites?.Take(3).ToList() }),

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Models.Loops;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -35,6 +36,11 @@ internal static class SubmissionChecks
             return $"the job file has the name '{job.Name}', but was submitted as '{submission.Job}'; use the same name";
         }
 
+        if (job.Model is { IsOwn: true, Path: null })
+        {
+            return OwnModel.MissingPath().Message;
+        }
+
         if (MissingKind(job, kinds) is var (family, kind, title))
         {
             string[] names =
@@ -45,7 +51,9 @@ internal static class SubmissionChecks
                         kinds.Where(id => id.StartsWith($"{family}/", StringComparison.Ordinal)).Select(id => id[(family.Length + 1)..])
                     ),
             ];
-            return $"no agent has the {title}; known are {string.Join(", ", names)}{problems.Hint(kind, names)}";
+            return names.Length == 0
+                ? $"no agent has the {title}; a gateway's owner names its command under 'trainers' in the agent's configuration"
+                : $"no agent has the {title}; known are {string.Join(", ", names)}{problems.Hint(kind, names)}";
         }
 
         if (job.Graph.Channels.FirstOrDefault(job.IsInMemory) is { } channel)

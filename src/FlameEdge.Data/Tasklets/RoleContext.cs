@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Models.Loops;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Rounds;
 using FlameEdge.State;
@@ -41,6 +42,12 @@ public sealed record RoleContext
     /// <summary>Loads the rows of a dataset that differs from the job's, such as those that are held out.</summary>
     internal Func<DatasetSpec, CancellationToken, Task<Dataset>> LoadRowsAsync { get; init; } =
         static (dataset, _) => throw new DatasetException($"dataset '{dataset.Id}' cannot be loaded here");
+
+    /// <summary>The started loop of the user, for a worker that trains a model of kind <c>own</c>; else null.</summary>
+    internal ILoop? OwnLoop { get; init; }
+
+    /// <summary>Writes a line for the people at this machine. Unlike a line for the observer, it is never published.</summary>
+    internal Action<string> LogLocally { get; init; } = static _ => { };
 
     /// <summary>Datasets that can be learned from while they are collected; null if this process collects none.</summary>
     internal IFollowedDatasets? Followed { get; init; }

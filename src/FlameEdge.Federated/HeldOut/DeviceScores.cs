@@ -44,7 +44,7 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
                 var figures = score.Numbers is { } numbers
                     ? string.Join(", ", NumberSummary.Brief(numbers))
                     : $"accuracy {score.Accuracy:0.0000}";
-                _context.Observer.Say(_context.Worker.Id, $"{figures} on the {score.Samples} rows that it holds out");
+                _context.LogLocally($"{figures} on the {score.Samples} rows that it holds out");
                 return;
             }
 

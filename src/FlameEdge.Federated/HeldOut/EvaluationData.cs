@@ -26,6 +26,11 @@ internal static class EvaluationData
     /// <summary>Loads the rows; null if this process has none. The top worker also reports any warning about the scores.</summary>
     public static async Task<Dataset?> LoadAsync(RoleContext context, CancellationToken cancellationToken)
     {
+        if (context.Job.Model is { IsOwn: true })
+        {
+            return null;
+        }
+
         if (context.Worker.Id == (context.Plan.Top ?? context.Plan.Workers[0]).Id && Doubt(context.Plan) is { } doubt)
         {
             ReportDoubt(context, doubt);

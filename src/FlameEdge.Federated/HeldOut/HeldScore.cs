@@ -29,6 +29,9 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     /// </summary>
     public IReadOnlyList<NumberSums>? Numbers { get; init; }
 
+    /// <summary>All numbers of own loops, by name. Only they are valid then. Null if an engine has scored.</summary>
+    public IReadOnlyDictionary<string, NamedSum>? Named { get; init; }
+
     /// <summary>Creates the score of one worker.</summary>
     public static HeldScore Of(string run, EvaluationResult score) =>
         new(run, score.Samples, (long)Math.Round(score.Accuracy * score.Samples), Finite(score.Loss * score.Samples), score.Matrix)
@@ -76,6 +79,7 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
                 && JsonSerializer.Deserialize(message.Body.ToArray(), HeldScoreJson.Default.HeldScore)
                     is { Rows: > 0 and <= MaxRows, Right: >= 0 } score
                 && score.Right <= score.Rows
+                && (score.Named is null || NamedSum.Bounded(score.Named).Count(sum => sum.Value.Rows <= score.Rows) == score.Named.Count)
                 && (score.Matrix is null || score.Matrix.Rows == score.Rows)
                 && (
                     score.Numbers is null

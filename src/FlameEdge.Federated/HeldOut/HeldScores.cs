@@ -19,15 +19,10 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
     private ScoreTally? _tally;
 
     /// <summary>
-    /// Creates the part for an aggregator with remote trainers; null if they hold out no rows, or if the model is scored in another way.
+    /// Creates the part for an aggregator whose trainers score the model, with held-out rows or with their own loops; else null.
     /// </summary>
     public static HeldScores? For(RoleContext context, IChannel channel) =>
-        context.Job.Evaluation is null
-        && !context.HasAllData
-        && !IsSecret(context.Job)
-        && context.Job.Datasets.Values.Any(dataset => dataset.HoldOut > 0)
-            ? new(context, channel)
-            : null;
+        !IsSecret(context.Job) && (context.Job.Model is { IsOwn: true } || AreHeldElsewhere(context)) ? new(context, channel) : null;
 
     /// <summary>True if trainers must send nothing about their data. Each trainer then only logs its score.</summary>
     public static bool IsSecret(JobSpec job) => job.Privacy is not null || job.SecureAggregation is not null;
@@ -106,6 +101,9 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
         asked.ForEach(worker => sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker)));
         return await EndAsync(begun, until.Token);
     }
+
+    private static bool AreHeldElsewhere(RoleContext context) =>
+        context.Job.Evaluation is null && !context.HasAllData && context.Job.Datasets.Values.Any(dataset => dataset.HoldOut > 0);
 
     private ScoreTally Begin(string run, int round, IEnumerable<WorkerId> expected)
     {

@@ -15,6 +15,11 @@ internal static class ModelDoubts
 
     private const string NoneArrived = "the last model has no score, because no held-out row was scored: add rows, or name an 'evaluation'";
 
+    private const string OnlyInLoops =
+        "the model has no score, because trainers send none with privacy or secureAggregation: see their logs";
+    private const string NoLoopScores =
+        "the last model has no score, because no trainer has sent one: give the loop a function that evaluates";
+
     /// <summary>The warnings about the final model of a run.</summary>
     /// <param name="context">The worker that reports the end.</param>
     /// <param name="last">The last round, if there was one.</param>
@@ -23,6 +28,11 @@ internal static class ModelDoubts
         if (last is null || !IsJudged(context.Job))
         {
             return [];
+        }
+
+        if (context.Job.Model is { IsOwn: true })
+        {
+            return last.EvaluationRows is { } rows ? Of(rows, null, null) : [HeldScores.IsSecret(context.Job) ? OnlyInLoops : NoLoopScores];
         }
 
         var ofPlan = EvaluationData.Doubt(context.Plan);

@@ -9,7 +9,9 @@ namespace FlameEdge.Federated.HeldOut;
 internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> expected)
 {
     private readonly HashSet<WorkerId> _missing = [.. expected];
-    private readonly SortedDictionary<string, double?> _losses = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, (double? Loss, IReadOnlyDictionary<string, NamedSum>? Named)> _sums = new(
+        StringComparer.Ordinal
+    );
     private readonly TaskCompletionSource _whole = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private HeldScore? _sum;
 
@@ -17,15 +19,24 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
     public Task Whole => _whole.Task;
 
     /// <summary>
-    /// The sum so far; null before the first score. Losses are added in the order of names, so the order of arrival changes no digit.
+    /// The sum so far; null before the first score. Fractions are added in the order of names, so the order of arrival changes no digit.
     /// </summary>
     public HeldScore? Sum =>
-        _sum is null ? null : _sum with { Loss = HeldScore.Finite(_losses.Values.Aggregate((total, loss) => total + loss)) };
+        _sum is null
+            ? null
+            : _sum with
+            {
+                Loss = HeldScore.Finite(_sums.Values.Select(static sums => sums.Loss).Aggregate(static (total, loss) => total + loss)),
+                Named = _sums.Values.Select(static sums => sums.Named).OfType<IReadOnlyDictionary<string, NamedSum>>().ToList()
+                    is [_, ..] named
+                    ? NamedSum.Total(named)
+                    : null,
+            };
 
     /// <summary>Adds a worker's score, unless it is of another model.</summary>
     public void Add(WorkerId worker, int scored, HeldScore score)
     {
-        if (scored != round || score.Run != run || !_losses.TryAdd(worker.Value, score.Loss))
+        if (scored != round || score.Run != run || !_sums.TryAdd(worker.Value, (score.Loss, score.Named)))
         {
             return;
         }

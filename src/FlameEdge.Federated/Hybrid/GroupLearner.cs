@@ -175,6 +175,17 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
             return;
         }
 
+        if (_training.Loop is { } loop && await loop.ScoreAsync(request.Head.Run, model.Memory, cancellationToken) is { } score)
+        {
+            await _uplink.SendAsync(score, cancellationToken);
+        }
+
+        if (request.Head.ScoreOnly)
+        {
+            _uplink.Finish();
+            return;
+        }
+
         var terms = request.Head with { Against = null };
         var name = $"{request.Round}.{terms.Ticket}.{terms.Base}";
         await SetStateAsync(

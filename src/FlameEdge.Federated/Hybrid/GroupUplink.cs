@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Parameters;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
@@ -130,6 +131,13 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         Ask();
         return null;
     }
+
+    /// <summary>Sends the leader's score of the requested model.</summary>
+    public Task SendAsync(HeldScore score, CancellationToken cancellationToken) =>
+        _request is { } asked ? _sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken) : Task.CompletedTask;
+
+    /// <summary>Ends a request that needs no update, and waits for the next one.</summary>
+    public void Finish() => Ask();
 
     /// <summary>Sends the group's update until it has arrived or is no longer wanted. The codec's error stays with this leader.</summary>
     public void Send(UpdateHead head, ParameterSet mean, List<WorkerVerdict> report)

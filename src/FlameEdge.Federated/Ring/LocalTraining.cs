@@ -30,7 +30,10 @@ internal sealed class LocalTraining : IDisposable
     public ParameterLayout Layout => Trainer.Layout;
 
     /// <summary>The weight of this member's change.</summary>
-    public long Samples => _local.WeightOf(_local.Rows.Count);
+    public long Samples => _local.Weight;
+
+    /// <inheritdoc cref="LocalModel.Loop"/>
+    public LocalLoop? Loop => _local.Loop;
 
     /// <summary>Loads the model and the training data.</summary>
     /// <exception cref="TopologyException">The job uses a feature that a ring does not support.</exception>
@@ -47,7 +50,9 @@ internal sealed class LocalTraining : IDisposable
         var began = context.Time.GetTimestamp();
         var result = await context.Compute.RunAsync(
             context.Training.Threads,
-            () => _local.Step.Train(from.Values, default, change, () => Trainer.Train(_local.Rows, seed, cancellationToken)),
+            () =>
+                Loop?.Train(round, seed, from.Memory, change, cancellationToken)
+                ?? _local.Step.Train(from.Values, default, change, () => Trainer.Train(_local.Rows, seed, cancellationToken)),
             cancellationToken
         );
         TrainingMetrics.Record(context, context.Time.GetElapsedTime(began));

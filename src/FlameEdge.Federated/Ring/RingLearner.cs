@@ -159,6 +159,10 @@ internal sealed class RingLearner : IRingWork, IDisposable
             );
             result = result.With(score, _context.Description);
         }
+        else if (_training.Loop is { } loop && await loop.ScoreAsync(outcome.Run, next.Memory, cancellationToken) is { } own)
+        {
+            result = result.With(own, _context.Description);
+        }
 
         await CommitAsync(outcome.Run, next, kept, hash, result, cancellationToken);
         _context.Observer.RoundEnded(_context.Worker.Id, result);
@@ -183,10 +187,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
     }
 
     /// <summary>Why the last model is no result; null if it is one.</summary>
-    public string? Failure =>
-        _rounds is [.., var last] && Divergence.HasNoFiniteLoss(last)
-            ? Divergence.Of(last, _evaluation, _context.Description, _context.Job.Training.LearningRate)
-            : null;
+    public string? Failure => _rounds is [.., var last] ? Divergence.FailureOf(_context, last, _evaluation) : null;
 
     /// <summary>Reports the end of the job. A null reason means that the job completed.</summary>
     public EndHead ReportEnd(string? reason)

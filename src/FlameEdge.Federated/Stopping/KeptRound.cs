@@ -21,6 +21,7 @@ internal sealed record KeptRound(RoundResult Record, string? Blob = null)
             EvaluationRows = Record.EvaluationRows,
             Matrix = Record.Matrix,
             Numbers = Record.Numbers,
+            Metrics = Record.Metrics,
             BestRound = null,
         };
 }

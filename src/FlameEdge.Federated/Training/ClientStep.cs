@@ -1,4 +1,5 @@
 using System.Buffers;
+using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Aggregation;
 using FlameEdge.Federated.Aggregation.Corrections;
 using FlameEdge.Models;
@@ -23,6 +24,13 @@ internal sealed class ClientStep : TrainerPart
         _correction = Optimizers.Of(optimizer).Client?.Invoke(optimizer, training, _model);
         Travel = TravelLayout.Of(optimizer, _model);
         _added = _correction is null or FedProxClient or FedNovaClient ? null : new float[_model.Length];
+        if (_added is not null && trainer is not IGradientCorrection)
+        {
+            throw new TopologyException(
+                $"optimizer: {optimizer.Kind} adds to gradients, which this engine cannot, because its trainer is no "
+                    + $"{nameof(IGradientCorrection)}; use fedavg or fedprox, or set training.runtime to onnx or torch"
+            );
+        }
     }
 
     /// <summary>The layout of the model and of the optimizer state that is sent with it.</summary>
@@ -41,6 +49,16 @@ internal sealed class ClientStep : TrainerPart
     /// <inheritdoc/>
     public override TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken) =>
         Train(round.Received.Span, round.Start.Span, round.Change.Values, next);
+
+    /// <summary>Completes an update that begins with the change of a user's own loop.</summary>
+    /// <param name="update">Has the layout <see cref="Travel"/>.</param>
+    public void Complete(Span<float> update, int steps)
+    {
+        if (_correction is FedNovaClient nova)
+        {
+            update[^1] = (float)nova.Normalize(update[.._model.Length], steps, RateFactor);
+        }
+    }
 
     /// <summary>Trains from the received values and writes the update.</summary>
     /// <param name="received">The model and the optimizer state that was sent with it.</param>

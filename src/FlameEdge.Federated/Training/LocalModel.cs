@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
+using FlameEdge.Models.Loops;
 using FlameEdge.Parameters;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -11,7 +12,7 @@ internal sealed class LocalModel : IDisposable
 {
     private readonly ModelSpec _model;
 
-    private LocalModel(RoleContext context, ModelSpec model, Dataset rows)
+    private LocalModel(RoleContext context, ModelSpec model, Dataset rows, OwnModel? own = null)
     {
         Context = context;
         _model = model;
@@ -19,9 +20,12 @@ internal sealed class LocalModel : IDisposable
         var training = ClientStep.With(context.Job.Optimizer, context.Training);
 
         // Only this engine's models are known to keep no state except their parameters.
-        Trainer = context is { Simulation: { } shared, Engine.Name: "onnx" }
-            ? shared.Open(model, rows, training, () => Open(training))
-            : Open(training);
+        Trainer = own
+            ?? (
+                context is { Simulation: { } shared, Engine.Name: "onnx" }
+                    ? shared.Open(model, rows, training, () => Open(training))
+                    : Open(training)
+            );
         Step = new ClientStep(context.Job.Optimizer, context.Training, Trainer);
         Update = Features.UpdatesOf(context.Job, Trainer)?.Layout ?? Step.Travel;
     }
@@ -29,8 +33,14 @@ internal sealed class LocalModel : IDisposable
     /// <summary>The client's context.</summary>
     public RoleContext Context { get; }
 
-    /// <summary>The training rows. A part that holds some back replaces them before the first round.</summary>
+    /// <summary>The training rows; empty with a loop. A part that holds some back replaces them before the first round.</summary>
     public Dataset Rows { get; set; }
+
+    /// <summary>The user's own loop, which has the rows and trains in place of an engine; null for other kinds of model.</summary>
+    public LocalLoop? Loop { get; private init; }
+
+    /// <summary>The weight of this client's updates.</summary>
+    public long Weight => WeightOf(Loop?.Rows ?? Rows.Count);
 
     /// <summary>The engine's model.</summary>
     public ITrainer Trainer { get; }
@@ -53,7 +63,9 @@ internal sealed class LocalModel : IDisposable
             ?? throw new TopologyException(
                 $"{context.Worker.Id} trains but has no dataset: set isDataConsumer on role '{context.Worker.Role}'"
             );
-        return new LocalModel(context, model, await context.LoadAsync(dataset, cancellationToken));
+        return model.IsOwn
+            ? await WithLoopAsync(context, model, cancellationToken)
+            : new LocalModel(context, model, await context.LoadAsync(dataset, cancellationToken));
     }
 
     /// <summary>Opens another model of the same kind for the same rows; the caller disposes it.</summary>
@@ -86,4 +98,19 @@ internal sealed class LocalModel : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => Trainer.Dispose();
+
+    private static async Task<LocalModel> WithLoopAsync(RoleContext context, ModelSpec model, CancellationToken cancellationToken)
+    {
+        var own = OwnModel.Open(model);
+        try
+        {
+            var noRows = new Dataset(model.Kind, [1], 1, ReadOnlyMemory<float>.Empty, ReadOnlyMemory<int>.Empty);
+            return new(context, model, noRows, own) { Loop = await LocalLoop.OpenAsync(context, own, cancellationToken) };
+        }
+        catch
+        {
+            own.Dispose();
+            throw;
+        }
+    }
 }

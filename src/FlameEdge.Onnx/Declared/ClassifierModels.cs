@@ -26,7 +26,8 @@ internal static class ClassifierModels
             _ when DeclaredModel.IsDeclared(spec) => LayerGraph.Of(DeclaredModel.Of(spec, sampleShape, classCount)),
             "onnx" => FileModel.Open(spec, sampleShape, classCount, predicts),
             "torch" => throw new ModelMismatchException(
-                $"the module '{spec.Module}' is a program of the torch runtime; set training.runtime to torch, or choose another model.kind"
+                $"the module '{spec.Module}' needs the torch runtime; use a program that adds the module to a TorchEngine, "
+                    + "and name no other training.runtime"
             ),
             _ => throw new ModelMismatchException($"there is no model of kind '{spec.Kind}'; write softmax, mlp, lenet, cnn or onnx"),
         };

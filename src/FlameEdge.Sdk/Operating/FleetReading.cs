@@ -3,6 +3,7 @@ using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Profiles;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
@@ -186,6 +187,8 @@ internal static class FleetReading
             Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "", ["torch"] = "" },
             Programs = [.. job.Graph.Roles.Select(role => role.Program).Distinct(StringComparer.Ordinal)],
             Datasets = [.. job.Datasets.Keys.Select(dataset => new DatasetOnBoard(dataset.Value))],
+            Kinds = [.. job.Graph.Roles.SelectMany(job.OwnKindsOf).Select(static kind => kind.Id).Distinct(StringComparer.Ordinal)],
+            Supports = [.. job.Graph.Roles.SelectMany(role => new RoleNeeds(job, role).Supports).Distinct(StringComparer.Ordinal)],
         };
 
     private static List<FirmwareProfile> ProfilesIn(string folder)

@@ -4,6 +4,7 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Cli.Reading;
 using FlameEdge.Control.Content;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models.Loops;
 using FlameEdge.Onnx;
 using FlameEdge.Topology;
 using FlameEdge.Writing;
@@ -72,7 +73,7 @@ internal sealed record JobParcel(
         var folder = Directory.Exists(path) ? Path.GetFullPath(path) : Path.GetDirectoryName(Path.GetFullPath(path))!;
         var files = new SortedDictionary<string, string>(StringComparer.Ordinal);
         var content = new Dictionary<string, Func<byte[]>>(StringComparer.Ordinal);
-        Pack(text["model"], "path", ModelInOneFile.Of);
+        Pack(text["model"], "path", reading.Plan?.Job.Model is { IsOwn: true } own ? ReaderOf(own, isWithData) : ModelInOneFile.Of);
         foreach (var dataset in isWithData ? (text["datasets"] as JsonArray)?.OfType<JsonObject>() ?? [] : [])
         {
             Pack(dataset, "path", File.ReadAllBytes);
@@ -131,5 +132,16 @@ internal sealed record JobParcel(
             content[hash] = () => read(source);
             return name;
         }
+    }
+
+    private static Func<string, byte[]> ReaderOf(ModelSpec own, bool isWithData)
+    {
+        if (isWithData)
+        {
+            throw new TopologyException("a loop of kind: own gets no data that comes with a job; copy the data to the gateways");
+        }
+
+        OwnModel.Check(own);
+        return File.ReadAllBytes;
     }
 }

@@ -6,6 +6,7 @@ using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Models.Loops;
 using FlameEdge.Mqtt;
 using FlameEdge.Rounds;
 using FlameEdge.State;
@@ -48,22 +49,18 @@ internal static class JobResults
         JobId job,
         TimeSpan timeout,
         CancellationToken cancellationToken
+    ) => BuildAsync(session, job, timeout, LearnedModel.PredictorAsync, cancellationToken);
+
+    /// <summary>Fetches the content of the job's <c>model.safetensors</c>.</summary>
+    /// <inheritdoc cref="FetchPredictorAsync"/>
+    public static async Task<byte[]> FetchWeightsAsync(
+        OperatorSession session,
+        JobId job,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
     ) =>
-        UseAsync(
-            session,
-            job,
-            timeout,
-            async (summary, fetch) =>
-            {
-                var model = await WithModelAsync(summary, fetch);
-                return await LearnedModel.PredictorAsync(
-                    await DocumentAsync(model, fetch),
-                    await SnapshotAsync(session, model, fetch),
-                    fetch
-                );
-            },
-            cancellationToken
-        );
+        (await BuildAsync(session, job, timeout, LearnedModel.OfAsync, cancellationToken)).Weights
+        ?? throw new ModelMismatchException($"the model of '{job}' is not of kind: own, so it has no {OwnModel.ResultFile}");
 
     /// <summary>Fetches the records of the job's rounds.</summary>
     /// <exception cref="DatasetException">The controller has no checkpoint of the job.</exception>
@@ -94,6 +91,25 @@ internal static class JobResults
                     : throw new DatasetException(
                         $"controller '{session.Controller}' has no description of '{job}' yet: it writes one when agents get their work"
                     ),
+            cancellationToken
+        );
+
+    private static Task<T> BuildAsync<T>(
+        OperatorSession session,
+        JobId job,
+        TimeSpan timeout,
+        Func<JobDocument?, ReadOnlyMemory<byte>, Func<string, Task<ReadOnlyMemory<byte>>>, Task<T>> build,
+        CancellationToken cancellationToken
+    ) =>
+        UseAsync(
+            session,
+            job,
+            timeout,
+            async (summary, fetch) =>
+            {
+                var model = await WithModelAsync(summary, fetch);
+                return await build(await DocumentAsync(model, fetch), await SnapshotAsync(session, model, fetch), fetch);
+            },
             cancellationToken
         );
 
@@ -173,7 +189,12 @@ internal static class JobResults
             return
             [
                 Write("model.parameters", learned.Parameters),
-                .. new[] { ("model.onnx", learned.Files.Network), ("predictor.onnx", learned.Files.Predictor) }
+                .. new[]
+                {
+                    ("model.onnx", learned.Files.Network),
+                    ("predictor.onnx", learned.Files.Predictor),
+                    (OwnModel.ResultFile, learned.Weights),
+                }
                     .Where(file => file.Item2 is not null)
                     .Select(file => Write(file.Item1, file.Item2)),
                 .. learned.Files.Notes,

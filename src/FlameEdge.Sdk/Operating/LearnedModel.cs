@@ -2,6 +2,7 @@ using System.Buffers;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
+using FlameEdge.Models.Loops;
 using FlameEdge.Onnx;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Parameters.Codecs;
@@ -16,6 +17,9 @@ namespace FlameEdge.Operating;
 /// <param name="Files">The ONNX files.</param>
 internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles Files)
 {
+    /// <summary>The content of <c>model.safetensors</c>; null unless an own loop has trained the model.</summary>
+    public byte[]? Weights { get; private init; }
+
     /// <summary>Builds the model files.</summary>
     /// <param name="document">The job; null if the controller names none.</param>
     /// <param name="snapshot">The snapshot with the learned values.</param>
@@ -35,6 +39,11 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             );
         }
 
+        if (model.Kind == "torch")
+        {
+            throw new ModelMismatchException($"the module '{model.Module}' exists only in the program that adds it");
+        }
+
         if (model.Path is not { } path)
         {
             return Of(job, model, snapshot);
@@ -47,7 +56,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
             var hash = document.Files.GetValueOrDefault(Path.GetRelativePath("/", path))
                 ?? throw new TopologyException($"the model's file '{path[1..]}' was not sent with the job: it is on the gateways");
             DurableFile.Write(file, new ReadOnlySequence<byte>(await fetch(hash)));
-            return OfFile(job, model with { Path = file }, snapshot);
+            return model.IsOwn ? OfWeights(job, model with { Path = file }, snapshot) : OfFile(job, model with { Path = file }, snapshot);
         }
         finally
         {
@@ -63,11 +72,24 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         Func<string, Task<ReadOnlyMemory<byte>>> fetch
     )
     {
-        var files = (await OfAsync(document, snapshot, fetch)).Files;
-        return files.Predictor
+        var learned = await OfAsync(document, snapshot, fetch);
+        return learned.Files.Predictor
             ?? throw new ModelMismatchException(
-                files.Notes is [var why, ..] ? why : "its workers agreed on no description of their data, so no predictor.onnx can be made"
+                learned.Weights is not null ? OwnModel.NoPredictor
+                : learned.Files.Notes is [var why, ..] ? why
+                : "its workers agreed on no description of their data, so no predictor.onnx can be made"
             );
+    }
+
+    private static LearnedModel OfWeights(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot)
+    {
+        using var own = OwnModel.Open(model);
+        var learned = RunSnapshot.ModelOf(snapshot, job, own.Layout);
+        var parameters = new ArrayBufferWriter<byte>();
+        UpdateCodec.Plain.Encode(learned.Layout, learned.Values, parameters);
+        using var weights = new MemoryStream();
+        own.Write(weights, learned.Values);
+        return new(parameters.WrittenMemory, new(null, null, [])) { Weights = weights.ToArray() };
     }
 
     private static LearnedModel OfFile(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot)

@@ -37,6 +37,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     public async Task<RunResults> RunAsync(Func<Func<IJobObserver, Task>, Task> show, CancellationToken cancellationToken)
     {
         _replay = ReadReplay();
+        var loops = RunLoops.Of(request, plan, _workers, parts.Roles.Kinds);
         await using var folder = await RunFolder.OpenAsync(request, plan, loggers.CreateLogger<RunFolder>(), cancellationToken);
         await using var broker = NeedsBroker() && !request.HasBroker ? await StartBrokerAsync() : null;
         var mqtt = request.Mqtt;
@@ -52,8 +53,12 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
 
         await using var fleet = new MqttFleet(mqtt, request.Time, loggers);
         await using var memory = new MemoryChannelBackend(new MemoryHub());
-        var results = new RunResults(folder.Path, plan, Runtime, parts.Tool?.Plots) { Doubts = request.Doubts };
-        await show(progress => RunWorkersAsync(folder, fleet, memory, results, progress, cancellationToken));
+        var results = new RunResults(folder.Path, plan, Runtime, parts.Tool?.Plots)
+        {
+            Doubts = request.Doubts,
+            Files = loops.WritesFirstWeights ? [RunLoops.StartFile] : [],
+        };
+        await show(progress => RunWorkersAsync(folder, fleet, memory, loops, results, progress, cancellationToken));
         foreach (var note in results.Notes)
         {
             output.WriteLine(note);
@@ -78,6 +83,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         RunFolder folder,
         MqttFleet fleet,
         MemoryChannelBackend memory,
+        LoopSetup loops,
         RunResults results,
         IJobObserver progress,
         CancellationToken cancellationToken
@@ -89,7 +95,8 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         await using var telemetry = await TelemetryAsync(fleet, folder, cancellationToken);
         var setup = new JobSetup
         {
-            Plan = plan,
+            Plan = loops.WritesFirstWeights ? RunLoops.WithFirstWeights(plan, folder, request.IsResume) : plan,
+            Loops = loops,
             Workers = _workers,
             Roles = parts.Roles,
             Engines = parts.Engines,
@@ -129,6 +136,10 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
                     $"the run of these workers is over, although they received no message about it: {end.State} after round {end.Round}"
                 );
             }
+        }
+        catch (UserCodeException error) when (error.Detail is not null)
+        {
+            throw error.WithDetail();
         }
         finally
         {

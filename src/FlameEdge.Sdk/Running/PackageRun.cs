@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Models.Loops;
 using FlameEdge.Mqtt;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
@@ -55,7 +56,8 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
             LogLine(logger, note);
         }
 
-        return new(folder, options.Folder is null, record, results.Notes.Count > 0 ? string.Join(' ', results.Notes) : null);
+        IReadOnlyList<string> lacks = plan.Job.Model is { IsOwn: true } ? [OwnModel.NoPredictor] : results.Notes;
+        return new(folder, options.Folder is null, record, lacks.Count > 0 ? string.Join(' ', lacks) : null);
     }
 
     private RunRequest RequestOf(JobPlan plan, string folder) =>

@@ -1,5 +1,6 @@
 using FlameEdge.Models.Description;
 using FlameEdge.Mqtt;
+using FlameEdge.Trainers;
 
 namespace FlameEdge.Running;
 
@@ -35,6 +36,9 @@ internal sealed record RunRequest
 
     /// <summary>Gives the caller's own doubts about a model that was learned from such data; null if it has none.</summary>
     public Func<DataDescription?, IEnumerable<string>>? Doubts { get; init; }
+
+    /// <summary>The commands that run as trainers.</summary>
+    public IReadOnlyList<TrainerCommand> Trainers { get; init; } = [];
 
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;

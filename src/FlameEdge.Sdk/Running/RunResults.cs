@@ -2,9 +2,11 @@ using System.Buffers;
 using System.Text.Json;
 using FlameEdge.Collaborative.Results;
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Exchange;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Models.Loops;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
@@ -49,7 +51,7 @@ internal sealed class RunResults(
     public Func<string, string> PlaceOf { get; init; } = name => Path.Combine(folder, name);
 
     /// <summary>Files written, by name.</summary>
-    public IReadOnlyList<string> Files { get; private set; } = [];
+    public IReadOnlyList<string> Files { get; set; } = [];
 
     /// <summary>Warnings about the files and reasons for missing ones, one line each.</summary>
     public IReadOnlyList<string> Notes { get; private set; } = [];
@@ -194,6 +196,12 @@ internal sealed class RunResults(
         List<string> files
     )
     {
+        if (exporter is OwnModel own)
+        {
+            WriteWeights(model, own, name, files);
+            return;
+        }
+
         var encoded = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(model.Layout, model.Values, encoded);
         Write($"{name}.parameters", encoded.WrittenMemory, files);
@@ -208,6 +216,16 @@ internal sealed class RunResults(
         WriteOrRemove($"{name}.onnx", made.Network, files);
         WriteOrRemove($"{predictor}.onnx", made.Predictor, files);
         Notes = [.. Notes, .. made.Notes.Except(Notes)];
+    }
+
+    // The models of own loops are often large, so they are written without a copy in memory.
+    private void WriteWeights(ParameterSet model, OwnModel own, string name, List<string> files)
+    {
+        DurableFile.Write(Path.Combine(folder, $"{name}.parameters"), ModelWriter.Encode(UpdateCodec.Plain, model));
+        PendingFile.Write(Path.Combine(folder, name + own.Extension), stream => own.Write(stream, model.Values));
+        files.AddRange($"{name}.parameters", name + own.Extension);
+        WriteOrRemove($"{name}.onnx", null, files);
+        WriteOrRemove(Path.Combine(Path.GetDirectoryName(name) ?? "", "predictor.onnx"), null, files);
     }
 
     // Deletes a leftover file of an earlier run, which would be mistaken for a result of this one.

@@ -36,6 +36,9 @@ internal sealed record JobRow
     /// <summary>Errors in measured values, such as <c>power 0.31 kW</c>, for a job that learns them.</summary>
     public string? Errors { get; init; }
 
+    /// <summary>All numbers of an own loop, such as <c>loss 0.1804, dice 0.8196</c>.</summary>
+    public string? Scores { get; init; }
+
     /// <summary>Number of workers by phase.</summary>
     public required IReadOnlyDictionary<string, int> Workers { get; init; }
 
@@ -80,6 +83,9 @@ internal sealed record JobRow
             Errors = status.Numbers is { Count: > 0 } numbers
                 ? string.Join(", ", numbers.Select(static number => $"{number.Label} {number.Error}"))
                 : null,
+            Scores = status is { Loss: null, Metrics: null }
+                ? null
+                : OwnMetrics.TextOf(status.Accuracy, status.Loss, OwnMetrics.Checked(status.Metrics)),
             Workers = status.Workers,
             Missing = status.MissingCount ?? status.Missing?.Count ?? 0,
             Run = status.Run,

@@ -18,6 +18,9 @@ internal sealed record RoundRow
 
     public double? Loss { get; init; }
 
+    /// <summary>The other numbers of an own loop, by name.</summary>
+    public IReadOnlyDictionary<string, double>? Metrics { get; init; }
+
     public double? Seconds { get; init; }
 
     public long? BytesUp { get; init; }
@@ -40,6 +43,7 @@ internal sealed record RoundRow
             IsComplete = notice.Outcome == RoundOutcome.Completed,
             Accuracy = notice.Accuracy,
             Loss = notice.Loss,
+            Metrics = OwnMetrics.Checked(notice.Metrics),
             Seconds = notice.Seconds,
             BytesUp = notice.BytesUp,
             Counted = notice.Counted,
@@ -58,6 +62,7 @@ internal sealed record RoundRow
             IsComplete = round.Outcome == RoundOutcome.Completed,
             Accuracy = round.Accuracy,
             Loss = round.Loss,
+            Metrics = OwnMetrics.Checked(round.Metrics),
             Seconds = Math.Round(round.Seconds, 3),
             BytesUp = round.BytesUp,
             Counted = round.Verdicts.Count(static verdict => verdict.Verdict == Verdict.Counted),

@@ -62,6 +62,11 @@ public static class JobFingerprint
             add("trainingMode");
         }
 
+        if (job.Model is { IsOwn: true } own)
+        {
+            add($"trainer={own.Trainer}|settings={own.Settings}");
+        }
+
         if (job.Model is { IsTrees: true } trees)
         {
             add($"trees={trees.Trees ?? TreeSettings.UsualTrees}|depth={trees.Depth ?? TreeSettings.UsualDepth}");

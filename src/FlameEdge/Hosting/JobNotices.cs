@@ -152,6 +152,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         )
         {
             EvaluationRows = round.EvaluationRows,
+            Metrics = round.Metrics,
             Matrix = round.Matrix,
             Numbers = round.AsFormer().Numbers, // The matrices of the measured values would not fit the message.
         };
@@ -166,7 +167,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
             () => Json(notice with { Matrix = notice.Matrix?.WithoutCounts() }),
             () => Json(notice with { Matrix = null }),
             () => Json(notice with { Matrix = null, NotCounted = [] }),
-            () => Json(notice with { Matrix = null, NotCounted = [], Numbers = null }), // Eight columns may have long names.
+            () => Json(notice with { Matrix = null, NotCounted = [], Numbers = null, Metrics = null }), // Names may be long.
         ]);
 
         static byte[] Json(RoundNotice form) => JsonSerializer.SerializeToUtf8Bytes(form, NoticeJson.Default.RoundNotice);
@@ -232,6 +233,9 @@ public sealed record RoundNotice(
 
     /// <summary>Errors in each measured value, in a job with <c>predict: number</c>.</summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
+
+    /// <summary>The other numbers of an own loop, by name. Left out if they do not fit.</summary>
+    public IReadOnlyDictionary<string, double>? Metrics { get; init; }
 }
 
 /// <summary>A worker whose update is not in the model.</summary>

@@ -5,6 +5,7 @@ using FlameEdge.Collaborative.Roles;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
 using FlameEdge.Models;
+using FlameEdge.Models.Loops;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Telemetry;
@@ -50,6 +51,8 @@ public sealed class JobRunner(JobSetup setup)
             workers.RemoveAll(worker => _data.Absences.ContainsKey(worker.Id));
         }
 
+        await using var loops = new WorkerLoops(setup);
+        await loops.StartAsync(workers, cancellationToken);
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var own = setup.Compute is null ? new ComputeGate(setup.ComputeLimit) { UsesPool = setup.IsSimulated } : null;
         var compute = setup.Compute ?? own!; // Without a shared gate, the runner has created its own.
@@ -67,7 +70,7 @@ public sealed class JobRunner(JobSetup setup)
         {
             try
             {
-                await RunWorkerAsync(worker, compute, simulation, stopping.Token);
+                await RunWorkerAsync(worker, compute, simulation, loops.Of(worker.Id), stopping.Token);
                 Interlocked.Add(ref tops, setup.Plan.IsTop(worker) ? -1 : 0);
             }
             catch (JobFailedException late) when (late.IsTimeout && Volatile.Read(ref tops) == 0 && workers.Exists(setup.Plan.IsTop))
@@ -135,7 +138,13 @@ public sealed class JobRunner(JobSetup setup)
         ];
     }
 
-    private async Task RunWorkerAsync(WorkerPlan worker, ComputeGate compute, SharedModels? simulation, CancellationToken cancellationToken)
+    private async Task RunWorkerAsync(
+        WorkerPlan worker,
+        ComputeGate compute,
+        SharedModels? simulation,
+        ILoop? loop,
+        CancellationToken cancellationToken
+    )
     {
         var channels = new Dictionary<ChannelName, IChannel>();
         DataAgreement? agreement = null;
@@ -155,7 +164,7 @@ public sealed class JobRunner(JobSetup setup)
                 await PlaceAsync(channel, _plan, cancellationToken);
             }
 
-            var context = ContextOf(worker, channels, compute) with { Simulation = simulation };
+            var context = ContextOf(worker, channels, compute) with { Simulation = simulation, OwnLoop = loop };
             if (!_data.IsSettled && ModelSamples.Of(setup) is { } datasets)
             {
                 agreement = new DataAgreement(
@@ -315,6 +324,7 @@ public sealed class JobRunner(JobSetup setup)
             Knows = setup.Knows,
             LearnedAsync = setup.LearnedAsync,
             Lasting = setup.Lasting,
+            LogLocally = line => setup.LogLocally(worker.Id, line),
         };
 
     private IEngine EngineOf(WorkerPlan worker) =>
@@ -325,15 +335,16 @@ public sealed class JobRunner(JobSetup setup)
             )
             : Chosen(worker);
 
-    private IEngine Chosen(WorkerPlan worker) =>
-        setup.Plan.Job.TrainingOf(worker.Role).Runtime is not { } runtime
-            ? setup.Engines[0]
-            : setup.Engines.FirstOrDefault(engine => engine.Name == runtime)
-                ?? throw new TopologyException(
-                    $"'{worker.Id}' asks for the runtime '{runtime}', which this program does not include; "
-                        + $"it has {string.Join(", ", setup.Engines.Select(engine => engine.Name))}. "
-                        + "Run the worker with a program that has it, or change training.runtime"
-                );
+    private IEngine Chosen(WorkerPlan worker)
+    {
+        string[] names = [.. setup.Engines.Select(static engine => engine.Name)];
+        var runtime = setup.Plan.Job.RuntimeOf(worker.Role, names);
+        return setup.Engines.FirstOrDefault(engine => engine.Name == runtime)
+            ?? throw new TopologyException(
+                $"'{worker.Id}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", names)}. "
+                    + "Run the worker with a program that has it, or change training.runtime"
+            );
+    }
 
     // The incarnation does not come from the clock, which a gateway may lack. It exceeds both the stored number and the number that peers
     // have seen, in case the disk was wiped.

@@ -82,9 +82,18 @@ public sealed record JobSetup
     /// <summary>Called after each round or batch that the worker has finished.</summary>
     internal Func<CancellationToken, Task> LearnedAsync { get; init; } = static _ => Task.CompletedTask;
 
+    /// <summary>Takes the lines that must stay on this machine; null if <see cref="Observer"/> publishes no lines.</summary>
+    internal Action<WorkerId, string>? LocalLog { get; init; }
+
+    /// <summary>What the user's own loops get.</summary>
+    internal LoopSetup Loops { get; init; } = new();
+
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>Creates the loggers. By default, nothing is logged.</summary>
     public ILoggerFactory Loggers { get; init; } = NullLoggerFactory.Instance;
+
+    /// <summary>Writes a worker's line for the people at this machine. It is never published.</summary>
+    internal void LogLocally(WorkerId worker, string line) => (LocalLog ?? Observer.Say)(worker, line);
 }

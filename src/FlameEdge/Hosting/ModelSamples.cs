@@ -11,9 +11,11 @@ internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyLi
     public static Lazy<IReadOnlyList<int>?> Of(JobSpec job, IEnumerable<IEngine> engines) =>
         new(() => job.Model is { } model ? model.Input ?? engines.OfType<IModelInputs>().FirstOrDefault()?.SampleOf(model) : null);
 
-    /// <summary>The setup's datasets, for its model; null if it has none.</summary>
+    /// <summary>The setup's datasets, for its model; null if it has none, or if a user's own loop reads them.</summary>
     public static IDescribedDatasets? Of(JobSetup setup) =>
-        setup.Datasets is { } datasets ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines)) : null;
+        setup is { Datasets: { } datasets, Plan.Job.Model: not { IsOwn: true } }
+            ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines))
+            : null;
 
     /// <inheritdoc/>
     public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>

@@ -73,6 +73,17 @@ public class OwnKindJobTests
         Assert.Equal(phase, fleet.Status().State);
     }
 
+    [Fact]
+    public void A_module_of_Torch_waits_for_an_agent_with_that_runtime()
+    {
+        var fleet = Fleet();
+        fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-0"}]""", more: ""","model":{"kind":"torch","module":"my-net"}"""));
+        fleet.Review();
+
+        Assert.Equal(JobPhase.Waiting, fleet.Status().State);
+        Assert.Contains("runtime: needs torch, has onnx", fleet.Status().Reason, StringComparison.Ordinal);
+    }
+
     private static ScriptedFleet Fleet()
     {
         var a = ScriptedFleet.Birth("a", "d-0");

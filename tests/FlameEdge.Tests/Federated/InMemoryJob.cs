@@ -34,6 +34,9 @@ internal sealed class InMemoryJob(JobPlan plan)
 
     public RecordingObserver Observer { get; init; } = new();
 
+    /// <summary>Takes the lines that an agent would not publish; null leaves them to the observer.</summary>
+    public Action<WorkerId, string>? LocalLog { get; init; }
+
     /// <summary>Stands between workers and the backend.</summary>
     public Func<IChannelBackend, IChannelBackend> Around { get; init; } = static backend => backend;
 
@@ -60,6 +63,7 @@ internal sealed class InMemoryJob(JobPlan plan)
             State = State,
             Backends = new Dictionary<string, IChannelBackend> { ["memory"] = Around(backend) },
             Observer = Observer,
+            LocalLog = LocalLog,
             Replay = Replay,
             Start = Start,
             Time = Time,

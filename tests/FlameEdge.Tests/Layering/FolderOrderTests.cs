@@ -16,8 +16,8 @@ public partial class FolderOrderTests
         ["Live"] =
             "People | ., Answers, Detecting, Fields | Settings | Classifying, History, Journal, Questions | Numbers, Samples "
             + "| Devices | HomeAssistant, Notifying | Running | Playing",
-        ["Models"] = "Description | . | Declared",
-        ["Parameters"] = ". | Codecs",
+        ["Models"] = "Description | . | Declared, Loops",
+        ["Parameters"] = ". | Codecs, Tensors",
         ["Telemetry"] = ". | Decoding | Modes, Payloads, Readings | Collecting | Finding",
         ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] =

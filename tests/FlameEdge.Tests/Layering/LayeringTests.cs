@@ -167,7 +167,8 @@ public partial class LayeringTests
 
         Assert.All(carriers, project =>
         {
-            Assert.Contains("TorchNative.targets", project.Text, StringComparison.Ordinal);
+            // The package brings the targets with it.
+            Assert.Matches("TorchNative.targets|PackageReference Include=\"FlameEdge.Torch\"", project.Text);
             Assert.Contains("<RuntimeIdentifier>linux-x64<", project.Text, StringComparison.Ordinal);
         });
     }

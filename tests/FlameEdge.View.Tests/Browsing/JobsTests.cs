@@ -83,6 +83,28 @@ public class JobsTests(Chromium chromium)
         );
     }
 
+    [Fact]
+    public async Task The_numbers_of_an_own_loop_are_shown_by_their_names_and_not_as_an_accuracy()
+    {
+        await using var fleet = await StartAsync();
+        var controller = await fleet.AddAgentAsync("controller");
+        Dictionary<string, double> metrics = new() { ["<b>dice</b>"] = 0.75 };
+        await PostAsync(controller, Job("mine", JobPhase.Running) with { Round = 1, Metrics = metrics, EvaluationRows = 40 });
+        var top = await fleet.AddAgentAsync("top");
+        await top.Bulletin.PostAsync(
+            BulletinTopic.OfJob(new("mine"), top.Agent, BulletinKind.Round),
+            """{"round":1,"rounds":9,"outcome":"completed","metrics":{"<b>dice</b>":0.75},"counted":1,"workers":1}"""u8.ToArray(),
+            Token
+        );
+
+        await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=mine"));
+
+        await tab.UntilAsync("[...document.querySelectorAll('#job-view thead th')].some(one => one.textContent === '<b>dice</b>')");
+        await tab.UntilAsync("document.querySelector('#job-view').textContent.includes('<b>dice</b> 0.7500 on 40 rows')");
+        var names = await tab.ReadAsync("[...document.querySelectorAll('#job-view :is(dt, th)')].map(one => one.textContent).join()");
+        Assert.DoesNotContain("Accuracy", names, StringComparison.Ordinal);
+    }
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     private static JobStatus Job(string name, JobPhase phase) =>

@@ -73,7 +73,11 @@ public static class JobReader
             job.OneOf("predict", ["class", "number", "input", "classes"]) ?? "class",
             ignoreCase: true
         );
-        var datasets = new DatasetReader(naming, folder, seed, predicts, kinds, problems).Read(job.Sequence("datasets"));
+        var reader = new DatasetReader(naming, folder, seed, predicts, kinds, problems)
+        {
+            HasLoop = OwnModelReader.IsNamedIn(job["model"]),
+        };
+        var datasets = reader.Read(job.Sequence("datasets"));
         var aggregation = new AggregationReader(problems, kinds);
         var (optimizer, optimizerSpec) = aggregation.Optimizer(job["optimizer"]);
         var model = SettingsReader.Model(job.Mapping("model"), folder, problems);

@@ -12,7 +12,7 @@ internal static class KindChecks
     {
         foreach (var role in job.Graph.Roles.Where(role => rolesHere?.Contains(role.Name) != false))
         {
-            foreach (var kind in job.OwnKindsOf(role).Where(static kind => kind.Create is null))
+            foreach (var kind in job.OwnKindsOf(role).Where(static kind => kind is { Create: null, Family: not BuiltInKinds.Trainer }))
             {
                 problems.Add(
                     kind.Settings.Position,

@@ -13,6 +13,9 @@ internal sealed class DatasetReader(
     private readonly Dictionary<string, StandardizedEntry> _pools = new(StringComparer.Ordinal);
     private readonly DatasetTable _table = new(problems);
 
+    /// <summary>True in a job of kind <c>own</c>; null outside a job.</summary>
+    public bool? HasLoop { get; init; }
+
     public DatasetTable Read(SpecSequence? list)
     {
         var entries = new List<(SpecScalar Name, Fields? Fields)>();
@@ -167,7 +170,8 @@ internal sealed class DatasetReader(
 
     private SourceSpec[] Sources(SpecScalar name, Fields fields)
     {
-        var source = new SourceReader(fields, folder, predicts, kinds).Read();
+        var isOwn = OwnDatasets.Has(fields, HasLoop, kinds);
+        var source = isOwn ? OwnDatasets.Read(fields, folder) : new SourceReader(fields, folder, predicts, kinds).Read();
         var devices = Devices(fields);
         if (source is null || devices.Count == 0)
         {
@@ -176,6 +180,7 @@ internal sealed class DatasetReader(
 
         if (
             source.Format != "vibration"
+            && !(isOwn && source.Paths.Count == 0)
             && !source
                 .Paths.Concat([source.LabelsPath ?? ""])
                 .Any(path => path.Contains(SourceReader.DevicePlace, StringComparison.Ordinal))

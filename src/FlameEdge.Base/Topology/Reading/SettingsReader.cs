@@ -10,6 +10,9 @@ internal static class SettingsReader
     // The timers of released agents cannot wait longer.
     private static readonly TimeSpan s_longestWait = TimeSpan.FromDays(49);
 
+    // An epoch of a user's network often takes minutes. A fleet gives all jobs this deadline.
+    private static readonly TimeSpan s_deadlineOfLoops = TimeSpan.FromMinutes(10);
+
     private static readonly string[] s_ofTrees = ["trees", "depth"];
 
     public static ModelSpec? Model(SpecMapping? node, string folder, SpecProblems problems)
@@ -20,17 +23,20 @@ internal static class SettingsReader
         }
 
         var fields = new Fields(node, "model", JobKeys.Model, problems);
-        var kind = fields.OneOf("kind", ["softmax", "linear", "mlp", "lenet", "cnn", "onnx", "torch", ModelSpec.TreesKind]);
+        var kind = fields.OneOf(
+            "kind",
+            ["softmax", "linear", "mlp", "lenet", "cnn", "onnx", "torch", ModelSpec.TreesKind, ModelSpec.OwnKind]
+        );
         if (kind is null && fields["kind"] is null)
         {
-            problems.Add(node, "model: kind is missing; use softmax, linear, mlp, lenet, cnn, onnx, torch or trees");
+            problems.Add(node, "model: kind is missing; use softmax, linear, mlp, lenet, cnn, onnx, torch, trees or own");
         }
 
-        if (kind is "onnx" != fields["path"] is not null)
+        if (kind is not ModelSpec.OwnKind && kind is "onnx" != fields["path"] is not null)
         {
             problems.Add(
                 fields["path"] ?? node,
-                $"model: path {(kind is "onnx" ? "is missing; name the ONNX file" : "belongs to kind: onnx; remove it")}"
+                $"model: path {(kind is "onnx" ? "is missing; name the ONNX file" : "belongs to kind: onnx or own; remove it")}"
             );
         }
 
@@ -58,7 +64,7 @@ internal static class SettingsReader
             problems.Add(fields[key]!, $"model: {key} belongs to kind: trees; remove it");
         }
 
-        return new()
+        var model = new ModelSpec
         {
             // Both names mean one layer. The name softmax would mislead in a job that predicts a number.
             Kind = kind is "linear" ? "softmax" : kind ?? "",
@@ -74,11 +80,17 @@ internal static class SettingsReader
             TrainingMode = fields.Value("trainingMode")?.Flag(),
             Path = fields.Text("path") is { } path ? Paths.Resolve(fields.Scalar("path")!, path, folder, problems) : null,
         };
+        return OwnModelReader.AddTo(model, fields);
     }
 
     public static RoundSpec Rounds(SpecMapping? node, ModelSpec? model, SpecProblems problems)
     {
-        var basis = model is { IsTrees: true } ? new RoundSpec { Count = TreeSettings.RoundsOf(model) } : new RoundSpec();
+        var basis = model switch
+        {
+            { IsTrees: true } => new RoundSpec { Count = TreeSettings.RoundsOf(model) },
+            { IsOwn: true } => new RoundSpec { Deadline = s_deadlineOfLoops },
+            _ => new RoundSpec(),
+        };
         if (node is null)
         {
             return basis;

@@ -96,6 +96,12 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
         var isOurs = fields["format"] is SpecScalar word && ours.Contains(word.Text.Trim(), StringComparer.OrdinalIgnoreCase);
         var element = $"dataset '{fields.Text("name")}': format";
         var own = isOurs ? null : BuiltInKinds.OwnOf(BuiltInKinds.Format, fields["format"], element, kinds, fields.Problems);
+        if (own is null && fields.Is("format", SourceSpec.OwnFormat))
+        {
+            Require(holds: false, "format: own belongs to model: { kind: own }; change one of them");
+            return (implied, null);
+        }
+
         var format = own?.Name
             ?? fields.OneOf("format", [.. BuiltInKinds.Of(BuiltInKinds.Format), .. ours, .. kinds.Names(BuiltInKinds.Format)]);
         return (format ?? implied, own);

@@ -1,5 +1,6 @@
 using FlameEdge.Federated;
 using FlameEdge.Models.Declared;
+using FlameEdge.Models.Loops;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Placing;
@@ -12,6 +13,10 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
     public RoleSpec Role { get; } = role;
 
     public TrainingSpec Training { get; } = job.TrainingOf(role.Name);
+
+    /// <summary>True if the workers open a module of TorchSharp, and the job names no engine for it.</summary>
+    public bool OpensModule =>
+        job.Model?.Kind == "torch" && Training.Runtime is null && (Role.IsDataConsumer || Placement.IsTop(job, Role.Name));
 
     /// <summary>The memory that the model takes at least, in bytes.</summary>
     public long LeastMemory { get; } = WorkerMemory.LeastOf(job, role, file.Bytes);
@@ -39,6 +44,11 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
         if (file.IsLearnedWhole || WholeFiles.HasNewerKeys(job))
         {
             yield return WholeFiles.Support;
+        }
+
+        if (job.Model is { IsOwn: true })
+        {
+            yield return OwnModel.Support;
         }
 
         if (SampleJobs.Has(job))

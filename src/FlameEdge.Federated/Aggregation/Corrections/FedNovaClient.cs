@@ -62,9 +62,13 @@ public sealed class FedNovaClient : ClientCorrection
     }
 
     /// <inheritdoc/>
-    protected override double Finish(in LocalWork work, Span<float> change, Span<float> second)
+    protected override double Finish(in LocalWork work, Span<float> change, Span<float> second) =>
+        Normalize(change, work.Steps, work.RateFactor);
+
+    /// <summary>Divides a change by ‖a‖₁, and returns that.</summary>
+    internal double Normalize(Span<float> change, int steps, double rateFactor)
     {
-        var norm = WorkOf(work.Steps, 1 - (_pull * work.RateFactor));
+        var norm = WorkOf(steps, 1 - (_pull * rateFactor));
         foreach (var run in Runs)
         {
             if (run.Kind == ParameterKind.Trainable)

@@ -6,6 +6,7 @@ using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Direct;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
+using FlameEdge.Trainers;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Configuration;
@@ -41,6 +42,9 @@ internal sealed class AgentSettings
 
     /// <summary>The custom kinds that the hosting program adds.</summary>
     public KindCatalog Kinds { get; init; } = new();
+
+    /// <summary>The commands that run as trainers. Only the gateway's own configuration sets them.</summary>
+    public IReadOnlyList<TrainerCommand> Trainers { get; set; } = [];
 
     /// <summary>Datasets on board, by name.</summary>
     public IReadOnlyDictionary<DatasetId, DatasetSpec> Datasets { get; set; } = new Dictionary<DatasetId, DatasetSpec>();

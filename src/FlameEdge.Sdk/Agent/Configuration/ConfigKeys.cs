@@ -86,6 +86,10 @@ internal static class ConfigKeys
         ),
         new("labels.*", "none", "labels that jobs can ask for, such as labels.site", Label) { IsRemote = true },
         new("datasets", "none", "datasets on this gateway, written as in a job file", Datasets) { IsRemote = true, IsTree = true },
+        new(TrainersKey.Name, "none", "training scripts that jobs of kind own can name, each with a name and a command", TrainersKey.Read)
+        {
+            IsTree = true,
+        },
         new("limits.memoryBytes", "the gateway's", "memory for the agent with all its workers", (value, to) =>
             to.Limits = to.Limits with { MemoryBytes = value.Bytes(1 << 20) }
         )

@@ -53,7 +53,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
                 Hardware = hardware,
                 Limits = LimitsOf(settings),
                 Runtimes = _runtimes,
-                Kinds = host.Roles.Kinds.All is { Count: > 0 } kinds ? kinds : null,
+                Kinds = KindsOf(settings) is [_, ..] kinds ? kinds : null,
                 Programs = [.. host.Roles.Names.Where(program => AgentPolicy.Allows(policy.Programs, program))],
                 Datasets =
                 [
@@ -122,6 +122,15 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             Direct = settings.Peer,
         };
     }
+
+    // Only the names of trainers leave the gateway, not their commands.
+    private string[] KindsOf(AgentSettings settings) =>
+        [
+            .. host.Roles.Kinds.All.Union(
+                settings.Trainers.Select(static trainer => OwnKind.OfTrainer(trainer.Name).Id),
+                StringComparer.Ordinal
+            ),
+        ];
 
     private static string Version()
     {

@@ -16,6 +16,7 @@ using FlameEdge.Mqtt.Renewal;
 using FlameEdge.Running;
 using FlameEdge.State;
 using FlameEdge.Topology;
+using FlameEdge.Trainers;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -337,6 +338,12 @@ internal sealed partial class AgentService(
             Supports = [ConfigRequest.Support],
             Folders = folders,
             SizeOf = folders.SizeOf,
+            Loops = new()
+            {
+                Commands = TrainerCommand.LoopsOf(settings.Trainers),
+                StateFolder = settings.State,
+                FolderOf = folders.OfTrainer,
+            },
             Roles = host.Roles,
             Engines = host.Engines,
             LoadAsync = datasets.LoadAsync,

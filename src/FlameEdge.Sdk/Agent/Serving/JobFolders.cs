@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>A folder for each submission of a job: <c>JOB.GENERATION/state</c> and <c>JOB.GENERATION/files</c>.</summary>
+/// <summary>A folder for each submission of a job: <c>JOB.GENERATION</c>, with <c>state</c>, <c>files</c> and <c>trainers</c>.</summary>
 internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
 {
     // Must be a full path, because a job's relative paths are resolved in the data folder.
@@ -32,23 +32,10 @@ internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
 
     public IStateStore Open(JobKey job) => LiteDbStateStore.Open(Path.Combine(FolderOf(job), "state"), logger);
 
-    public string FileOf(JobKey job, string name)
-    {
-        var folder = Path.Combine(FolderOf(job), "files");
-        try
-        {
-            Directory.CreateDirectory(folder);
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            throw new StateException(
-                $"the folder {folder} cannot be made: {exception.Message.TrimEnd('.')}. Free space, or give the agent write access.",
-                exception
-            );
-        }
+    public string FileOf(JobKey job, string name) => Path.Combine(Created(Path.Combine(FolderOf(job), "files")), name);
 
-        return Path.Combine(folder, name);
-    }
+    /// <summary>Creates the folder in which a worker's child process runs. No file of a job is ever written there.</summary>
+    public string OfTrainer(JobKey job, WorkerId worker) => Created(Path.Combine(FolderOf(job), "trainers", worker.Value));
 
     public long SizeOf(JobKey job) => StorageGate.SizeOf(FolderOf(job));
 
@@ -64,6 +51,21 @@ internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             // The remaining files only cost space. The next start deletes them.
+        }
+    }
+
+    private static string Created(string folder)
+    {
+        try
+        {
+            return Directory.CreateDirectory(folder).FullName;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw new StateException(
+                $"the folder {folder} cannot be made: {exception.Message.TrimEnd('.')}. Free space, or give the agent write access.",
+                exception
+            );
         }
     }
 

@@ -18,7 +18,7 @@ export function size(bytes) {
 }
 
 /** How good a job's model is. */
-export const scoreOf = row => row.errors ?? (typeof row.accuracy === "number" ? share(row.accuracy) : "–");
+export const scoreOf = row => row.errors ?? row.scores ?? (typeof row.accuracy === "number" ? share(row.accuracy) : "–");
 
 /** Several names, the first ones in full. */
 export function some(names, most = 5) {

@@ -7,6 +7,22 @@ import { reasonsOf } from "./verdicts.js";
 
 const mostListed = 30;
 const mostNamed = 8;
+const mostMetrics = 16;
+
+const metricOf = (round, name) => Object.hasOwn(round.metrics ?? {}, name) ? round.metrics[name] : null;
+const plain = value => typeof value === "number" ? digits(value) : "–";
+
+// The score in the table of rounds. An own loop may give other numbers in place of an accuracy.
+function scoreOf(rounds, metrics) {
+  const has = key => rounds.some(round => typeof round[key] === "number");
+  if (has("accuracy") || (metrics.length === 0 && !has("loss"))) {
+    return { name: "Accuracy", of: round => share(round.accuracy) };
+  }
+
+  return metrics.length > 0
+    ? { name: metrics[0], of: round => plain(metricOf(round, metrics[0])) }
+    : { name: "Loss", of: round => plain(round.loss) };
+}
 
 /** The rounds of a job: accuracy and loss as a chart, and who was counted. */
 export class Rounds {
@@ -39,6 +55,8 @@ export class Rounds {
     const rounds = [...this.#rounds.values()].sort((one, other) => one.round - other.round);
     const line = (name, unit, value) => ({ name, unit, panel: name, points: rounds.map(round => [round.round, value(round) ?? null]) });
     const lines = [line("Accuracy", "%", round => typeof round.accuracy === "number" ? round.accuracy * 100 : null), line("Loss", "", round => round.loss)];
+    const metrics = [...new Set(rounds.flatMap(round => Object.keys(round.metrics ?? {})))].sort().slice(0, mostMetrics);
+    lines.push(...metrics.map(name => line(name, "", round => metricOf(round, name))));
     const scored = classes.reduce((sum, one) => sum + one.rows, 0);
     if (scored > 0) {
       const level = Math.max(...classes.map(one => one.rows)) / scored * 100;
@@ -53,14 +71,15 @@ export class Rounds {
       return;
     }
 
+    const score = scoreOf(rounds, metrics);
     const rows = this.#stretches(rounds.slice(-mostListed), deviceOf).reverse().map(({ first, last, counted, reasons }) => [
       first === last ? `Round ${count(first.round)}` : `Rounds ${count(first.round)} to ${count(last.round)}`,
-      share(first.accuracy) === share(last.accuracy) ? share(last.accuracy) : `${share(first.accuracy)} to ${share(last.accuracy)}`,
+      score.of(first) === score.of(last) ? score.of(last) : `${score.of(first)} to ${score.of(last)}`,
       typeof last.seconds === "number" ? `${digits(last.seconds)}\u00a0s` : "–",
       counted,
       reasons.length === 0 ? "" : element("ul", {}, ...reasons.map(reason => element("li", {}, reason))),
     ]);
-    redraw(this.#list, table("Rounds, the newest first", ["Rounds", "Accuracy", "The last took", "Counted", "Not counted"], rows));
+    redraw(this.#list, table("Rounds, the newest first", ["Rounds", score.name, "The last took", "Counted", "Not counted"], rows));
   }
 
   // Consecutive rounds with the same counted workers share one line.

@@ -101,9 +101,11 @@ export class JobView {
     this.shape.firstChild.setAttribute("href", `#shape-${name}`);
     write(this.state, word);
     write(this.why, isGone ? "" : row.reason);
+    const hasScore = (row.accuracy ?? row.errors ?? row.scores) !== undefined;
+    const scoredRows = row.evaluationRows ? ` on ${count(row.evaluationRows)} rows` : "";
     this.#showFacts(isGone ? [] : [
       ["Round", row.round > 0 ? `${count(row.round)} of ${count(row.rounds)}` : null],
-      [row.errors ? "Errors" : "Accuracy", row.accuracy === undefined && !row.errors ? null : `${scoreOf(row)}${row.evaluationRows ? ` on ${count(row.evaluationRows)} rows` : ""}`],
+      [row.errors ? "Errors" : row.scores ? "Scores" : "Accuracy", hasScore ? `${scoreOf(row)}${scoredRows}` : null],
       ["Workers", hasEnded(row) ? null : Object.entries(row.workers).map(([phase, number]) => `${count(number)} ${phase}`).join(", ")],
       ["Run", row.run ? `${row.run}${row.nextRun ? `, the next one at ${clock(row.nextRun)}` : ""}` : null],
       ["On live data", row.model],

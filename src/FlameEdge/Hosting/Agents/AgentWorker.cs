@@ -360,7 +360,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
         catch (Exception exception) when (exception is not (StateException or ChannelException { IsTemporary: true }))
         {
-            LogFailed(Id.Value, exception.Message);
+            LogFailed(Id.Value, ((exception as UserCodeException)?.WithDetail() ?? exception).Message);
             await EndAsync(WorkPhase.Failed, ReasonOf(exception));
         }
     }
@@ -383,6 +383,8 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             Knows = known => SetReport(_report with { Known = known }),
             State = _state,
             Lasting = LastingOf(plan, data),
+            Loops = _core.Setup.Loops.For(_job.Key, Id, data),
+            LocalLog = (_, line) => LogLocally(Id.Value, line),
             Backends = backends.ToDictionary(backend => backend.Name, StringComparer.Ordinal),
             Observer = watch.Observer,
             Compute = _core.Compute,
@@ -555,6 +557,9 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         Message = "{Worker} starts from the seed, because the model of the last run cannot be read: {Cause}"
     )]
     private partial void LogSeed(string worker, string cause);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Worker}: {Line}")]
+    private partial void LogLocally(string worker, string line);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Worker {Worker} failed: {Cause}")]
     private partial void LogFailed(string worker, string cause);

@@ -24,6 +24,9 @@ internal sealed class DataAccess(
             ? full
             : full + Path.DirectorySeparatorChar;
 
+    /// <summary>The full path of the data folder.</summary>
+    public string Root => _root;
+
     /// <summary>Opens the files that the job names. A valid path may still lead outside through a link.</summary>
     public DataFolder Folder { get; } = new(dataFolder, brought.Values.Select(path => Path.GetDirectoryName(path)).FirstOrDefault());
 

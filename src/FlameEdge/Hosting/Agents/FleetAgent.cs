@@ -6,6 +6,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
+using FlameEdge.Models.Loops;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
@@ -99,6 +100,7 @@ public sealed partial class FleetAgent : IDisposable
                 WholeFiles.Support,
                 SampleJobs.Support,
                 PatchJobs.Support,
+                OwnModel.Support,
                 .. SliceSupport,
                 .. _setup.Supports,
             ],

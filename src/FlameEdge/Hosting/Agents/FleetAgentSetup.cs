@@ -109,6 +109,9 @@ public sealed record FleetAgentSetup
     /// <summary>Returns an observer that stores a trainer's personal model or a site's model, or null to store none.</summary>
     internal Func<JobPlan, WorkerPlan, IJobObserver?> PersonalResultsOf { get; init; } = static (_, _) => null;
 
+    /// <summary>What the agent gives to own loops.</summary>
+    internal AgentLoops Loops { get; init; } = new();
+
     /// <summary>Identifies the gateway's present boot.</summary>
     internal string Boot { get; init; } = WorkerDeaths.ReadBoot();
 

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Security.Cryptography;
 using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
@@ -135,10 +136,16 @@ internal sealed class JobContent : IAsyncDisposable
         }
     }
 
+    private static async Task<string> HashOfFileAsync(string path, CancellationToken cancellationToken)
+    {
+        await using var file = File.OpenRead(path);
+        return Convert.ToHexStringLower(await SHA256.HashDataAsync(file, cancellationToken));
+    }
+
     private async Task<string> FileAsync(JobKey job, string hash, string ending, CancellationToken cancellationToken)
     {
         var path = _folders.FileOf(job, hash + ending);
-        if (!File.Exists(path) || ContentExchange.HashOf(await File.ReadAllBytesAsync(path, cancellationToken)) != hash)
+        if (!File.Exists(path) || await HashOfFileAsync(path, cancellationToken) != hash)
         {
             DurableFile.Write(path, new ReadOnlySequence<byte>(await FetchAsync(hash, cancellationToken)));
         }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Models.Loading;
@@ -56,22 +57,21 @@ public sealed class NumberScoreJobTests : IDisposable
             .Text(settings, label: """{ "column": "power", "unit": "kW", "mean": 440, "deviation": 100 }""")
             .Replace("\"pooled\"", "\"local\"", StringComparison.Ordinal)
             .Replace("\"linear\"", $"\"linear\", \"input\": [{(namesFeatures ? 2 : 3)}]", StringComparison.Ordinal);
+        var local = new ConcurrentDictionary<WorkerId, string>();
 
         var observers = await AllApartAsync(
-            namesFeatures ? text : text.Replace(", \"features\": [\"load\", \"outside\"]", "", StringComparison.Ordinal)
+            namesFeatures ? text : text.Replace(", \"features\": [\"load\", \"outside\"]", "", StringComparison.Ordinal),
+            (worker, line) => local[worker] = line
         );
 
         Assert.All(observers.Single(observer => observer.End is not null).End!.Rounds, round =>
             Assert.Equal((null, null), (round.Accuracy, round.Numbers))
         );
-        string[] told =
-        [
-            .. observers
-                .Select(observer => observer.Lines.LastOrDefault(line => line.Contains("that it holds out", StringComparison.Ordinal)))
-                .OfType<string>(),
-        ];
-        Assert.Equal(4, told.Length);
-        Assert.All(told, line => Assert.InRange(double.Parse(line.Split(' ')[2], CultureInfo.InvariantCulture), 1, 40));
+        Assert.DoesNotContain(observers.SelectMany(observer => observer.Lines), line =>
+            line.Contains("holds out", StringComparison.Ordinal)
+        );
+        Assert.Equal(4, local.Count);
+        Assert.All(local.Values, line => Assert.InRange(double.Parse(line.Split(' ')[2], CultureInfo.InvariantCulture), 1, 40));
     }
 
     [Fact]
@@ -140,7 +140,7 @@ public sealed class NumberScoreJobTests : IDisposable
     private static async Task<RecordingObserver> RunApartAsync(string text) =>
         (await AllApartAsync(text)).Single(observer => observer.End is not null);
 
-    private static async Task<RecordingObserver[]> AllApartAsync(string text)
+    private static async Task<RecordingObserver[]> AllApartAsync(string text, Action<WorkerId, string>? localLog = null)
     {
         var hub = new MemoryHub();
         var plan = Expansion.Expand(JobTexts.Sound(text));
@@ -151,6 +151,7 @@ public sealed class NumberScoreJobTests : IDisposable
                 Hub = hub,
                 Workers = [worker.Id],
                 Datasets = new FileDatasets(new()),
+                LocalLog = localLog,
             }),
         ];
         return await Task.WhenAll(processes.Select(process => process.RunAsync(TestContext.Current.CancellationToken)));

@@ -1,0 +1,16 @@
+namespace FlameEdge.Models.Loops;
+
+/// <summary>Weights in named arrays. An array takes a tensor of any shape that has its length.</summary>
+/// <param name="arrays">The arrays, which are changed in place.</param>
+public sealed class ArrayWeights(IReadOnlyDictionary<string, float[]> arrays) : IWeights
+{
+    /// <inheritdoc/>
+    public IReadOnlyList<WeightTensor> Tensors { get; } =
+    [.. arrays.Select(static array => new WeightTensor(array.Key, [array.Value.Length]) { IsFlat = true })];
+
+    /// <inheritdoc/>
+    public void Read(string name, Span<float> values) => arrays[name].CopyTo(values);
+
+    /// <inheritdoc/>
+    public void Write(string name, ReadOnlySpan<float> values) => values.CopyTo(arrays[name]);
+}

@@ -1,0 +1,41 @@
+using FlameEdge.Diagnostics;
+
+namespace FlameEdge.Models.Loops;
+
+/// <summary>A user's training loop: a delegate or a child process. Its owner calls one method at a time.</summary>
+/// <remarks>Each method throws <see cref="UserCodeException"/> if the user's code fails.</remarks>
+internal interface ILoop : IAsyncDisposable
+{
+    /// <summary>What the loop has; known after <see cref="StartAsync"/>.</summary>
+    LoopOffer Offer { get; }
+
+    /// <summary>Starts the user's code, and waits until it has its model and data.</summary>
+    Task StartAsync(CancellationToken cancellationToken);
+
+    /// <summary>Writes the loop's present weights as a safetensors document. The stream must be seekable.</summary>
+    Task SaveAsync(Stream target, CancellationToken cancellationToken);
+
+    /// <summary>Loads the whole file of a model that fits <see cref="Offer"/>. Later values have this model's layout.</summary>
+    Task LoadAsync(OwnModel model, CancellationToken cancellationToken);
+
+    /// <summary>Trains from <paramref name="values"/>, and writes the weights after the round minus those before.</summary>
+    /// <remarks>After a cancellation, the loop may use both buffers until its next call begins.</remarks>
+    LoopReport Train(TrainerRound round, ReadOnlyMemory<float> values, Memory<float> change);
+
+    /// <summary>Scores these values, and returns the numbers that the user's code gives.</summary>
+    IReadOnlyDictionary<string, double> Evaluate(ReadOnlyMemory<float> values, CancellationToken cancellationToken);
+}
+
+/// <summary>Creates a worker's loop, without starting it.</summary>
+internal delegate ILoop OpenLoop(LoopSite site);
+
+/// <summary>What a started loop has.</summary>
+/// <param name="Tensors">The tensors of its model.</param>
+/// <param name="Rows">The number of rows that it learns from.</param>
+/// <param name="CanEvaluate">True if it scores models.</param>
+internal sealed record LoopOffer(IReadOnlyList<WeightTensor> Tensors, long Rows, bool CanEvaluate);
+
+/// <summary>What a loop reports of a round.</summary>
+/// <param name="Numbers">Its <c>loss</c> and <c>steps</c>, if it gives them.</param>
+/// <param name="HasReadProximal">True if it has read the strength of the proximal term.</param>
+internal sealed record LoopReport(IReadOnlyDictionary<string, double> Numbers, bool HasReadProximal);

@@ -1,0 +1,170 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Loops;
+using FlameEdge.Parameters;
+using FlameEdge.Parameters.Tensors;
+using FlameEdge.State;
+
+namespace FlameEdge.Trainers;
+
+/// <summary>The requests to a child and its answers. Each is a safetensors document with JSON in its metadata.</summary>
+/// <remarks>
+/// Values pass through one small buffer. A method throws <see cref="PayloadException"/> if the child sends something else than its answer,
+/// and <see cref="IOException"/> if the pipe is closed.
+/// </remarks>
+internal sealed class ChildPipe(Stream pipe)
+{
+    private const string MessageKey = "flameedge";
+
+    // Only the first weights of a run have a size that is not known before.
+    private const long MaxSavedBytes = 16L << 30;
+    private const int PieceValues = TensorFile.PieceBytes / sizeof(float);
+
+    private readonly byte[] _piece = new byte[TensorFile.PieceBytes];
+
+    /// <summary>Reads the child's first message.</summary>
+    public async Task<(LoopOffer Offer, int Group)> ReadHelloAsync(CancellationToken cancellationToken)
+    {
+        var hello = await ReadAsync(ChildJson.Default.ChildHello, [], cancellationToken);
+        if (hello.Protocol != ChildHello.Version)
+        {
+            throw new PayloadException("its flameedge.py is of another version; remove the copy beside the script");
+        }
+
+        WeightTensor[] tensors =
+        [
+            .. hello.Shapes.Select(tensor => new WeightTensor(tensor.Key, tensor.Value ?? [])
+            {
+                IsInteger = hello.Integers.Contains(tensor.Key),
+            }),
+        ];
+        return (new(tensors, hello.Rows, hello.CanEvaluate), hello.Group);
+    }
+
+    /// <summary>Copies all tensors of the child's model to a file.</summary>
+    /// <exception cref="StateException">The file cannot be written.</exception>
+    public async Task SaveAsync(Stream target, CancellationToken cancellationToken)
+    {
+        await WriteHeaderAsync(new("save"), [], cancellationToken);
+        var header = await ReadHeaderAsync(cancellationToken);
+        if (header.DataBytes > MaxSavedBytes)
+        {
+            throw new PayloadException($"its model has more than {MaxSavedBytes >> 30} GiB");
+        }
+
+        Store(target, TensorHeader.Of(header.Entries).ToBytes(), isFirst: true);
+        for (var left = header.DataBytes; left > 0; left -= _piece.Length)
+        {
+            var part = _piece.AsMemory(0, (int)Math.Min(left, _piece.Length));
+            await pipe.ReadExactlyAsync(part, cancellationToken);
+            Store(target, part.Span, isFirst: false);
+        }
+    }
+
+    /// <summary>Sends all tensors of a file, as they are stored.</summary>
+    public async Task LoadAsync(TensorFile file, CancellationToken cancellationToken)
+    {
+        await WriteHeaderAsync(new("load"), file.Header.Entries, cancellationToken);
+        for (var at = 0L; at < file.Header.DataBytes; at += _piece.Length)
+        {
+            var part = _piece.AsMemory(0, (int)Math.Min(file.Header.DataBytes - at, _piece.Length));
+            file.ReadBytes(at, part.Span);
+            await pipe.WriteAsync(part, cancellationToken);
+        }
+
+        await ReadAsync(ChildJson.Default.ChildAnswer, [], cancellationToken);
+    }
+
+    /// <summary>Sends a request with values, and reads the answer.</summary>
+    /// <param name="change">Receives the values of the answer; empty if it has none.</param>
+    public async Task<LoopReport> AskAsync(
+        ChildRequest request,
+        ParameterLayout layout,
+        ReadOnlyMemory<float> values,
+        Memory<float> change,
+        CancellationToken cancellationToken
+    )
+    {
+        TensorEntry[] tensors = [.. layout.Entries.Select(static entry => new TensorEntry(entry.Name, TensorType.Float32, entry.Shape))];
+        await WriteHeaderAsync(request, tensors, cancellationToken);
+        for (var at = 0; at < values.Length; at += PieceValues)
+        {
+            var part = values.Slice(at, Math.Min(PieceValues, values.Length - at));
+            MemoryMarshal.AsBytes(part.Span).CopyTo(_piece);
+            await pipe.WriteAsync(_piece.AsMemory(0, part.Length * sizeof(float)), cancellationToken);
+        }
+
+        var answer = await ReadAsync(ChildJson.Default.ChildAnswer, change.IsEmpty ? [] : tensors, cancellationToken);
+        for (var at = 0; at < change.Length; at += PieceValues)
+        {
+            var part = change.Slice(at, Math.Min(PieceValues, change.Length - at));
+            var bytes = _piece.AsMemory(0, part.Length * sizeof(float));
+            await pipe.ReadExactlyAsync(bytes, cancellationToken);
+            bytes.Span.CopyTo(MemoryMarshal.AsBytes(part.Span));
+        }
+
+        var numbers = answer.Numbers.ToDictionary(static one => one.Key, static one => one.Value ?? double.NaN, StringComparer.Ordinal);
+        return new(numbers, answer.HasReadProximal);
+    }
+
+    /// <summary>Lets the child's loop end. There is no answer.</summary>
+    public Task EndAsync(CancellationToken cancellationToken) => WriteHeaderAsync(new("end"), [], cancellationToken);
+
+    // A fault of the disk must not look like one of the pipe. A repeated request begins the file again.
+    private static void Store(Stream target, ReadOnlySpan<byte> bytes, bool isFirst)
+    {
+        try
+        {
+            if (isFirst)
+            {
+                target.SetLength(0);
+            }
+
+            target.Write(bytes);
+        }
+        catch (IOException error)
+        {
+            throw DurableFile.Unwritable("the file of the first weights", error);
+        }
+    }
+
+    private async Task WriteHeaderAsync(ChildRequest request, IEnumerable<TensorEntry> tensors, CancellationToken cancellationToken)
+    {
+        var message = new Dictionary<string, string> { [MessageKey] = JsonSerializer.Serialize(request, ChildJson.Default.ChildRequest) };
+        await pipe.WriteAsync(TensorHeader.Of(tensors, message).ToBytes(), cancellationToken);
+    }
+
+    private async Task<TensorHeader> ReadHeaderAsync(CancellationToken cancellationToken)
+    {
+        await pipe.ReadExactlyAsync(_piece.AsMemory(0, TensorHeader.PrefixBytes), cancellationToken);
+        var json = new byte[HeaderReader.LengthOf(_piece)];
+        await pipe.ReadExactlyAsync(json, cancellationToken);
+        return HeaderReader.Read(json);
+    }
+
+    // Reads a message up to its values, which must be those of the expected tensors in their order.
+    private async Task<T> ReadAsync<T>(JsonTypeInfo<T> type, TensorEntry[] expected, CancellationToken cancellationToken)
+    {
+        var header = await ReadHeaderAsync(cancellationToken);
+        var wanted = TensorHeader.Of(expected).Entries.ToDictionary(static entry => entry.Name, StringComparer.Ordinal);
+        if (header.Entries.Count != wanted.Count || !header.Entries.All(entry => AreSame(entry, wanted.GetValueOrDefault(entry.Name))))
+        {
+            throw new PayloadException("its tensors are not those of the request");
+        }
+
+        try
+        {
+            return JsonSerializer.Deserialize(header.Metadata.GetValueOrDefault(MessageKey, ""), type)
+                ?? throw new PayloadException("its message is empty");
+        }
+        catch (JsonException error)
+        {
+            throw new PayloadException("its message is not one of flameedge.py", error);
+        }
+    }
+
+    private static bool AreSame(TensorEntry entry, TensorEntry? wanted) =>
+        entry.Type == wanted?.Type && entry.Offset == wanted.Offset && entry.Shape.SequenceEqual(wanted.Shape);
+}
