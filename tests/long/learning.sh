@@ -269,3 +269,17 @@ workbook_memory() {
   cmp "$work"/watch-{csv,xlsx}/alarms.csv || fail "The alarms differ."
   [ "$(jq .model "$work/run-csv/result.json")" = "$(jq .model "$work/run-xlsx/result.json")" ] || fail "The models differ."
 }
+
+# ./test long own-loops [--program AGENT] [--parts 'libraries fleet large']
+# Uses the native agent AGENT, or publishes one. Needs mosquitto, and the PyTorch that ./test setup release installs.
+# Fails unless each library gives the weights of plain FedAvg, and a job on a secured fleet survives kills and leaves no process.
+# A model of 100 MB may take three times a plain pipe to the script and back. The script's agent may grow by five times the model.
+own_loops() {
+  local program='' parts='' python=$root/artifacts/pytorch/bin/python
+  read_options '--program --parts' '' "$@"
+  require mosquitto "$python"
+  build src/FlameEdge.Cli
+  use_native src/FlameEdge.Agent flame-edge-agent
+  # shellcheck disable=SC2086 # Each part is an argument.
+  "$python" tests/python/own_loops.py "$root/${tool_dll%.dll}" "$program" "$work" $parts
+}

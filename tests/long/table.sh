@@ -33,6 +33,7 @@ many-runs           table      check        The state after 1,000 runs of a repe
 microcontroller     table      check        Flash, stack and instructions of C headers on an emulated Cortex-M4F, with real data
 mode-kills          kills      check        Kills workers in every topology and algorithm
 operator-steps      released   check        Upgrade, going back, backup and a new gateway, with the commands of the manual
+own-loops           learning   check        Scripts with PyTorch, Keras and scikit-learn; kills on a secured fleet; a model of 100 MB
 packages            table      check        Builds each package into each template of the SDK, and updates projects of 0.1.0
 publish-profiles    profiles   check        Publishes, installs and removes every firmware profile
 same-bits           same-bits  check        Checks that jobs give the same bits as with another version, also after a kill

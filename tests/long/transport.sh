@@ -244,7 +244,8 @@ line_target() {
 
 # ./test long fuzz [SECONDS [TARGET…]]
 # Fuzzes the parsers of each target for SECONDS in all, on one core; the default is 180. Then it runs the kept inputs again.
-# The targets are packets, codecs, canoe, state, notices, settings, data and onnx. Only a run of all writes artifacts/reports/fuzz.md.
+# The targets are packets, codecs, canoe, state, notices, settings, data, samples, onnx and weights.
+# Only a run of all writes artifacts/reports/fuzz.md.
 # The inputs stay in FUZZ_FOLDER, by default artifacts/fuzz. With 0 seconds, it only runs those again: use this after a mend.
 # Fails if an input gives a finding. The folder "open" of its parser then has the input and the exception.
 fuzz() {

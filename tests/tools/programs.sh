@@ -10,7 +10,7 @@ group=${2:-all}
 
 # Debian's packages, as PACKAGE or PACKAGE=PROGRAM. PROGRAM is a command, or a full path that may have wildcards.
 broker=(mosquitto mosquitto-clients=mosquitto_sub openssl)
-scripts=(shellcheck npm eslint)
+scripts=(shellcheck npm eslint mypy python3-numpy=/usr/lib/python3/dist-packages/numpy)
 all=(
   "${broker[@]}" "${scripts[@]}" rabbitmq-server nats-server clang chromium-headless-shell prometheus=promtool gcc g++ git ntfy ruff
   zlib1g-dev=/usr/include/zlib.h libmosquitto-dev=/usr/include/mosquitto.h
@@ -22,6 +22,7 @@ release=(
   gcc-arm-none-eabi=arm-none-eabi-gcc libnewlib-arm-none-eabi=/usr/lib/arm-none-eabi/newlib qemu-system-arm
   gcc-aarch64-linux-gnu=aarch64-linux-gnu-gcc libc6-dev-arm64-cross=/usr/aarch64-linux-gnu/include/stdio.h qemu-user=qemu-aarch64
   mmdebstrap qemu-system-x86=qemu-system-x86_64 lintian e2fsprogs=mkfs.ext4 buildah bubblewrap=bwrap systemd=systemd-analyze
+  "pytorch=$PWD/artifacts/pytorch/bin/python"
 )
 
 has() {
@@ -41,7 +42,7 @@ missing() {
 
 install_packages() {
   local packages guard=/usr/sbin/policy-rc.d
-  mapfile -t packages < <(missing | grep -vxE 'eslint|ntfy|ruff')
+  mapfile -t packages < <(missing | grep -vxE 'eslint|ntfy|ruff|pytorch')
   [ ${#packages[@]} != 0 ] && has apt-get || return 0
   echo "Installing with apt-get: ${packages[*]}"
   as_root=()
@@ -64,10 +65,10 @@ install_eslint() {
   npm ci --prefix "$eslint/obj" --ignore-scripts --no-audit --no-fund --loglevel error
 }
 
-# Debian 12 has no packages of ntfy and ruff.
+# install_from_conda NAME [PACKAGE…]: Debian 12 has no packages of ntfy and ruff, and an old one of PyTorch.
 install_from_conda() {
   [[ $(missing) = *$1* ]] && has micromamba || return 0
-  timeout 300 micromamba create --quiet --yes --prefix "$PWD/artifacts/$1" --override-channels --channel conda-forge "$1"
+  timeout 900 micromamba create --quiet --yes --prefix "$PWD/artifacts/$1" --override-channels --channel conda-forge "${2:-$1}" "${@:3}"
 }
 
 case $group:$# in
@@ -91,9 +92,10 @@ install_packages
 [[ $(missing) != *eslint* ]] || install_eslint
 install_from_conda ntfy
 install_from_conda ruff
-case $(missing | xargs) in
+install_from_conda pytorch 'pytorch=2.10=cpu*' keras scikit-learn safetensors
+case $(missing | sed -E 's/^(ntfy|ruff|pytorch)$/optional/' | sort -u | xargs) in
   '') echo "All programs for ./test $group are installed." ;;
-  ntfy | ruff | 'ntfy ruff')
+  optional)
     echo "The checks with these programs are skipped: $(missing | xargs). Install them, or install micromamba and run ./test setup again."
     ;;
   *)

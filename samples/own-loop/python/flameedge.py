@@ -1,0 +1,353 @@
+"""Lets a training script take part in a FlameEdge job of `kind: own`. It needs only NumPy.
+
+    for round in flameedge.rounds(net, rows=len(data), evaluate=test):
+        round.report(loss=train(net, data))
+
+A model is a PyTorch module, a Keras model, a fitted linear model of scikit-learn, or a dict of arrays.
+FlameEdge puts this file on the path of each script that it starts. Copy it to use `save` and `load` elsewhere.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import math
+import numbers
+import os
+import shutil
+import signal
+import socket
+import struct
+import sys
+import threading
+from collections.abc import Callable, Iterator, Mapping, MutableMapping
+from typing import IO, Any, NoReturn, cast
+
+import numpy as np
+from numpy.typing import NDArray
+
+__all__ = ["Round", "data", "flower", "load", "rounds", "save", "settings"]
+
+_Arrays = dict[str, NDArray[Any]]
+
+_PROTOCOL = 1
+_MAX_HEADER_BYTES = 16 << 20
+_TYPES = {
+    "F64": "<f8", "F32": "<f4", "F16": "<f2", "I64": "<i8", "I32": "<i4", "I16": "<i2", "I8": "|i1",
+    "U64": "<u8", "U32": "<u4", "U16": "<u2", "U8": "|u1", "BOOL": "|b1",
+}  # fmt: skip
+_TYPE_NAMES = {form: name for name, form in _TYPES.items()}
+
+_site = json.loads(os.environ.get("FLAMEEDGE_SITE", "{}"))
+
+data: str | None = _site.get("data")
+"""The full path of this worker's dataset, or None."""
+
+settings: dict[str, str | int | float | bool | None] = _site.get("settings", {})
+"""The job's `model.settings`. The job's author writes them, so check them before they become a path or a command."""
+
+# The variable is removed, so that the workers which a loader spawns do not take themselves for the trainer.
+_pipe = os.environ.pop("FLAMEEDGE_PIPE", None)
+
+# The temporary folder that FlameEdge has made for this process. It holds only the pipe and this module.
+_folder = os.environ.pop("FLAMEEDGE_FOLDER", "")
+
+
+class Round:
+    """What the job asks of the loop in one round."""
+
+    def __init__(self, request: Mapping[str, Any]) -> None:
+        self.number: int = request["number"]
+        """The round's number, from 1."""
+        self.seed: int = request["seed"]
+        """A seed below 2**31 for this worker and round."""
+        self.learning_rate: float = float(request["learning_rate"])
+        """The job's rate, after its decay."""
+        self.epochs: int = request["epochs"]
+        self.batch_size: int | None = request["batch_size"]
+        """None for all rows."""
+        self._proximal = float(request["proximal"])
+        self._has_read_proximal = False
+        self._numbers: dict[str, float | None] = {}
+
+    @property
+    def proximal(self) -> float:
+        """FedProx's mu. Above 0, the loop must add mu / 2 times the squared distance from the round's first weights to its loss."""
+        self._has_read_proximal = True
+        return self._proximal
+
+    def report(self, loss: Any = None, steps: Any = None) -> None:
+        """Gives the mean training loss and the number of steps. `power-of-choice` needs the first, and `fednova` the second."""
+        given = {"loss": loss, "steps": steps}
+        self._numbers.update(_numbers({name: value for name, value in given.items() if value is not None}))
+
+
+def rounds(model: Any, rows: int, evaluate: Callable[[], Mapping[str, Any]] | None = None) -> Iterator[Round]:
+    """Yields each round of the job, with the round's weights in `model`. Train the model in place.
+
+    `rows` is the number of rows that the loop learns from. It is the weight of this worker's updates.
+    `evaluate` scores the model, and returns a dict with `rows` and any numbers.
+    """
+    hello = {"protocol": _PROTOCOL, "rows": int(rows), "can_evaluate": evaluate is not None, "group": _group(), **_describe(model)}
+    with _connect() as pipe:
+        _send(pipe, {}, hello)
+        # These arrays are used again in each round, because new memory would take longer than the transfer.
+        values: _Arrays = {}
+        while True:
+            request, received = _receive(pipe, values)
+            if request["do"] == "end":
+                return
+            if request["do"] == "save":
+                _send(pipe, _aligned(model), {})
+                continue
+
+            _put(model, received)
+            if request["do"] == "load":
+                _send(pipe, {}, {"numbers": {}})
+                continue
+
+            values = received
+            if request["do"] == "evaluate" and evaluate is not None:
+                _send(pipe, {}, {"numbers": _numbers(evaluate())})
+                continue
+
+            # The answer is after minus before, both in the model's precision. Otherwise rounding would count as training.
+            _copy_out(model, values)
+            turn = Round(request)
+            yield turn
+            _subtract_from(model, values)
+            _send(pipe, values, {"numbers": turn._numbers, "has_read_proximal": turn._has_read_proximal})
+
+
+def flower(client: Any, rows: int) -> None:
+    """Runs an object with the methods of Flower's NumPyClient until the job ends. Its `config` is `settings`."""
+    held = {f"{place:04}": np.array(values) for place, values in enumerate(client.get_parameters(dict(settings)))}
+
+    def evaluate() -> dict[str, Any]:
+        loss, count, metrics = client.evaluate([values.copy() for values in held.values()], dict(settings))
+        return {**{name: value for name, value in metrics.items() if isinstance(value, numbers.Real)}, "loss": loss, "rows": count}
+
+    for turn in rounds(held, rows, evaluate if hasattr(client, "evaluate") else None):
+        trained, _, metrics = client.fit([values.copy() for values in held.values()], dict(settings))
+        if len(trained) != len(held):
+            raise ValueError(f"fit has returned {len(trained)} arrays, but get_parameters {len(held)}")
+        held.update({name: np.array(trained[place]) for place, name in enumerate(held)})
+        turn.report(loss=metrics.get("loss"), steps=metrics.get("steps"))
+
+
+def save(model: Any, path: str | os.PathLike[str]) -> None:
+    """Writes all tensors of a model as a safetensors file, such as a job's `model.path`."""
+    tensors = _aligned(model)
+    with open(path, "wb") as file:
+        _write(file, tensors, None)
+
+
+def load(model: Any, path: str | os.PathLike[str]) -> None:
+    """Loads a safetensors file, such as `model.safetensors`. Each tensor must fit the model. Its other tensors keep their values."""
+    with open(path, "rb") as file:
+        try:
+            tensors = _read(file, {})[1]
+        except (EOFError, KeyError, TypeError, ValueError) as error:
+            raise ValueError(f"{path} is not a whole safetensors file") from error
+
+    shapes = _describe(model)["shapes"]
+    for name, values in tensors.items():
+        if shapes.get(name) != list(values.shape):
+            found = f"has it with the shape {shapes[name]}" if name in shapes else "has no tensor of this name"
+            raise ValueError(f"{path} has the tensor {name} with the shape {list(values.shape)}, but the model {found}")
+    _put(model, tensors)
+
+
+def _tensors(model: Any) -> Mapping[str, Any]:
+    """The tensors of a model by name, without copying them."""
+    if isinstance(model, MutableMapping):
+        return model
+    if hasattr(model, "get_weights"):
+        # Keras numbers its layers anew for each model, so the position names a tensor.
+        return {f"{place}.{weight.name.split('/')[-1].split(':')[0]}": weight for place, weight in enumerate(model.weights)}
+    if hasattr(model, "state_dict"):
+        return {name: tensor for name, tensor in model.state_dict().items() if hasattr(tensor, "copy_")}
+    if "coef_" in getattr(model, "__dict__", {}):
+        return {"coef_": model.coef_, "intercept_": model.intercept_}
+    raise TypeError(
+        f"a {type(model).__name__} is not a PyTorch module, a Keras model, a fitted linear model of scikit-learn, or a dict of arrays"
+    )
+
+
+def _array(tensor: Any) -> NDArray[Any]:
+    """The values of a tensor, in a type that NumPy has. They may share its memory."""
+    if hasattr(tensor, "copy_"):
+        tensor = tensor.detach().cpu()
+        is_known = not tensor.is_floating_point() or str(tensor.dtype) in ("torch.float16", "torch.float32", "torch.float64")
+        return np.asarray((tensor if is_known else tensor.float()).numpy())
+    values = np.asarray(tensor.numpy() if hasattr(tensor, "numpy") else tensor)
+    return values if values.dtype.str in _TYPE_NAMES else values.astype("<f4", casting="same_kind")
+
+
+def _describe(model: Any) -> dict[str, Any]:
+    shapes, integers = {}, []
+    for name, tensor in _tensors(model).items():
+        shapes[name] = [int(size) for size in (tensor.shape if hasattr(tensor, "shape") else np.shape(tensor))]
+        if not (tensor.is_floating_point() if hasattr(tensor, "copy_") else _array(tensor).dtype.kind == "f"):
+            integers.append(name)
+    return {"shapes": shapes, "integers": integers}
+
+
+def _aligned(model: Any) -> _Arrays:
+    """All tensors, the widest types first. Libraries that map a file need each tensor to be aligned."""
+    return dict(sorted(((name, _array(tensor)) for name, tensor in _tensors(model).items()), key=lambda one: -one[1].itemsize))
+
+
+def _put(model: Any, values: _Arrays) -> None:
+    if hasattr(model, "load_state_dict") and not hasattr(model, "get_weights"):
+        model.load_state_dict({name: sys.modules["torch"].from_numpy(new) for name, new in values.items()}, strict=False)
+        return
+
+    tensors = _tensors(model)
+    for name, new in values.items():
+        tensor = tensors[name]
+        if hasattr(tensor, "assign"):
+            # A backend may keep the array, which is overwritten later.
+            tensor.assign(new.copy())
+        elif hasattr(tensor, "copy_"):
+            tensor.detach().copy_(sys.modules["torch"].from_numpy(new))
+        elif isinstance(tensor, np.ndarray) and tensor.flags.writeable:
+            np.copyto(tensor, new, casting="unsafe")
+        else:
+            (model if isinstance(model, MutableMapping) else vars(model))[name] = new.astype(np.asarray(tensor).dtype)
+
+
+def _copy_out(model: Any, values: _Arrays) -> None:
+    tensors = _tensors(model)
+    for name, room in values.items():
+        np.copyto(room, _array(tensors[name]), casting="same_kind")
+
+
+def _subtract_from(model: Any, values: _Arrays) -> None:
+    tensors = _tensors(model)
+    for name, before in values.items():
+        after = _array(tensors[name])
+        if after.shape != before.shape:
+            raise ValueError(f"the loop has changed the shape of {name} from {list(before.shape)} to {list(after.shape)}")
+        with np.errstate(all="ignore"):
+            np.subtract(after, before, out=before, dtype=np.result_type(after.dtype, before.dtype), casting="same_kind")
+
+
+def _numbers(given: Mapping[str, Any]) -> dict[str, float | None]:
+    """JSON has only finite numbers, so None stands for the others."""
+    if not isinstance(given, Mapping):
+        raise TypeError(f"evaluate must return a dict such as {{'rows': 100, 'loss': 0.3}}, not a {type(given).__name__}")
+    found = {str(name): float(value.item() if hasattr(value, "item") else value) for name, value in given.items()}
+    return {name: value if math.isfinite(value) else None for name, value in found.items()}
+
+
+def _bytes(values: NDArray[Any]) -> memoryview:
+    return np.ascontiguousarray(values).reshape(-1).view(np.uint8).data
+
+
+def _write(file: IO[bytes], tensors: _Arrays, message: Mapping[str, Any] | None) -> None:
+    header: dict[str, Any] = {} if message is None else {"__metadata__": {"flameedge": json.dumps(message)}}
+    end = 0
+    for name, values in tensors.items():
+        header[name] = {"dtype": _TYPE_NAMES[values.dtype.str], "shape": values.shape, "data_offsets": [end, end + values.nbytes]}
+        end += values.nbytes
+    text = json.dumps(header).encode()
+    text += b" " * (-len(text) % 8)
+    file.write(struct.pack("<Q", len(text)) + text)
+    for values in tensors.values():
+        file.write(_bytes(values))
+    file.flush()
+
+
+def _fill(file: Any, room: bytearray | memoryview) -> None:
+    if file.readinto(room) != len(room):
+        raise EOFError("the data ends early")
+
+
+def _read(file: IO[bytes], spare: _Arrays) -> tuple[dict[str, Any], _Arrays]:
+    """Reads a safetensors document, into the spare arrays where they fit. Returns its message and its tensors."""
+    prefix = bytearray(8)
+    _fill(file, prefix)
+    (length,) = struct.unpack("<Q", prefix)
+    if length > _MAX_HEADER_BYTES:
+        raise ValueError("the header is too long")
+    text = bytearray(length)
+    _fill(file, text)
+    header = dict(json.loads(text))
+    message = json.loads((header.pop("__metadata__", None) or {}).get("flameedge", "{}"))
+    tensors: _Arrays = {}
+    end = 0
+    for name, entry in sorted(header.items(), key=lambda one: one[1]["data_offsets"]):
+        is_bfloat16 = entry["dtype"] == "BF16"
+        shape, form = tuple(entry["shape"]), np.dtype("<u2" if is_bfloat16 else _TYPES[entry["dtype"]])
+        if entry["data_offsets"] != [end, end + math.prod(shape) * form.itemsize]:
+            raise ValueError(f"the offsets of {name} do not fit")
+        room = spare[name] if name in spare and (spare[name].shape, spare[name].dtype) == (shape, form) else np.empty(shape, form)
+        _fill(file, _bytes(room))
+        end += room.nbytes
+        # A bfloat16 is the upper half of a float32.
+        tensors[name] = (room.reshape(-1).astype("<u4") << 16).view("<f4").reshape(shape) if is_bfloat16 else room
+    return message, tensors
+
+
+def _connect() -> IO[bytes]:
+    global _pipe
+    path, _pipe = _pipe, None
+    if path is None:
+        raise RuntimeError(
+            "flameedge.rounds runs once, in a script that FlameEdge has started: flame-edge run job.yaml --trainer 'NAME=python3 train.py'"
+        )
+    if sys.platform == "win32":
+        return open(path, "r+b")
+    with socket.socket(socket.AF_UNIX) as link:
+        link.connect(path)
+        return cast(IO[bytes], link.makefile("rwb"))
+
+
+def _send(pipe: IO[bytes], tensors: _Arrays, message: Mapping[str, Any]) -> None:
+    try:
+        _write(pipe, tensors, message)
+    except OSError:
+        _kill_group()
+
+
+def _receive(pipe: IO[bytes], spare: _Arrays) -> tuple[dict[str, Any], _Arrays]:
+    try:
+        return _read(pipe, spare)
+    except (EOFError, OSError):
+        _kill_group()
+
+
+def _group() -> int:
+    return 0 if sys.platform == "win32" else os.getpgrp()
+
+
+def _kill_group() -> NoReturn:
+    """FlameEdge has gone, so nothing else would end the processes that the script has started."""
+    if sys.platform != "win32":
+        shutil.rmtree(_folder, ignore_errors=True)
+        os.killpg(0, signal.SIGKILL)
+    os._exit(1)
+
+
+def _end_with_parent(line: int) -> None:
+    """FlameEdge never writes to standard input. It ends when FlameEdge does, also if that is killed."""
+    while os.read(line, 1):
+        pass
+    _kill_group()
+
+
+def _attach() -> None:
+    """Makes a process group of the script and all that it starts, and takes standard input away from the script."""
+    if sys.platform != "win32":
+        # The leader of a session has its own group already.
+        with contextlib.suppress(PermissionError):
+            os.setpgid(0, 0)
+    line = os.dup(0)
+    with open(os.devnull, "rb") as nothing:
+        os.dup2(nothing.fileno(), 0)
+    threading.Thread(target=_end_with_parent, args=(line,), daemon=True).start()
+
+
+if _pipe is not None:
+    _attach()
