@@ -16,6 +16,7 @@ internal static class AllTargets
         ["data"] = static () => [.. FileParsers.All(), .. PayloadParsers.All()],
         ["samples"] = SampleParsers.All,
         ["onnx"] = OnnxParsers.All,
+        ["weights"] = WeightParsers.All,
     };
 
     public static IEnumerable<string> Names => s_all.Keys;
