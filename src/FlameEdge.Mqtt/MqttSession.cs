@@ -59,6 +59,9 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         Topics = new TopicScheme(options.Prefix);
         _aliveTopic = Topics.Alive(agent);
         SessionId = Guid.NewGuid().ToString("N")[..12];
+
+        // A tool or a standby returns with the same name and incarnation. Its peer drops messages below the numbers of its last run.
+        _messageCount = (ulong)Math.Max(0, (time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks);
         var connects = Connects = new ClientOptionsBuilder(options, agent, time);
         _name = new NameClaim(time);
         var runs = new RunSigns(options.Run);

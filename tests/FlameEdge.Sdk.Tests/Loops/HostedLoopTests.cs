@@ -14,7 +14,7 @@ public class HostedLoopTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_hosts_trainer_learns_and_a_client_saves_the_weights_of_FedAvg()
+    public async Task A_hosts_trainer_learns_and_the_operators_next_session_saves_the_weights_of_FedAvg()
     {
         using var fit = new LineFit();
         using var state = new TemporaryFolder();
@@ -30,7 +30,6 @@ public class HostedLoopTests
             ("FlameEdge:Controller:State", state["controller"])
         );
         await host.Program.StartAsync(Token);
-        await using var client = PatientClient.At($"mqtt://127.0.0.1:{port}");
         new ArrayWeights(new Dictionary<string, float[]> { ["w"] = new float[2] }).Save(fit.PathOf("start.safetensors"));
         var text = (await File.ReadAllTextAsync(fit.PathOf("job.yaml"), Token))
             .Replace("kind: own", "kind: own, path: start.safetensors", StringComparison.Ordinal)
@@ -42,7 +41,13 @@ public class HostedLoopTests
         await File.WriteAllTextAsync(fit.PathOf("job.yaml"), text, Token);
         await host.LoggedAsync("hall has joined the fleet");
 
-        await client.SubmitAsync(fit.PathOf("job.yaml"), cancellationToken: Token);
+        // With a certificate, each command of an operator is a new session under the same name.
+        await using (var first = PatientClient.At($"mqtt://127.0.0.1:{port}", "operator"))
+        {
+            await first.SubmitAsync(fit.PathOf("job.yaml"), cancellationToken: Token);
+        }
+
+        await using var client = PatientClient.At($"mqtt://127.0.0.1:{port}", "operator");
         var last = await client.WatchJobAsync("own", Token).LastAsync(Token);
         Directory.CreateDirectory(fit.PathOf("out"));
         await client.SaveWeightsAsync("own", fit.PathOf("out/model.safetensors"), Token);
