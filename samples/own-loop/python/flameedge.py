@@ -277,7 +277,7 @@ def _read(file: IO[bytes], spare: _Arrays) -> tuple[dict[str, Any], _Arrays]:
     message = json.loads((header.pop("__metadata__", None) or {}).get("flameedge", "{}"))
     tensors: _Arrays = {}
     end = 0
-    for name, entry in sorted(header.items(), key=lambda one: one[1]["data_offsets"]):
+    for name, entry in sorted(header.items(), key=lambda one: list(one[1]["data_offsets"])):
         is_bfloat16 = entry["dtype"] == "BF16"
         shape, form = tuple(entry["shape"]), np.dtype("<u2" if is_bfloat16 else _TYPES[entry["dtype"]])
         if entry["data_offsets"] != [end, end + math.prod(shape) * form.itemsize]:

@@ -30,6 +30,7 @@ internal static class ChildStart
         var start = new ProcessStartInfo(command[0], command.Skip(1))
         {
             WorkingDirectory = site.Folder,
+            UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
