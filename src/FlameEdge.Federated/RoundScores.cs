@@ -29,6 +29,7 @@ internal static class RoundScores
                 Loss = score.Loss / score.Rows,
                 EvaluationRows = (int)Math.Min(score.Rows, int.MaxValue),
                 Matrix = score.Matrix?.Named(description?.Classes),
+                Sites = score.Sites is { Count: > 1 } ? score.Sites : null,
                 Numbers = score.Numbers is null ? null : NumberSums.ScoresOf(score.Numbers, description?.ScoredLabels ?? []),
             };
 

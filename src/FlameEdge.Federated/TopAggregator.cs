@@ -458,11 +458,25 @@ public abstract class TopAggregator : IRole
         }
     }
 
+    private async Task ScoreSitesAsync(CancellationToken cancellationToken)
+    {
+        if (_rounds is [.., { EvaluationRows: not null } last] && _evaluation is { Parts.Count: > 1 })
+        {
+            _trainer!.Load(Model);
+            _rounds[^1] = await _context.Compute.RunAsync(
+                _context.Training.Threads,
+                () => SiteScores.AddTo(last, _trainer, _evaluation, cancellationToken),
+                cancellationToken
+            );
+        }
+    }
+
     private async Task FinishAsync(CancellationToken cancellationToken)
     {
         await _committing;
         await ScoreLastAsync(cancellationToken);
         await ReturnToBestAsync(cancellationToken);
+        await ScoreSitesAsync(cancellationToken);
         var divergence = _rounds.Count == 0 ? null : Divergence.Of(_context, _rounds[^1], _evaluation);
         var hasFailed = HasFailed || (_rounds is [.., var last] && Divergence.FailureOf(_context, last, _evaluation) is not null);
         var reason =

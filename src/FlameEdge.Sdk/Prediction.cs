@@ -30,6 +30,9 @@ public sealed record Prediction(
     /// </summary>
     public bool? IsUnusual { get; init; }
 
+    /// <summary>For a window of a recording: the class with the largest sum of confidence in that file. Null for other rows.</summary>
+    public string? FileClass { get; init; }
+
     /// <summary>The prediction for a single row.</summary>
     internal static Prediction Of(Predictor predictor, MeasuredRows row)
     {
@@ -51,7 +54,10 @@ public sealed record Prediction(
     internal static Prediction Of(Predictor predictor, PredictedRow row) =>
         predictor.Labels.Count > 0
             ? OfValues(predictor, row.Values)
-            : OfClass(row.Prediction.Index < 0 ? null : row.Prediction.Class, row.Prediction.Confidence, row.Probabilities.Span);
+            : OfClass(row.Prediction.Index < 0 ? null : row.Prediction.Class, row.Prediction.Confidence, row.Probabilities.Span) with
+            {
+                FileClass = row.FileClass,
+            };
 
     private static Prediction OfClass(string? name, float confidence, ReadOnlySpan<float> probabilities)
     {

@@ -65,6 +65,7 @@ internal static class RunVerb
                     Telemetry = parsed.GetValue(options.Telemetry),
                     IsJson = arguments.Format(parsed) == "json",
                     Doubts = made is null ? null : made.DoubtsAbout,
+                    NeedsTwoClasses = made is not null,
                     Time = parts.Time,
                 };
 

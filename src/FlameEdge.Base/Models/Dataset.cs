@@ -103,6 +103,9 @@ public sealed class Dataset
     /// <summary>True if a model learns to give each row's features again.</summary>
     internal bool IsOwnTarget { get; init; }
 
+    /// <summary>The datasets that these rows were joined from; empty for the rows of one.</summary>
+    internal IReadOnlyList<(string Name, int First, int Count)> Parts { get; set; } = [];
+
     /// <summary>The number of consecutive features that share one mean and deviation.</summary>
     internal int ValuesPerScale { get; init; } = 1;
 

@@ -16,7 +16,7 @@ internal static class JoinedRows
         [
             .. datasets.SelectMany(static data => Enumerable.Range(0, data.Count).Select(row => (data, row))),
         ];
-        return datasets[0]
+        var joined = datasets[0]
             .Like(
                 string.Join(", ", datasets.Select(data => data.Name)),
                 datasets.Max(data => data.ClassCount),
@@ -25,6 +25,14 @@ internal static class JoinedRows
                 Array.ConvertAll(rows, static row => row.Data.Labels.Span[row.Row]),
                 MeasuredOf(datasets)
             );
+        List<(string Name, int First, int Count)> parts = [];
+        foreach (var data in datasets)
+        {
+            parts.Add((data.Name, parts is [.., var last] ? last.First + last.Count : 0, data.Count));
+        }
+
+        joined.Parts = parts;
+        return joined;
     }
 
     // Bands belong to one dataset's file, and their values are not needed here.

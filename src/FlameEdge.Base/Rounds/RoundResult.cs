@@ -36,6 +36,9 @@ public sealed record RoundResult
     /// <summary>Scores of each class on these rows. Only the newest round has it.</summary>
     public ConfusionMatrix? Matrix { get; init; }
 
+    /// <summary>Score on each dataset's held-out rows, if several have some; at most the 1,000 worst. Only the last round has it.</summary>
+    public IReadOnlyDictionary<string, SiteScore>? Sites { get; init; }
+
     /// <summary>
     /// Errors in each label, with <c>predict: number</c>, <c>input</c> or <c>classes</c>. Earlier rounds sum up more than 8 labels as one.
     /// </summary>
@@ -90,11 +93,12 @@ public sealed record RoundResult
 
     /// <summary>The record without its matrices, which only the newest round keeps.</summary>
     internal RoundResult AsFormer() =>
-        Matrix is null && Numbers is null
+        Matrix is null && Numbers is null && Sites is null
             ? this
             : this with
             {
                 Matrix = null,
+                Sites = null,
                 Numbers = Numbers is null
                     ? null
                     : [.. NumberSummary.Brief(Numbers).Select(static number => number with { Matrix = null, Spread = null })],

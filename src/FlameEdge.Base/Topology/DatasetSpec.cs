@@ -54,6 +54,9 @@ public sealed record DatasetSpec
     /// </summary>
     internal Lazy<IReadOnlyList<int>?>? ModelSample { get; init; }
 
+    /// <summary>True if the job's model is a built-in one that takes pictures with their channels first.</summary>
+    internal bool TakesPlanes { get; init; }
+
     /// <summary>
     /// The share of each class's rows that is held out to score models on the agent; 0 for none. They are the last rows in each file.
     /// </summary>
@@ -107,6 +110,9 @@ public sealed record SourceSpec
 {
     /// <summary>The <see cref="Format"/> of data that a user's own loop reads.</summary>
     internal const string OwnFormat = "own";
+
+    /// <summary>The word under <c>features</c> for the fixed features of pictures.</summary>
+    internal const string Texture = "texture";
 
     private static readonly CsvSpec s_foundByLooking = new();
 
@@ -201,6 +207,18 @@ public sealed record SourceSpec
 
     /// <inheritdoc cref="DatasetSpec.ModelSample"/>
     internal IReadOnlyList<int>? ModelSample { get; init; }
+
+    /// <summary>True if the rows are the texture of pictures.</summary>
+    internal bool IsTexture => Own is null && Format == SampleFormats.Pictures && Features is [{ Column: Texture, Kind: "value" }];
+
+    /// <summary>The bits that pictures of 16 bits use; null for all.</summary>
+    internal int? Bits { get; init; }
+
+    /// <summary>True to hold out rows and shrink pictures as version 47035ed8 did.</summary>
+    internal bool HasFormerSamples { get; init; }
+
+    /// <summary>True to take each top folder for a class, as version 47035ed8 did.</summary>
+    internal bool HasFormerFolders { get; init; }
 
     /// <summary>True to read the source's files by the rules of version 59fe7813.</summary>
     internal bool HasFormerRules { get; init; }

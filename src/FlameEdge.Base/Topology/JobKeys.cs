@@ -142,6 +142,7 @@ public static class JobKeys
         "ignore",
         "window",
         "size",
+        "bits",
     ];
 
     /// <summary><c>window</c>.</summary>
@@ -180,6 +181,7 @@ public static class JobKeys
         "freeze",
         "trainLast",
         "trainingMode",
+        "newLastLayer",
         "input",
         "classes",
     ];

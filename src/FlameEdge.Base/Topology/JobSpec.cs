@@ -167,6 +167,12 @@ public sealed record ModelSpec
     /// </summary>
     public bool? TrainingMode { get; init; }
 
+    /// <summary>True to replace the last linear layer of an ONNX file with one that fits the labels, or to add such a layer.</summary>
+    public bool? NewLastLayer { get; init; }
+
+    /// <summary>True for the built-in networks of convolutions.</summary>
+    internal bool TakesPlanes => Kind is "cnn" or "lenet";
+
     /// <summary>True to learn only the tensors of an ONNX file that versions up to 3d9c7400 learned.</summary>
     internal bool HasFormerTensors { get; init; }
 

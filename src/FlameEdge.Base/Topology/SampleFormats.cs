@@ -17,8 +17,24 @@ internal static class SampleFormats
         Path.GetExtension(path).ToUpperInvariant() switch
         {
             ".NPZ" => Arrays,
-            ".PNG" or ".JPG" or ".JPEG" => Pictures,
+            ".PNG" or ".JPG" or ".JPEG" or ".BMP" or ".TIF" or ".TIFF" => Pictures,
             ".WAV" => Sound,
+            _ => null,
+        };
+
+    /// <summary>The format that a file would have, and how to convert it, if its ending is one that is not read; else null.</summary>
+    public static (string Format, string Remedy)? OfUnread(string path) =>
+        Path.GetExtension(path).ToLowerInvariant() switch
+        {
+            (".heic" or ".heif" or ".webp" or ".avif" or ".jxl" or ".jp2" or ".gif" or ".pgm" or ".ppm" or ".dng") and var ending => (
+                Pictures,
+                $"{ending} files are not read; convert them, for example with ImageMagick: mogrify -format png *{ending}"
+            ),
+            (".flac" or ".mp3" or ".ogg" or ".opus" or ".m4a" or ".aac" or ".aif" or ".aiff" or ".wma") and var ending => (
+                Sound,
+                $"{ending} files are not read; convert each, for example with: ffmpeg -i NAME{ending} NAME.wav"
+            ),
+            ".npy" => (Arrays, ".npy files are not read; put both arrays into one file: numpy.savez('data.npz', x=samples, y=labels)"),
             _ => null,
         };
 }

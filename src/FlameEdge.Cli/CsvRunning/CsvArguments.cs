@@ -40,7 +40,21 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
 
     private readonly Option<string?> _predict = new("--predict")
     {
-        Description = "with --label: learn a class or a number; by default the label's values decide",
+        Description =
+            "with --label: learn a class or a number; by default the label's values decide. "
+            + "For pictures, sound and arrays, input learns what is usual, without labels",
+    };
+
+    private readonly Option<string?> _mean = new("--mean")
+    {
+        Description = "with --model: the means that the network was trained with, such as 0.485,0.456,0.406; by default those of the files",
+        HelpName = "VALUES",
+    };
+
+    private readonly Option<string?> _deviation = new("--deviation")
+    {
+        Description = "the deviation for each value of --mean, such as 0.229,0.224,0.225",
+        HelpName = "VALUES",
     };
 
     private readonly Option<string?> _timeFormat = new("--time-format")
@@ -56,10 +70,10 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
             "; or, with --label, a CSV file, a folder of them or a pattern such as press-*.csv; "
                 + "or an npz file, or a folder with a subfolder of pictures or recordings for each class"
         );
-        _predict.AcceptOnlyFromAmong("class", "number");
+        _predict.AcceptOnlyFromAmong("class", "number", "input");
         _more.Validators.Add(RefuseOptions);
         verb.Add(_more);
-        foreach (var option in new Option[] { _label, _ignore, _window, _model, _predict, _timeFormat })
+        foreach (var option in new Option[] { _label, _ignore, _window, _model, _mean, _deviation, _predict, _timeFormat })
         {
             verb.Add(option);
         }
@@ -81,11 +95,25 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         {
             TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),
             Model = parsed.GetValue(_model) is { } network ? GivenModel.Of(network) : null,
+            Mean = parsed.GetValue(_mean)?.Split(',', StringSplitOptions.TrimEntries) ?? [],
+            Deviation = parsed.GetValue(_deviation)?.Split(',', StringSplitOptions.TrimEntries) ?? [],
         };
+        if (request.Mean.Count != request.Deviation.Count || request is { Mean.Count: > 0, Model: null })
+        {
+            throw new TopologyException("--mean and --deviation belong to --model; give both, with one value for each channel or column");
+        }
+
         var settings = new GivenSettings(source, job.Sets(parsed));
         if (format is not null)
         {
             return new SampleJobMaker(format, request, settings, parsed.InvocationConfiguration.Error).Make(kinds, folder);
+        }
+
+        if (request.Predict == "input")
+        {
+            throw new TopologyException(
+                "--predict input is for pictures, sound and arrays. For tables, write predict: input in a job file"
+            );
         }
 
         var maker = new CsvJobMaker(request, settings, parsed.InvocationConfiguration.Error);
@@ -111,6 +139,13 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         {
             throw new TopologyException(
                 $"{given.Name} needs CSV files and --label. For a job file, write the key '{given.Name.TrimStart('-')}' in that file"
+            );
+        }
+
+        if ((parsed.GetValue(_mean) ?? parsed.GetValue(_deviation)) is not null)
+        {
+            throw new TopologyException(
+                "--mean and --deviation belong to --model. For a job file, write them under 'standardize' in that file"
             );
         }
 

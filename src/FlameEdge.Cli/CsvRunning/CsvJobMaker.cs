@@ -47,15 +47,20 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             WindowSamples = request.Window,
             HasRawWindows = request.Model is { TakesWindows: true } || model.Kind == "cnn",
             IsDeep = request.Model is not null || model.Kind == "cnn",
+            Mean = request.Mean,
+            Deviation = request.Deviation,
         };
+        List<string> lines = [.. choice.Lines];
+        job = PretrainedNetwork.Fit(job, settings, kinds, lines);
         var tree = settings.TreeOf(job);
-        string[] lines = [.. choice.Lines, .. Merged(job, tree), .. Identifiers(survey, job)];
+        lines.AddRange([.. Merged(job, tree), .. Identifiers(survey, job)]);
         var labels = LabelSurvey.Of(survey, job, csv, cancellationToken);
         var held = new HeldFiles(labels.ClassesOfFiles, isAllowed: !settings.ChoosesScoredRows);
         var stopping = job with { EarlyStop = EarlyStopOf(model) };
         return new(held.TreeOf(stopping, settings), kinds, folder, [.. lines, .. held.LinesOf(job)])
         {
             Doubts = [.. held.Doubts, .. labels.Doubts],
+            Marks = [$"{EarlyStopKey.Name}:", $"evaluation: {HeldFiles.Dataset}"],
             Former = new(tree, kinds, folder, lines)
             {
                 Doubts = [.. new HeldFiles(labels.ClassesOfFiles, isAllowed: false).Doubts, .. labels.Doubts],

@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <param name="Label">The column to predict; null if none is named.</param>
 /// <param name="Ignore">Columns that are not learned from.</param>
 /// <param name="Window">Rows of a window; null for single rows.</param>
-/// <param name="Predict"><c>class</c> or <c>number</c>; null to decide by the label's values.</param>
+/// <param name="Predict"><c>class</c>, <c>number</c> or <c>input</c>; null to decide by the label's values.</param>
 internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IReadOnlyList<string> Ignore, int? Window, string? Predict)
 {
     /// <summary>The format of the times in long exports; null to find it.</summary>
@@ -15,4 +15,10 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
 
     /// <summary>The user's own network; null for a built-in model.</summary>
     public GivenModel? Model { get; init; }
+
+    /// <inheritdoc cref="FlameEdge.Running.CsvJob.Mean"/>
+    public IReadOnlyList<string> Mean { get; init; } = [];
+
+    /// <inheritdoc cref="FlameEdge.Running.CsvJob.Deviation"/>
+    public IReadOnlyList<string> Deviation { get; init; } = [];
 }

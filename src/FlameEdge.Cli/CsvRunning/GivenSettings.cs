@@ -2,6 +2,7 @@ using FlameEdge.Agent.Reading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Running;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Checks;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning;
@@ -16,6 +17,18 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
                 is ["evaluation" or "datasets"]
                     or ["datasets", _, "holdOut" or "devices" or "partition" or "name"]
         );
+
+    /// <summary>The key of each setting.</summary>
+    public IEnumerable<string> Keys => sets.Select(static set => set.Split('=')[0].Trim());
+
+    /// <summary>The job with the settings; null if it is not valid.</summary>
+    public JobSpec? TryRead(CsvJob job, KindCatalog kinds)
+    {
+        var tree = job.Tree();
+        var problems = new SpecProblems();
+        SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
+        return problems.IsEmpty ? JobReader.Read(tree, Directory.GetCurrentDirectory(), [], programs: null, kinds, problems) : null;
+    }
 
     /// <summary>The job's tree, with the values of <c>--set</c> applied.</summary>
     /// <exception cref="TopologyException">A <c>--set</c> names a key that the job does not have.</exception>

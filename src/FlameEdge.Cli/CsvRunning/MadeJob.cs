@@ -33,6 +33,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <summary>The job that earlier releases made from the same command line.</summary>
     public MadeJob? Former { get; init; }
 
+    /// <summary>Texts of this job that <see cref="Former"/> lacks. A saved job without any of them is the former one.</summary>
+    public IReadOnlyList<string> Marks { get; init; } = [];
+
     /// <summary>The name of new data in the next steps.</summary>
     public string NewData { get; init; } = "NEW.csv";
 
@@ -41,11 +44,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
 
     /// <inheritdoc/>
     public IMadeJob ForResume() =>
-        SavedJob.Read(Folder) is { } saved
-        && !saved.Contains($"{EarlyStopKey.Name}:", StringComparison.Ordinal)
-        && !saved.Contains($"evaluation: {HeldFiles.Dataset}", StringComparison.Ordinal)
-            ? Former ?? this
-            : this;
+        SavedJob.Read(Folder) is { } saved && !Marks.Any(mark => saved.Contains(mark, StringComparison.Ordinal)) ? Former ?? this : this;
 
     /// <inheritdoc/>
     public IEnumerable<string> DoubtsAbout(DataDescription? description) =>

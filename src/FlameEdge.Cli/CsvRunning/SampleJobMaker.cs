@@ -1,4 +1,6 @@
+using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 
@@ -37,16 +39,46 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
     public MadeJob Make(KindCatalog kinds, string? folder)
     {
         RefuseOptionsOfTables();
-        var paths = Paths();
+        var former = JobOf(Paths());
+        List<string> decisions = [];
+        List<string> marks = ["bits:", $"features: {SourceSpec.Texture}", "newLastLayer:", "deadline: 1h"];
+        var job = former;
+        if (format != SampleFormats.Arrays && SiteFolders.Of(job.Paths, format, hasClasses: !job.PredictsInput) is { } sites)
+        {
+            job = job with { Paths = sites.Paths };
+            if (Path.GetRelativePath(former.Paths[0], job.Paths[0]) is not "." and var below)
+            {
+                decisions.Add($"All sites have only the folder {below}, so the folders in it are the classes.");
+                marks.Add(DeviceFiles.Of(job.Paths) is { Devices: [_, _, ..] } files ? files.Devices[0] : $"{former.Paths[0]}");
+            }
+
+            job = format == SampleFormats.Pictures ? WithPictures(job, sites, kinds, decisions) : job;
+        }
+
+        job = PretrainedNetwork.Fit(job, settings, kinds, decisions);
+        var newData = format == SampleFormats.Arrays ? "NEW.npz" : "FOLDER";
+        return new(settings.TreeOf(job), kinds, folder, decisions)
+        {
+            NewData = newData,
+            Marks = marks,
+            Former = new(settings.TreeOf(former), kinds, folder, []) { NewData = newData },
+        };
+    }
+
+    private CsvJob JobOf(string[] paths)
+    {
+        var predictsInput = (settings.Basics(paths).Predict ?? request.Predict) == "input";
         var usualKind = format switch
         {
+            _ when predictsInput => "mlp",
             SampleFormats.Pictures => "cnn",
             SampleFormats.Sound => ModelSpec.TreesKind,
             _ => "mlp",
         };
         var model = request.Model?.Spec ?? settings.Basics(paths, usualKind).Model;
         var isSound = format == SampleFormats.Sound;
-        var job = new CsvJob(paths, request.Label?.Trim() ?? string.Empty, model.Kind == "mlp" ? model with { Hidden = [64, 32] } : model)
+        int[] hidden = request.Predict == "input" ? [32, 8, 32] : [64, 32];
+        return new(paths, request.Label?.Trim() ?? string.Empty, model.Kind == "mlp" ? model with { Hidden = hidden } : model)
         {
             Title =
                 isSound ? "learn-recordings"
@@ -55,28 +87,44 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             Origin = "the job for these files",
             Format = format,
             PredictsNumbers = request.Predict == "number",
+            PredictsInput = predictsInput,
             WindowSamples = !isSound
                 ? null
                 : request.Window ?? (request.Model?.Sample.DefaultIfEmpty().Max() is > 2 and var samples ? samples : UsualWindow),
             HasRawWindows = request.Model is not null || model.Kind == "cnn",
             IsDeep = !model.IsTrees,
             EarlyStop = CsvJobMaker.EarlyStopOf(model),
+            Mean = request.Mean,
+            Deviation = request.Deviation,
         };
-        return new(settings.TreeOf(job), kinds, folder, []) { NewData = format == SampleFormats.Arrays ? "NEW.npz" : "FOLDER" };
     }
+
+    private CsvJob WithPictures(CsvJob job, SiteFolders sites, KindCatalog kinds, List<string> decisions)
+    {
+        if (PictureDepth.Of(DataFolder.Everywhere, sites.Folders) is { } bits)
+        {
+            decisions.Add($"The pictures use {bits} of their 16 bits, so the level {(1 << bits) - 1} counts as white.");
+            job = job with { Bits = bits };
+        }
+
+        return job.PredictsInput ? job : PictureModel.Choose(job, sites.FileCount, settings, kinds, decisions);
+    }
+
+    // An ending that is not read counts too, so that the error says how to convert the files.
+    private static string? FormatOfFile(string path) => SampleFormats.OfFile(path) ?? SampleFormats.OfUnread(path)?.Format;
 
     private static string? FormatOf(string path)
     {
         if (!Directory.Exists(path))
         {
-            return SampleFormats.OfFile(path) is SampleFormats.Arrays ? SampleFormats.Arrays : null;
+            return FormatOfFile(path) is SampleFormats.Arrays ? SampleFormats.Arrays : null;
         }
 
         var options = new EnumerationOptions { RecurseSubdirectories = true, MaxRecursionDepth = 8 };
         var formats = Directory
             .EnumerateFileSystemEntries(path, "*", options)
             .Take(SurveyedEntries)
-            .Select(SampleFormats.OfFile)
+            .Select(FormatOfFile)
             .OfType<string>()
             .Where(static found => found != SampleFormats.Arrays)
             .CountBy(static found => found);
@@ -89,6 +137,11 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
     private string[] Paths()
     {
         var paths = FileSearch.Expand(request.Paths).ToLookup(path => FormatOf(path) == format);
+        if (paths[true].FirstOrDefault(path => File.Exists(path) && SampleFormats.OfUnread(path) is not null) is { } unread)
+        {
+            throw new DatasetException($"{unread}: {SampleFormats.OfUnread(unread)?.Remedy}");
+        }
+
         foreach (var other in paths[false])
         {
             error.WriteLine($"left out {other}: it has no data of the format {format}");

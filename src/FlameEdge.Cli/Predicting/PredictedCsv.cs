@@ -17,7 +17,7 @@ internal static class PredictedCsv
         WriteLine([.. file.Columns, .. prediction.Added]);
         foreach (var row in prediction.Rows())
         {
-            WriteLine([.. row.Cells, .. Added(row)]);
+            WriteLine([.. row.Cells, .. Added(row), .. prediction.HasFileClass ? [row.FileClass ?? ""] : Array.Empty<string>()]);
         }
 
         IEnumerable<string> Added(PredictedRow row) =>

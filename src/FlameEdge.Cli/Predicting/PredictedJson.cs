@@ -35,6 +35,12 @@ internal static class PredictedJson
             JsonSerializer.Serialize(json, prediction.Matrix, PredictionJson.Default.ConfusionMatrix);
         }
 
+        if (prediction.HasFileClass)
+        {
+            json.WritePropertyName("fileMatrix");
+            JsonSerializer.Serialize(json, prediction.FileMatrix, PredictionJson.Default.ConfusionMatrix);
+        }
+
         json.WriteEndObject();
     }
 
@@ -58,6 +64,11 @@ internal static class PredictedJson
         }
 
         WritePrediction(json, row, prediction.Added);
+        if (prediction.HasFileClass)
+        {
+            json.WriteString(prediction.Added[^1], row.FileClass);
+        }
+
         json.WriteEndObject();
     }
 

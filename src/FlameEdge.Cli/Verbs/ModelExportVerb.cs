@@ -98,6 +98,11 @@ internal static class ModelExportVerb
             throw new TopologyException(OwnModel.NoPredictor);
         }
 
+        if (plan.Job.Datasets.Values.Any(static dataset => dataset.Source is { IsTexture: true }))
+        {
+            throw new TopologyException("the texture of pictures needs the scale that a run has found; use the model.onnx of that run");
+        }
+
         var data = spec is { Input: not null, Classes: not null } ? null : DataCheck.Of(plan, CancellationToken.None);
         if ((spec.Input ?? data?.SampleShape) is not { } shape || (spec.Classes ?? data?.ClassCount) is not { } classes)
         {

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using FlameEdge.Agent;
+using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Predicting;
 using FlameEdge.Data.Csv.Times;
@@ -77,6 +78,12 @@ internal static class ModelPredictVerb
             if (prediction.Matrix is { } matrix)
             {
                 ClassTable.Write(error, matrix);
+            }
+
+            if (prediction.FileMatrix is { } files)
+            {
+                var accuracy = Figures.Score((double)files.Right / files.Rows);
+                error.WriteLine($"accuracy {accuracy} on {files.Rows} {(files.Rows == 1 ? "file" : "files")}, by the column fileClass");
             }
 
             NumberTable.Write(error, prediction.Numbers);

@@ -7,8 +7,8 @@ namespace FlameEdge.Data;
 /// <param name="Table">The source.</param>
 /// <param name="Rows">The rows to load, for training or for scoring.</param>
 /// <param name="Learned">The training rows. A dataset's own scale is computed from these alone.</param>
-/// <param name="HeldOut">Number of rows that are held out.</param>
-internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int HeldOut)
+/// <param name="Held">The rows that are held out.</param>
+internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int[] Held)
 {
     /// <summary>Number of windows that are left out, because they overlap one that is held out.</summary>
     public int Overlapping { get; init; }
@@ -21,7 +21,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         var rows = dataset.Part is null ? All(table) : Partition.RowsOf(dataset.Part, table);
         if (dataset.HoldOut == 0)
         {
-            return new(table, rows, rows, 0);
+            return new(table, rows, rows, []);
         }
 
         var (learned, held) = HoldOut.Cut(table, rows, dataset.HoldOut);
@@ -38,7 +38,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
             throw SourceFile.Fault(table.Name, "each window overlaps one that is held out; raise 'window.step', or lower 'holdOut'");
         }
 
-        return new(table, dataset.IsScored ? held : apart, apart, held.Length) { Overlapping = learned.Length - apart.Length };
+        return new(table, dataset.IsScored ? held : apart, apart, held) { Overlapping = learned.Length - apart.Length };
     }
 
     /// <summary>All rows of a table, in their order.</summary>
@@ -63,8 +63,13 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         {
             Standardize = dataset.Standardize.Kind,
             IsScored = dataset.IsScored,
-            HeldOut = dataset.IsScored ? 0 : HeldOut,
+            HeldOut = dataset.IsScored ? 0 : Held.Length,
         };
+        if (report.Concerns is { } concerns)
+        {
+            report = report with { Concerns = concerns with { Scored = ScoredOf(dataset) } };
+        }
+
         if (dataset.ReportsSums && report.Standardize == "pooled")
         {
             report = TableMoments.AddTo(report, Table, Rows);
@@ -77,6 +82,15 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         }
 
         return YesNoFeatures.Fit(report, dataset, Table);
+    }
+
+    private ScoredRows? ScoredOf(DatasetSpec dataset)
+    {
+        (int[] Scored, int[] Learned) rows = dataset is { IsScored: true, HoldOut: 0 } ? (Rows, []) : (Held, Learned);
+        var recordings = rows.Scored.Select(Table.RecordingOf).OfType<long>().ToHashSet();
+        var areCut = recordings.Count > 0 && rows.Learned.Select(Table.RecordingOf).OfType<long>().Any(recordings.Contains);
+        var (compared, copies) = dataset.Predicts == PredictionKind.Class ? NearCopies.Count(Table, rows.Learned, rows.Scored) : (0, 0);
+        return rows.Scored.Length == 0 ? null : new(recordings.Count, areCut, compared, copies);
     }
 
     // If rows are distributed across parts, a part's windows can overlap the held-out windows of another part.

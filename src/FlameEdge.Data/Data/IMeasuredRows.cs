@@ -44,4 +44,7 @@ internal interface IMeasuredRows
 
     /// <summary>True for a row of a series that the model was not trained for.</summary>
     bool IsOfOtherSeries(int row) => false;
+
+    /// <inheritdoc cref="RowTable.RecordingOf"/>
+    long? RecordingOf(int row) => null;
 }

@@ -92,6 +92,15 @@ internal abstract class RowTable
     /// <summary>Which of the source's files a row is from, counted from 0.</summary>
     public virtual int FileOf(int row) => 0;
 
+    /// <summary>A number that rises with each recording; null for rows that are not cut from recordings.</summary>
+    public virtual long? RecordingOf(int row) => null;
+
+    /// <summary>True if the source itself sets the row aside for scoring, as a folder <c>test</c> does.</summary>
+    public virtual bool IsForScoring(int row) => false;
+
+    /// <summary>A few values by which <see cref="NearCopies"/> compares a row; null for rows that are too small for that.</summary>
+    public virtual float[]? SketchOf(int row) => null;
+
     /// <summary>
     /// False if the row's label was measured at or after the other row. Learning from the row would then reveal the other one.
     /// </summary>

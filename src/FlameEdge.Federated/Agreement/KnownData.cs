@@ -21,6 +21,7 @@ internal static class KnownData
             known.Label != present.Label
             || known.Labels != present.Labels
             || known.Ahead != present.Ahead
+            || (known.IsTexture, known.Bits) != (present.IsTexture, present.Bits)
             || (known.Window?.IsRaw == true) != (present.Window?.IsRaw == true)
             || !LabelsOf(known).SequenceEqual(LabelsOf(present), StringComparer.Ordinal)
             || !AreAlike(known.Window, present.Window)

@@ -32,6 +32,12 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     /// <summary>All numbers of own loops, by name. Only they are valid then. Null if an engine has scored.</summary>
     public IReadOnlyDictionary<string, NamedSum>? Named { get; init; }
 
+    /// <summary>The score of each dataset below an aggregator; null in a trainer's message.</summary>
+    public IReadOnlyDictionary<string, SiteScore>? Sites { get; init; }
+
+    /// <summary>This score as that of one site.</summary>
+    public SiteScore ToSite() => new(Rows, Numbers is null ? (double)Right / Rows : null, Loss / Rows);
+
     /// <summary>Creates the score of one worker.</summary>
     public static HeldScore Of(string run, EvaluationResult score) =>
         new(run, score.Samples, (long)Math.Round(score.Accuracy * score.Samples), Finite(score.Loss * score.Samples), score.Matrix)

@@ -2,6 +2,7 @@ using System.Buffers;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Exchange;
+using FlameEdge.Rounds;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 using FlameEdge.Waiting;
@@ -39,7 +40,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
         {
             try
             {
-                var score = HeldScore.Read(arrived.Message);
+                var score = WithSites(HeldScore.Read(arrived.Message), arrived.Worker);
                 lock (_gate)
                 {
                     _senders.Add(arrived.Worker);
@@ -104,6 +105,18 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
 
     private static bool AreHeldElsewhere(RoleContext context) =>
         context.Job.Evaluation is null && !context.HasAllData && context.Job.Datasets.Values.Any(dataset => dataset.HoldOut > 0);
+
+    // A trainer's score is that of its own dataset, whatever its message claims.
+    private HeldScore WithSites(HeldScore score, WorkerId from) =>
+        score with
+        {
+            Sites =
+                score.Named is not null ? null
+                : context.Plan.Find(from)?.Dataset is { } site
+                    ? new Dictionary<string, SiteScore>(StringComparer.Ordinal) { [site.Value] = score.ToSite() }
+                : score.Sites is { } below ? SiteScores.Bounded(below)
+                : null,
+        };
 
     private ScoreTally Begin(string run, int round, IEnumerable<WorkerId> expected)
     {

@@ -36,16 +36,17 @@ internal static class ModelDoubts
         }
 
         var ofPlan = EvaluationData.Doubt(context.Plan);
+        var ofData = DataDoubts.Of(context.Data, context.Job.Evaluation, last.Matrix);
         if (last is { Accuracy: null, Numbers: null })
         {
-            return [ofPlan ?? (HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices : NoneArrived)];
+            return [ofPlan ?? (HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices : NoneArrived), .. ofData];
         }
 
         var mayBeSamples =
             context.Description is { Window: null, Shape: null }
             && context.Job.Datasets.Values.All(static dataset => dataset.Source is null or { Format: "csv" });
         var ofScores = Of(last.EvaluationRows, last.Matrix, last.Numbers, context.Data, mayBeSamples);
-        return ofPlan is null ? ofScores : [ofPlan, .. ofScores];
+        return [.. ofData.Concat(ofScores).Prepend(ofPlan).Append(SiteScores.Doubt(last)).OfType<string>()];
     }
 
     /// <summary>The warnings that follow from the scores alone.</summary>

@@ -1,3 +1,4 @@
+using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.HeldOut;
@@ -9,9 +10,10 @@ namespace FlameEdge.Federated.HeldOut;
 internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> expected)
 {
     private readonly HashSet<WorkerId> _missing = [.. expected];
-    private readonly SortedDictionary<string, (double? Loss, IReadOnlyDictionary<string, NamedSum>? Named)> _sums = new(
-        StringComparer.Ordinal
-    );
+    private readonly SortedDictionary<
+        string,
+        (double? Loss, IReadOnlyDictionary<string, NamedSum>? Named, IReadOnlyDictionary<string, SiteScore>? Sites)
+    > _sums = new(StringComparer.Ordinal);
     private readonly TaskCompletionSource _whole = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private HeldScore? _sum;
 
@@ -31,12 +33,15 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
                     is [_, ..] named
                     ? NamedSum.Total(named)
                     : null,
+                Sites = SiteScores.Bounded(
+                    _sums.Values.SelectMany(static sums => sums.Sites ?? Enumerable.Empty<KeyValuePair<string, SiteScore>>())
+                ),
             };
 
     /// <summary>Adds a worker's score, unless it is of another model.</summary>
     public void Add(WorkerId worker, int scored, HeldScore score)
     {
-        if (scored != round || score.Run != run || !_sums.TryAdd(worker.Value, (score.Loss, score.Named)))
+        if (scored != round || score.Run != run || !_sums.TryAdd(worker.Value, (score.Loss, score.Named, score.Sites)))
         {
             return;
         }

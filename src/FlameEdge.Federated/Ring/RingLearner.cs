@@ -194,6 +194,11 @@ internal sealed class RingLearner : IRingWork, IDisposable
     {
         var state = reason is null ? "completed" : "failed";
         Trainer.Load(_model.Values);
+        if (_rounds is [.., { EvaluationRows: not null } last])
+        {
+            _rounds[^1] = SiteScores.AddTo(last, Trainer, _evaluation, CancellationToken.None);
+        }
+
         var doubts = reason is null ? ModelDoubts.Of(_context, _rounds.LastOrDefault()) : [];
         var end = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), _rounds, _model, Trainer as IModelExporter);
         _context.Observer.JobEnded(

@@ -20,6 +20,7 @@ internal sealed record KeptRound(RoundResult Record, string? Blob = null)
             Loss = Record.Loss,
             EvaluationRows = Record.EvaluationRows,
             Matrix = Record.Matrix,
+            Sites = Record.Sites,
             Numbers = Record.Numbers,
             Metrics = Record.Metrics,
             BestRound = null,

@@ -101,7 +101,8 @@ internal static class ClassifierHead
         && makers.GetValueOrDefault(negative) is { OpType: "Sub", Input: [_, var p] }
         && p == positive;
 
-    private static void DropUnread(GraphProto graph)
+    /// <summary>Removes the nodes and tensors that no output needs.</summary>
+    public static void DropUnread(GraphProto graph)
     {
         var read = graph.Output.Select(output => output.Name).ToHashSet(StringComparer.Ordinal);
         List<NodeProto> nodes = [];

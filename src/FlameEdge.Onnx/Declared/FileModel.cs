@@ -26,6 +26,8 @@ internal static class FileModel
         var input = InputOf(graph);
         var codes = WholeNumbers.Takes(input) ? WholeNumbers.AddCast(graph) : null;
         var layout = SampleLayout.Fit(graph, input, sampleShape);
+        file = spec.NewLastLayer == true ? LastLayer.Renew(file, classCount) : file;
+        graph = file.Graph;
         var logits = LogitsOf(graph);
         var weights = file.Weights;
         if (weights.Count == 0)
@@ -121,7 +123,8 @@ internal static class FileModel
             );
     }
 
-    private static string LogitsOf(ForwardGraph graph)
+    /// <summary>The name of the output that the loss reads.</summary>
+    public static string LogitsOf(ForwardGraph graph)
     {
         var outputs = graph.LossOutputs;
         return outputs.Count == 1 || outputs.Any(output => output.Name == "logits")
@@ -159,7 +162,10 @@ internal static class FileModel
                         "one value per label",
                         $"give the model's last layer {classCount} outputs, or correct the job's labels"
                     ),
-                    _ => ("one logit per class", $"give the model's last layer {classCount} outputs, or correct the job's classes"),
+                    _ => (
+                        "one logit per class",
+                        $"give the model's last layer {classCount} outputs, or correct the job's classes, or write newLastLayer: true"
+                    ),
                 };
                 throw new ModelMismatchException(
                     $"{graph.Name}: the output '{logits}' must be [N, {classCount}], {meaning}, but is {text}; {remedy}",

@@ -20,8 +20,9 @@ public static class PredictorModel
     /// <exception cref="ModelMismatchException">The network's input does not match the rows of the description.</exception>
     public static byte[] Of(ReadOnlySpan<byte> network, DataDescription description, LossKind loss, ModelOrigin origin)
     {
-        var predictor = PredictorGraph.Of(ModelProto.Parser.ParseFrom(network), description, loss, origin.Limit);
-        ModelMetadata.Write(predictor, description, origin, ModelMetadata.Measured);
+        var (whole, input) = TextureGraph.Before(ModelProto.Parser.ParseFrom(network), description);
+        var predictor = PredictorGraph.Of(whole, input, loss, origin.Limit);
+        ModelMetadata.Write(predictor, input, origin, ModelMetadata.Measured);
         return predictor.ToByteArray();
     }
 
@@ -42,9 +43,9 @@ public static class PredictorModel
     /// <summary>Builds <c>model.onnx</c>, which is the bare network with metadata that describe the rows it expects.</summary>
     public static byte[] Describe(ReadOnlySpan<byte> network, DataDescription description, ModelOrigin origin)
     {
-        var described = ModelProto.Parser.ParseFrom(network);
+        var (described, input) = TextureGraph.Before(ModelProto.Parser.ParseFrom(network), description);
         SpareOutputs.Show(described.Graph);
-        ModelMetadata.Write(described, description, origin, ModelMetadata.Prepared);
+        ModelMetadata.Write(described, input, origin, ModelMetadata.Prepared);
         return described.ToByteArray();
     }
 }

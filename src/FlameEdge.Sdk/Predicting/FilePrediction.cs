@@ -32,7 +32,16 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
 
     private readonly OlderValues _older = new(predictor);
 
+    private readonly FileVotes? _votes =
+        predictor.Labels.Count == 0 && file.Count > 0 && file.RecordingOf(0) is not null ? new(file, predictor.Classes) : null;
+
     public IMeasuredRows File => file;
+
+    /// <summary>True if each row also gets the class of its whole recording.</summary>
+    public bool HasFileClass => _votes is not null;
+
+    /// <inheritdoc cref="FileVotes.Matrix"/>
+    public ConfusionMatrix? FileMatrix => _votes?.Matrix;
 
     /// <summary>Explains why some rows have no prediction, after all rows are read. Null if every row has one.</summary>
     public string? Gaps =>
@@ -49,7 +58,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
     public string? Unusual =>
         predictor.Origin.Limit is { } limit
             ? FormattableString.Invariant(
-                $"{_unusual} of {file.Count - _gaps} rows are unusual: their error is above {limit:G4}. Of usual rows, 1 % are."
+                $"{_unusual} of {file.Count - _gaps} rows are unusual: their error is above {limit:G4}. Of the held-out rows, 1 % are."
             )
             : null;
 
@@ -66,7 +75,8 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
     public IReadOnlyList<NumberScore>? Numbers => _errors is null || _scored == 0 ? null : _errors.ToScores();
 
     /// <summary>Names of the columns that the prediction adds.</summary>
-    public IReadOnlyList<string> Added => field ??= PredictedColumns.Beside(file.Columns, predictor);
+    public IReadOnlyList<string> Added =>
+        field ??= [.. PredictedColumns.Beside(file.Columns, predictor), .. HasFileClass ? ["fileClass"] : Array.Empty<string>()];
 
     /// <summary>A warning if mean and deviation come from too few rows.</summary>
     public string? FewRows { get; private set; }
@@ -92,7 +102,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
     }
 
     /// <summary>Each row with its cells and its prediction. Enumerate it only once.</summary>
-    public IEnumerable<PredictedRow> Rows() => IsOfNumbers ? WithNumbers() : WithClasses();
+    public IEnumerable<PredictedRow> Rows() => IsOfNumbers ? WithNumbers() : _votes?.AddTo(WithClasses()) ?? WithClasses();
 
     private IEnumerable<PredictedRow> WithNumbers()
     {

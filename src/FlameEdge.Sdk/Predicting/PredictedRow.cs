@@ -18,4 +18,7 @@ internal readonly record struct PredictedRow(
 {
     /// <inheritdoc cref="FlameEdge.Prediction.IsUnusual"/>
     public bool? IsUnusual { get; init; }
+
+    /// <inheritdoc cref="FlameEdge.Prediction.FileClass"/>
+    public string? FileClass { get; init; }
 }

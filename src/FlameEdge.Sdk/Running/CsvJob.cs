@@ -21,6 +21,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>Adam's learning rate for a network of many layers.</summary>
     public const string DeepLearningRate = "0.002";
 
+    // A single layer on fixed features takes larger steps.
+    private const string LastLayerLearningRate = "0.02";
+
     /// <summary>The job's title.</summary>
     public string Title { get; init; } = $"learn {Label}";
 
@@ -60,6 +63,24 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>The number of rows in a window; null to learn from single rows.</summary>
     public int? WindowSamples { get; init; }
 
+    /// <summary>True to learn what is usual, without labels.</summary>
+    public bool PredictsInput { get; init; }
+
+    /// <summary>True to learn from the texture of pictures, and not from their pixels.</summary>
+    public bool IsTexture { get; init; }
+
+    /// <summary>The bits that pictures of 16 bits use; null for all.</summary>
+    public int? Bits { get; init; }
+
+    /// <summary>True if a round may take far more than a minute.</summary>
+    public bool HasLongRounds { get; init; }
+
+    /// <summary>The means that a network was trained with; empty to take those of the files.</summary>
+    public IReadOnlyList<string> Mean { get; init; } = [];
+
+    /// <summary>The deviation for each value of <see cref="Mean"/>.</summary>
+    public IReadOnlyList<string> Deviation { get; init; } = [];
+
     private SpecPosition Position => new(Origin);
 
     /// <summary>The job, ready to run.</summary>
@@ -76,13 +97,19 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     {
         var files = DeviceFiles.Of(Paths);
         var learningRate =
-            IsDeep ? DeepLearningRate
+            Model.NewLastLayer == true ? LastLayerLearningRate
+            : IsDeep ? DeepLearningRate
             : Model.Kind is "softmax" or "linear" ? "0.5"
             : "0.1";
         return Map(
             ("job", Text(Title)),
             ("parameters", Map(("data", Verbatim(files.Folder)))),
-            ("predict", PredictsNumbers ? Text("number") : null),
+            (
+                "predict",
+                PredictsNumbers ? Text("number")
+                : PredictsInput ? Text("input")
+                : null
+            ),
             ("topology", Star()),
             ("datasets", List([Entry(files)])),
             ("model", ModelNode()),
@@ -99,7 +126,11 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     private SpecMapping? RoundsNode() =>
         Model.IsTrees && EarlyStop is null
             ? null
-            : Map(("count", Model.IsTrees ? null : Number(Rounds)), (EarlyStopKey.Name, Number(EarlyStop)));
+            : Map(
+                ("count", Model.IsTrees ? null : Number(Rounds)),
+                (EarlyStopKey.Name, Number(EarlyStop)),
+                ("deadline", HasLongRounds ? Text("1h") : null)
+            );
 
     private SpecMapping Star() =>
         Map(
@@ -113,6 +144,8 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("devices", Devices(files)),
             ("path", Verbatim("${data}/" + SpecJson.Escaped(SourceReader.DevicePlace + files.Extension))),
             ("format", Text(Format)),
+            ("features", IsTexture ? Text(SourceSpec.Texture) : null),
+            ("bits", Number(Bits)),
             ("merge", IsMerged ? Text("true") : null),
             ("label", Format is not null && Label.Length == 0 ? null : Text(Label)),
             ("classes", List(Classes.Select(Text))),
@@ -124,9 +157,14 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
                     ? null
                     : Map(("samples", Number(WindowSamples)), ("features", HasRawWindows ? Text(WindowSpec.Raw) : null))
             ),
-            ("standardize", Model.IsTrees ? null : Text("pooled")),
+            ("standardize", Standardize()),
             ("holdOut", Text("20%"))
         );
+
+    private SpecNode? Standardize() =>
+        Mean.Count > 0 ? Map(("mean", List(Mean.Select(Text))), ("deviation", List(Deviation.Select(Text))))
+        : Model.IsTrees ? null
+        : Text("pooled");
 
     private SpecNode? Devices(DeviceFiles files) =>
         files.OwnNames() is { } names
@@ -145,6 +183,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("path", Text(Model.Path)),
             ("module", Text(Model.Module)),
             ("freeze", List(Model.Freeze.Select(Text))),
+            ("newLastLayer", Model.NewLastLayer == true ? Text("true") : null),
             ("trainLast", Number(Model.TrainLast)),
             ("trainingMode", Model.TrainingMode is { } isOn ? Verbatim(isOn ? "true" : "false") : null)
         );

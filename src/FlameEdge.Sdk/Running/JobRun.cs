@@ -121,6 +121,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             Observer = new ObserverGroup([results, .. notices, .. events, progress]),
             Replay = _replay,
             IsSimulated = request.IsSimulated,
+            NeedsTwoClasses = request.NeedsTwoClasses,
             Time = request.Time,
             Loggers = loggers,
         };

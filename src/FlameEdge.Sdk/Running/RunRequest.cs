@@ -37,6 +37,9 @@ internal sealed record RunRequest
     /// <summary>Gives the caller's own doubts about a model that was learned from such data; null if it has none.</summary>
     public Func<DataDescription?, IEnumerable<string>>? Doubts { get; init; }
 
+    /// <inheritdoc cref="Hosting.JobSetup.NeedsTwoClasses"/>
+    public bool NeedsTwoClasses { get; init; }
+
     /// <summary>The commands that run as trainers.</summary>
     public IReadOnlyList<TrainerCommand> Trainers { get; init; } = [];
 

@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Agreement;
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
@@ -65,6 +66,11 @@ internal sealed class JobData(JobSetup setup)
             setup.Observer.Say(unknown);
         }
 
+        if (stored is null && setup.NeedsTwoClasses)
+        {
+            RequireTwoClasses(merged.Description);
+        }
+
         var unreadable = survey
             .Faults.Keys.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? [])
             .ToHashSet(StringComparer.Ordinal);
@@ -85,6 +91,19 @@ internal sealed class JobData(JobSetup setup)
             : await setup.LoadAsync(dataset, cancellationToken); // Not null: IsDescribed is set only if there are datasets.
 
     private CommonScale Scale(IDescribedDatasets datasets) => _scale ??= new(setup.Plan, datasets);
+
+    private void RequireTwoClasses(DataDescription description)
+    {
+        var data = new DescribedData(
+            description,
+            Reports.ToDictionary(static source => source.From, static source => DescribedDataset.Of(source.Report), StringComparer.Ordinal)
+        );
+        if (DataDoubts.OneClass(data) is { } fault)
+        {
+            var remedy = DataDoubts.Lost(data) ?? "add data of another class, or learn what is usual without labels: add --predict input";
+            throw new DatasetException($"{fault}; {remedy}");
+        }
+    }
 
     private void Exclude(IReadOnlyDictionary<DatasetId, string> faults, IReadOnlyDictionary<string, string> refused)
     {

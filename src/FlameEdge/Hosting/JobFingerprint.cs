@@ -62,6 +62,11 @@ public static class JobFingerprint
             add("trainingMode");
         }
 
+        if (job.Model is { NewLastLayer: true })
+        {
+            add("newLastLayer");
+        }
+
         if (job.Model is { IsOwn: true } own)
         {
             add($"trainer={own.Trainer}|settings={own.Settings}");
@@ -89,15 +94,7 @@ public static class JobFingerprint
             }
         }
 
-        foreach (
-            var (id, dataset) in job
-                .Datasets.Where(static pair => pair.Value.Source is { Size.Count: > 0 })
-                .OrderBy(pair => pair.Key.Value, StringComparer.Ordinal)
-        )
-        {
-            add($"{id}|size={string.Join('x', dataset.Source?.Size ?? [])}");
-        }
-
+        AddPictures(job, add);
         if (job.Training.Predicts is PredictionKind.Input or PredictionKind.Classes)
         {
             add(job.Training.PredictKey);
@@ -117,6 +114,26 @@ public static class JobFingerprint
                 {
                     add($"{id}|hold={hold}");
                 }
+            }
+        }
+    }
+
+    private static void AddPictures(JobSpec job, Action<string> add)
+    {
+        foreach (
+            var (id, dataset) in job
+                .Datasets.Where(static pair => pair.Value.Source is { Format: SampleFormats.Pictures })
+                .OrderBy(pair => pair.Key.Value, StringComparer.Ordinal)
+        )
+        {
+            if (dataset.Source is { Size: [_, ..] size })
+            {
+                add($"{id}|size={string.Join('x', size)}");
+            }
+
+            if (dataset.Source is { IsTexture: true } or { Bits: not null })
+            {
+                add($"{id}|texture={dataset.Source.IsTexture}|bits={dataset.Source.Bits}");
             }
         }
     }

@@ -82,6 +82,9 @@ public sealed record JobSetup
     /// <summary>Called after each round or batch that the worker has finished.</summary>
     internal Func<CancellationToken, Task> LearnedAsync { get; init; } = static _ => Task.CompletedTask;
 
+    /// <summary>True to refuse a new classifier whose datasets have only one class, if this process reads them all.</summary>
+    internal bool NeedsTwoClasses { get; init; }
+
     /// <summary>Takes the lines that must stay on this machine; null if <see cref="Observer"/> publishes no lines.</summary>
     internal Action<WorkerId, string>? LocalLog { get; init; }
 

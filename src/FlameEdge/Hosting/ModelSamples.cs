@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting;
 
 /// <summary>Passes the size of the model's input to the datasets, so that pictures are resized to it.</summary>
-internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyList<int>?> sample) : IDescribedDatasets
+internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyList<int>?> sample, bool takesPlanes) : IDescribedDatasets
 {
     /// <summary>The sizes of one sample of a job's model, found on demand.</summary>
     public static Lazy<IReadOnlyList<int>?> Of(JobSpec job, IEnumerable<IEngine> engines) =>
@@ -14,16 +14,16 @@ internal sealed class ModelSamples(IDescribedDatasets datasets, Lazy<IReadOnlyLi
     /// <summary>The setup's datasets, for its model; null if it has none, or if a user's own loop reads them.</summary>
     public static IDescribedDatasets? Of(JobSetup setup) =>
         setup is { Datasets: { } datasets, Plan.Job.Model: not { IsOwn: true } }
-            ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines))
+            ? new ModelSamples(datasets, Of(setup.Plan.Job, setup.Engines), setup.Plan.Job.Model is { TakesPlanes: true })
             : null;
 
     /// <inheritdoc/>
     public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        datasets.SurveyAsync(dataset with { ModelSample = sample }, cancellationToken);
+        datasets.SurveyAsync(dataset with { ModelSample = sample, TakesPlanes = takesPlanes }, cancellationToken);
 
     /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
-        datasets.LoadAsync(dataset with { ModelSample = sample }, description, cancellationToken);
+        datasets.LoadAsync(dataset with { ModelSample = sample, TakesPlanes = takesPlanes }, description, cancellationToken);
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>

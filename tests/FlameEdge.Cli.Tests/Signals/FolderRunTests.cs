@@ -1,3 +1,4 @@
+using System.Text.Json;
 using FlameEdge.Cli.Tests.BadInput;
 using FlameEdge.Testing.Samples;
 
@@ -11,10 +12,12 @@ public sealed class FolderRunTests : IDisposable
 
     public void Dispose() => _sites.Dispose();
 
-    [Fact]
-    public async Task Pictures_teach_the_built_in_network_and_the_saved_job_is_valid()
+    [Theory]
+    [InlineData("features: texture")]
+    [InlineData("kind: cnn", "--set", "training.epochs=2")]
+    public async Task Pictures_teach_trees_or_the_built_in_network_and_the_saved_job_is_valid(string saved, params string[] options)
     {
-        await _sites.RunAsync(_sites.Pictures("site-1", 40) + "/", _sites.Pictures("site-2", 40));
+        await _sites.RunAsync([_sites.Pictures("site-1", 40) + "/", _sites.Pictures("site-2", 40), .. options]);
 
         var predicted = await _sites.PredictAsync(_sites.Pictures("new", 10));
         var validated = await Outcome.OfAsync("job", "validate", Path.Combine(_sites.Out, "job.yaml"));
@@ -23,6 +26,7 @@ public sealed class FolderRunTests : IDisposable
         Assert.StartsWith($"file,class,confidence\n{_sites["new/ok/0.png"]},ok,", predicted.Output, StringComparison.Ordinal);
         Assert.Contains("accuracy 1.0000 on 10 rows", predicted.Error, StringComparison.Ordinal);
         Assert.True(validated.Code == ExitCode.Ok, validated.Error);
+        Assert.Contains(saved, _sites.SavedJob, StringComparison.Ordinal);
         Assert.Equal([1, 8, 8], model.SampleShape);
         Assert.Equal(
             "worn",
@@ -52,7 +56,67 @@ public sealed class FolderRunTests : IDisposable
 
         var predicted = await _sites.PredictAsync(_sites.Write("new.wav", new WavBytes().Of(_sites.Tone(isWorn: true, samples))));
 
-        Assert.Matches(@"^file,second,class,confidence\n.*new.wav,0,worn,.*\n.*new.wav,0\.\d+,worn,.*\n$", predicted.Output);
+        Assert.Matches(
+            @"^file,second,class,confidence,fileClass\n.*new.wav,0,worn,.*,worn\n.*new.wav,0\.\d+,worn,.*,worn\n$",
+            predicted.Output
+        );
+    }
+
+    [Theory]
+    [InlineData("rounds.count=1")]
+    [InlineData("training.learningRate=0.001")]
+    [InlineData("privacy={ kind: client, clip: 1, noise: 1 }")]
+    public async Task A_setting_that_trees_refuse_or_ignore_keeps_the_network(string set)
+    {
+        var run = await _sites.RunAsync(_sites.Pictures("site-1", 10), _sites.Pictures("site-2", 10), "--set", set);
+
+        Assert.Contains("The model is a cnn and not trees, because", run.Output, StringComparison.Ordinal);
+        Assert.Contains("kind: cnn", _sites.SavedJob, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_run_of_the_network_is_resumed_as_that()
+    {
+        var site = _sites.Pictures("site-1", 10);
+        await _sites.RunAsync(site, "--set", "model.kind=cnn");
+        var learned = (string?)_sites.LastRound["model"];
+
+        await _sites.RunAsync(site, "--resume");
+
+        Assert.Equal(learned, (string?)_sites.LastRound["model"]);
+    }
+
+    [Theory]
+    [InlineData(new[] { 1, 8, 8 }, new[] { 64 })]
+    [InlineData(new[] { 8, 8 }, new[] { 8, 8 })]
+    public async Task A_pretrained_network_gets_a_last_layer_for_the_classes_and_the_given_scale(int[] input, int[] output)
+    {
+        var network = _sites.Write("net.onnx", OnnxBytes.Linear(input, output));
+
+        var run = await _sites.RunAsync(_sites.Pictures("site-1", 40), "--model", network, "--mean", "0.5", "--deviation", "0.25");
+
+        Assert.Contains("net.onnx has no last layer for 2 classes", run.Output, StringComparison.Ordinal);
+        Assert.Matches(@"(?s)mean: \[0.5\].*deviation: \[0.25\].*newLastLayer: true.*trainLast: 1", _sites.SavedJob);
+        Assert.Contains("accuracy 1.0000", (await _sites.PredictAsync(_sites.Pictures("new", 10))).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_recording_gets_the_class_of_most_of_its_windows_and_files_are_scored()
+    {
+        await _sites.RunAsync(_sites.Recordings("site-1", 20, 2048));
+        _sites.Write("new/worn/a.wav", new WavBytes().Of([.. _sites.Tone(isWorn: false, 1024), .. _sites.Tone(isWorn: true, 2048)]));
+        _sites.Write("new/worn/b.wav", new WavBytes().Of(_sites.Tone(isWorn: false, 1024)));
+
+        var predicted = await _sites.PredictAsync(_sites["new"]);
+        var json = JsonElement.Parse((await _sites.PredictAsync(_sites["new"], "--format", "json")).Output);
+
+        var answers = predicted
+            .Output.Split('\n')[1..^1]
+            .Select(static line => line.Split(','))
+            .Select(static cells => $"{cells[2]} {cells[4]}");
+        Assert.Equal(["ok worn", "worn worn", "worn worn", "ok ok"], answers);
+        Assert.Contains("accuracy 0.5000 on 2 files", predicted.Error, StringComparison.Ordinal);
+        Assert.Equal("worn", json.GetProperty("rows")[0].GetProperty("fileClass").GetString());
     }
 
     [Fact]

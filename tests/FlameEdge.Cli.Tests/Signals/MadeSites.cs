@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using FlameEdge.Models;
+using FlameEdge.Rounds;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Samples;
 
@@ -16,6 +17,10 @@ internal sealed class MadeSites : IDisposable
     public string Model => _folder["out", "predictor.onnx"];
 
     public JsonNode LastRound => JsonNode.Parse(File.ReadAllText(_folder["out", "result.json"]))!["rounds"]!.AsArray()[^1]!;
+
+    public IReadOnlyList<string> Doubts => JobResult.Read(_folder["out", "result.json"]).Doubts ?? [];
+
+    public string SavedJob => File.ReadAllText(_folder["out", "job.yaml"]);
 
     public string this[string name] => _folder[name];
 

@@ -32,10 +32,19 @@ internal static class SampleParsers
                     )
             ),
             Of(
-                "PNG or JPEG file",
+                "picture file",
                 () =>
                     [
                         PictureBytes.Grey([1, 2], [3, 4]),
+                        PictureBytes.Bmp(1, 2),
+                        PictureBytes.Tiff([1, 2]),
+                        PictureBytes.Jpeg(
+                            [
+                                [10],
+                                [200],
+                            ],
+                            beforeRestarts: new byte[12]
+                        ),
                         PictureBytes.Jpeg(
                             [
                                 [10, 200],

@@ -5,7 +5,7 @@ using System.Text;
 
 namespace FlameEdge.Testing.Samples;
 
-/// <summary>Writes small PNG and JPEG files.</summary>
+/// <summary>Writes small pictures.</summary>
 public static class PictureBytes
 {
     /// <summary>A PNG file.</summary>
@@ -39,7 +39,8 @@ public static class PictureBytes
     /// <summary>A grey JPEG file that is made of blocks of 8 x 8 equal pixels.</summary>
     /// <param name="blocks">The level of each block, by lines.</param>
     /// <param name="orientation">EXIF's orientation: 1 is upright, and 6 must be turned clockwise.</param>
-    public static byte[] Jpeg(byte[][] blocks, byte orientation = 1) =>
+    /// <param name="beforeRestarts">The bytes before the restart marker between two lines of blocks; null for no such markers.</param>
+    public static byte[] Jpeg(byte[][] blocks, byte orientation = 1, byte[]? beforeRestarts = null) =>
         [
             0xFF,
             0xD8,
@@ -48,11 +49,54 @@ public static class PictureBytes
             .. Segment(0xC0, [8, .. Big(8 * blocks.Length)[2..], .. Big(8 * blocks[0].Length)[2..], 1, 1, 0x11, 0]),
             .. Segment(0xC4, [0, 0, 0, 0, 12, .. new byte[12], .. Enumerable.Range(0, 12).Select(static size => (byte)size)]),
             .. Segment(0xC4, [0x10, 1, .. new byte[15], 0]),
+            .. beforeRestarts is null ? [] : Segment(0xDD, Big(blocks[0].Length)[2..]),
             .. Segment(0xDA, [1, 1, 0, 0, 63, 0]),
-            .. Scan(blocks.SelectMany(static line => line)),
+            .. beforeRestarts is null
+                ? Scan(blocks.SelectMany(static line => line))
+                : blocks.SelectMany(
+                    IEnumerable<byte> (line, at) =>
+                        at == 0 ? Scan(line) : [.. beforeRestarts, 0xFF, (byte)(0xD0 + ((at - 1) % 8)), .. Scan(line)]
+                ),
             0xFF,
             0xD9,
         ];
+
+    /// <summary>A BMP file with 24 bits, of one line of grey pixels.</summary>
+    public static byte[] Bmp(params byte[] levels)
+    {
+        byte[] line = [.. levels.SelectMany(static level => new[] { level, level, level }), .. new byte[levels.Length % 4]];
+        int[] head = [54 + line.Length, 0, 54, 40, levels.Length, 1, 1 | (24 << 16), 0, 0, 0, 0, 0, 0];
+        return [.. "BM"u8, .. head.SelectMany(BitConverter.GetBytes), .. line];
+    }
+
+    /// <summary>A grey TIFF file with 16 bits, of one line. Its table of tags comes last, after this many unused bytes.</summary>
+    public static byte[] Tiff(ushort[] levels, int gap = 0)
+    {
+        var bytes = 2 * levels.Length;
+        (int Tag, int Value)[] tags =
+        [
+            (256, levels.Length),
+            (257, 1),
+            (258, 16),
+            (259, 1),
+            (262, 1),
+            (273, 8),
+            (277, 1),
+            (278, 1),
+            (279, bytes),
+        ];
+        var table = tags.SelectMany(static tag => new[] { tag.Tag | (3 << 16), 1, tag.Value }).Append(0).SelectMany(BitConverter.GetBytes);
+        return
+        [
+            .. "II*\0"u8,
+            .. BitConverter.GetBytes(8 + bytes + gap),
+            .. levels.SelectMany(BitConverter.GetBytes),
+            .. new byte[gap],
+            (byte)tags.Length,
+            0,
+            .. table,
+        ];
+    }
 
     /// <summary>EXIF data with only an orientation.</summary>
     public static byte[] Exif(byte orientation) =>

@@ -92,6 +92,11 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
         Assert.Equal(together.End!.Rounds.Select(Figures), apart.End!.Rounds.Select(Figures));
         Assert.Equal(together.End.Rounds[^1].Matrix, apart.End.Rounds[^1].Matrix);
         Assert.Equal([1, 2, 3, 4], apart.Scored.Select(round => round.Round));
+        Assert.Equal([9, 9, 9, 9], SitesOf(apart).Select(static site => site.Rows));
+        Assert.Equal(SitesOf(together), SitesOf(apart));
+
+        static IEnumerable<(string Name, long Rows, double? Accuracy)> SitesOf(RecordingObserver run) =>
+            run.End?.Rounds[^1].Sites?.Select(static site => (site.Key, site.Value.Rows, site.Value.Accuracy)) ?? [];
 
         static (string, double?, int?, string) Figures(RoundResult round) =>
             (round.Model, round.Accuracy, round.EvaluationRows, round.Loss!.Value.ToString("G12", CultureInfo.InvariantCulture));

@@ -17,6 +17,9 @@ public sealed record DataDescription
     /// <summary>The format version of data that releases up to 3d9c7400 would misread. They refuse it.</summary>
     internal const int SamplesVersion = 2;
 
+    /// <summary>The format version of pictures that releases up to 47035ed8 would misread. They refuse it.</summary>
+    internal const int PicturesVersion = 3;
+
     /// <summary>The name of an autoencoder's score.</summary>
     internal static readonly NumberLabel Reconstruction = new("reconstruction", null, 0, 1);
 
@@ -102,6 +105,20 @@ public sealed record DataDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal int Rules { get; init; }
 
+    /// <summary>The <see cref="Description.SampleRules"/> by which folders are read.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal int SampleRules { get; init; }
+
+    /// <summary>True if the model takes the <see cref="Texture"/> of pictures of <see cref="Shape"/>, not their pixels.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsTexture { get; init; }
+
+    /// <summary>The bits that pictures of 16 bits use; null for all.</summary>
+    [JsonInclude]
+    internal int? Bits { get; init; }
+
     /// <summary>The number of model outputs: one per class, one per measured value, or one per input.</summary>
     [JsonIgnore]
     public int Count => PredictsInput ? Width : Measured?.Count ?? Math.Max(ClassCount ?? 0, Classes.Count);
@@ -122,23 +139,37 @@ public sealed record DataDescription
         Axes is { } axes ? axes.Aggregate(1, (product, dimension) => product * dimension) : Features.Sum(feature => feature.Width);
 
     /// <summary>The dimensions of an image, an array or a window of raw samples; null for a row of named values.</summary>
-    internal IReadOnlyList<int>? Axes => Shape ?? (Window is { IsRaw: true } window ? [Features.Count, window.Samples] : null);
+    internal IReadOnlyList<int>? Axes =>
+        IsTexture ? [Texture.Count] : Shape ?? (Window is { IsRaw: true } window ? [Features.Count, window.Samples] : null);
 
     /// <summary>The number of means and deviations. A channel of a picture has one, and so has a column of raw samples.</summary>
     internal int ScaleCount =>
         Window is { IsRaw: true } ? Features.Count
-        : Format == SampleFormats.Pictures && Shape is [var channels, ..] ? channels
+        : Format == SampleFormats.Pictures && !IsTexture && Shape is [var channels, ..] ? channels
         : Width;
 
     /// <summary>The labels of a round's <see cref="Rounds.NumberScore"/>s.</summary>
     internal IReadOnlyList<NumberLabel> ScoredLabels =>
         PredictsInput ? [Reconstruction] : [.. (Measured ?? []).Select(static label => label.Scaled)];
 
+    /// <summary>The description of a model that computes the texture itself, from pixels of 0 to 1.</summary>
+    internal DataDescription OfPixels() =>
+        this with
+        {
+            Version = Bits is null ? SamplesVersion : PicturesVersion,
+            IsTexture = false,
+            Scale = 1.0 / byte.MaxValue,
+            Standardize = "none",
+            Mean = null,
+            Deviation = null,
+        };
+
     /// <summary>A copy that reads files by the rules of another description. Classes, features and scale stay.</summary>
     internal DataDescription ReadLike(DataDescription other) =>
         this with
         {
             Rules = other.Rules,
+            SampleRules = other.SampleRules,
             Hold = other.Hold,
             Series = other.Series,
             Chosen = other.Chosen,

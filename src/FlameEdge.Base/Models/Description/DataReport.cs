@@ -108,6 +108,24 @@ public sealed record DataReport
     /// </summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>The newest <see cref="Description.SampleRules"/> that the worker knows, for folders.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal int SampleRules { get; init; }
+
+    /// <inheritdoc cref="DataDescription.IsTexture"/>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsTexture { get; init; }
+
+    /// <inheritdoc cref="DataDescription.Bits"/>
+    [JsonInclude]
+    internal int? Bits { get; init; }
+
+    /// <summary>What the files show about the worth of a score; null for tables.</summary>
+    [JsonInclude]
+    internal DataConcerns? Concerns { get; init; }
+
     /// <summary>The warnings without quotes from the file.</summary>
     internal IReadOnlyList<string> WarningsForOthers
     {
@@ -126,7 +144,10 @@ public sealed record DataReport
             || Format is not null
             || Window is { IsRaw: true }
             || Measured?.Count > LabelSpec.FewCount;
-        var report = isNewer ? this with { Version = DataDescription.SamplesVersion } : this;
+        var report =
+            IsTexture || Bits is not null ? this with { Version = DataDescription.PicturesVersion }
+            : isNewer ? this with { Version = DataDescription.SamplesVersion }
+            : this;
         return kind != PredictionKind.Input
             ? report
             : report with

@@ -12,6 +12,9 @@ public sealed record DescribedDataset(
     IReadOnlyDictionary<string, string> LeftOut
 )
 {
+    /// <inheritdoc cref="DataReport.Concerns"/>
+    internal DataConcerns? Concerns { get; private init; }
+
     /// <summary>The short form of a report.</summary>
     public static DescribedDataset Of(DataReport report) =>
         new(
@@ -19,5 +22,8 @@ public sealed record DescribedDataset(
             report.Rows,
             report.Classes.Where(found => found.Rows > 0).ToDictionary(found => found.Name, found => found.Rows, StringComparer.Ordinal),
             report.LeftOut
-        );
+        )
+        {
+            Concerns = report.Concerns,
+        };
 }

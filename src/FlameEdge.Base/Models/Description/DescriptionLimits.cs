@@ -21,6 +21,7 @@ internal static class DescriptionLimits
     public static void Check(DataDescription description)
     {
         Form(description.Version, description.Format, description.Shape);
+        Pictures(description.Format, description.IsTexture, description.Bits);
         Present(description.Features, "features");
         Names(description.Classes, DescriptionText.MaxItems, "class");
         Require(
@@ -46,6 +47,8 @@ internal static class DescriptionLimits
     public static void Check(DataReport report)
     {
         Form(report.Version, report.Format, report.Shape);
+        Pictures(report.Format, report.IsTexture, report.Bits);
+        Concerns(report.Concerns);
         Name(report.Source, "source");
         Present(report.Classes, "classes");
         Present(report.Columns, "columns");
@@ -68,7 +71,10 @@ internal static class DescriptionLimits
         Series(report.Hold, report.Series, report.Chosen);
         Window(report.Window, report.Columns, report.Shape);
         Names(report.AbsentIgnored ?? [], DescriptionText.MaxItems, "column");
-        var scaled = report.Format == SampleFormats.Pictures ? report.Shape?.Take(1) : report.Shape;
+        var scaled =
+            report.IsTexture ? [Texture.Count]
+            : report.Format == SampleFormats.Pictures ? report.Shape?.Take(1)
+            : report.Shape;
         Moments(report.Moments, scaled?.Aggregate(1, (product, size) => product * size) ?? 0, "the image");
         Require(
             report.LeftOut!.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems,
@@ -79,13 +85,28 @@ internal static class DescriptionLimits
     private static void Form(int version, string? format, IReadOnlyList<int>? shape)
     {
         Require(
-            version is DataDescription.CurrentVersion or DataDescription.SamplesVersion,
+            version is DataDescription.CurrentVersion or DataDescription.SamplesVersion or DataDescription.PicturesVersion,
             $"version {version} is not known; update this program"
         );
         Require(format is null || SampleFormats.All.Contains(format), "its format is not known; update this program");
         Require(
             format != SampleFormats.Pictures || shape is [1 or 3, <= SampleFormats.MaxSide, <= SampleFormats.MaxSide],
             "its pictures have no valid size"
+        );
+    }
+
+    private static void Pictures(string? format, bool isTexture, int? bits) =>
+        Require(
+            (format == SampleFormats.Pictures || (!isTexture && bits is null)) && bits is null or (>= 1 and <= 16),
+            "its form of pictures is not valid"
+        );
+
+    private static void Concerns(DataConcerns? concerns)
+    {
+        Names(concerns?.LostClasses ?? [], DescriptionText.MaxItems, "class");
+        Require(
+            concerns?.Scored is not { } scored || (scored is { Recordings: >= 0, Copies: >= 0 } && scored.Copies <= scored.Compared),
+            "its counts of scored rows are not valid"
         );
     }
 

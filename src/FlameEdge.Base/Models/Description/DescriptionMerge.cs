@@ -50,6 +50,9 @@ internal static class DescriptionMerge
             Series = series.Length > 0 ? series : null,
             Chosen = ChosenSeries.CommonTo([.. taken.Select(static report => report.Report)], series),
             Rules = DataRules.Current,
+            SampleRules = taken.Min(static report => report.Report.SampleRules),
+            IsTexture = first.IsTexture,
+            Bits = first.Bits,
             ClassCount =
                 first.Measured is null && taken.Max(report => report.Report.ClassCount) is { } count && count > classes.Names.Count
                     ? count
@@ -144,7 +147,9 @@ internal static class DescriptionMerge
 
     private static string Form(DataReport report) =>
         report.Shape is not { } shape ? "columns"
-        : report.Format == Topology.SampleFormats.Pictures ? $"PNG or JPEG pictures of {string.Join(" x ", shape)}"
+        : report.Format == Topology.SampleFormats.Pictures
+            ? $"{(report.IsTexture ? "textures of " : "")}pictures of {string.Join(" x ", shape)}"
+                + (report.Bits is { } bits ? $" with {bits} bits" : "")
         : shape is [var values] ? $"{values} values without names"
         : $"images of {string.Join(" x ", shape)}";
 }

@@ -7,9 +7,10 @@ internal static class FeatureNames
     /// The names in the model's order, such as <c>temperature</c>, <c>hour (sine)</c>, <c>product = steel</c>; empty for images.
     /// </summary>
     public static IReadOnlyList<string> Of(DataDescription description) =>
-        description.Window is { IsRaw: true } window
+        description.IsTexture ? [.. Texture.Names]
+        : description.Window is { IsRaw: true } window
             ? [.. description.Features.SelectMany(feature => WindowNames.OfSamples(feature.Column, window.Samples))]
-            : [.. description.Features.SelectMany(Of)];
+        : [.. description.Features.SelectMany(Of)];
 
     private static IEnumerable<string> Of(DescribedFeature feature) =>
         feature.Kind switch

@@ -64,6 +64,11 @@ internal static class SettingsReader
             problems.Add(fields[key]!, $"model: {key} belongs to kind: trees; remove it");
         }
 
+        if (kind is not "onnx" && fields["newLastLayer"] is { } renewal)
+        {
+            problems.Add(renewal, "model: newLastLayer belongs to kind: onnx; remove it");
+        }
+
         var model = new ModelSpec
         {
             // Both names mean one layer. The name softmax would mislead in a job that predicts a number.
@@ -78,6 +83,7 @@ internal static class SettingsReader
             Freeze = [.. fields.Scalars("freeze").Select(pattern => pattern.Text)],
             TrainLast = fields.Whole("trainLast", 1),
             TrainingMode = fields.Value("trainingMode")?.Flag(),
+            NewLastLayer = fields.Value("newLastLayer")?.Flag(),
             Path = fields.Text("path") is { } path ? Paths.Resolve(fields.Scalar("path")!, path, folder, problems) : null,
         };
         return OwnModelReader.AddTo(model, fields);

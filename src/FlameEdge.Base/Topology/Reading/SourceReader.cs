@@ -34,6 +34,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
             "window belongs to files of format csv and wav; remove it"
         );
         Require(format is SampleFormats.Pictures || fields["size"] is null, "size belongs to format: images; remove it");
+        Require(format is SampleFormats.Pictures || fields["bits"] is null, "bits belongs to format: images; remove it");
         bool? predictsNumbers = predicts is null ? null : predicts is PredictionKind.Number or PredictionKind.Classes;
         var label = new LabelReader(fields, predictsNumbers, scalar => Columns(scalar, "label")).Read();
         var classes = Classes();
@@ -48,6 +49,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
             Ignore = Ignored(hasFeatures: features.Length > 0),
             Window = WindowReader.Read(fields, features),
             Size = Size(),
+            Bits = fields.Whole("bits", 1, 16),
             Label = label.Label,
             Bands = label.Bands,
             Labels = label.Labels,

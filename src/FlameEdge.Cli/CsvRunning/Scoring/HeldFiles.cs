@@ -1,3 +1,4 @@
+using FlameEdge.Federated.HeldOut;
 using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
@@ -15,25 +16,15 @@ internal sealed class HeldFiles(IReadOnlyList<string> classes, bool isAllowed)
     private const int FilesPerHeld = 5;
     private const int ShownFiles = 6;
 
-    // The rows of a file tend to be right or wrong together. With fewer files, each moves the accuracy by more than 0.1.
-    private const int EnoughFiles = 10;
-
     private readonly SortedSet<int> _held = isAllowed ? Choose(classes) : [];
 
     /// <summary>The doubts about a score on these files.</summary>
     public IReadOnlyList<FileDoubt> Doubts =>
-        _held.Count switch
-        {
-            0 when classes.Count > 0 =>
-            [
-                new(
-                    "each file has one class and is also learned from, so the model may only recognize the files: "
-                        + (isAllowed ? "give at least two files of each class" : "test it on other files")
-                ),
-            ],
-            > 0 and < EnoughFiles => [new($"the score rests on only {_held.Count} files and may be chance: add files of other runs")],
-            _ => [],
-        };
+        (_held.Count == 0 && classes.Count > 0 ? FileDoubts.Recognized(Remedy) : FileDoubts.Few(_held.Count)) is { } doubt
+            ? [new(doubt)]
+            : [];
+
+    private string Remedy => isAllowed ? "give at least two files of each class" : "test it on other files";
 
     /// <summary>The lines that explain the decision.</summary>
     public IReadOnlyList<string> LinesOf(CsvJob job)

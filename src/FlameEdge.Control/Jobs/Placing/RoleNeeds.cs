@@ -56,6 +56,11 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
             yield return SampleJobs.Support;
         }
 
+        if (PictureJobs.Has(job))
+        {
+            yield return PictureJobs.Support;
+        }
+
         if (PatchJobs.Has(job, Role))
         {
             yield return PatchJobs.Support;

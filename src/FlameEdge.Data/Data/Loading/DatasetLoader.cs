@@ -1,6 +1,7 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Csv.Windows;
 using FlameEdge.Data.Loading;
+using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
@@ -190,13 +191,12 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     private ChosenRows Open(DatasetSpec dataset, DataDescription? description = null)
     {
         var source = dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source");
-        var sized =
-            source.Format == SampleFormats.Pictures && description is null
-                ? source with
-                {
-                    ModelSample = dataset.ModelSample?.Value,
-                }
-                : SizedBy(source, description);
+        var sized = (source.Format, description) switch
+        {
+            (SampleFormats.Pictures, null) => source with { ModelSample = dataset.ModelSample?.Value },
+            (SampleFormats.Arrays, null) => source with { ModelSample = dataset.TakesPlanes ? ChannelsFirst.AnySize : null },
+            _ => SampleSources.ReadBy(source, description),
+        };
         var table = _sources.Open(sized with { HasFormerRules = dataset.HasFormerRules }, SignalCuts.Of(dataset.Part));
         if (dataset.Predicts == PredictionKind.Classes)
         {
@@ -205,10 +205,6 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
         return ChosenRows.Of(dataset, table);
     }
-
-    // All gateways resize their pictures to the size that they have agreed on.
-    private static SourceSpec SizedBy(SourceSpec source, DataDescription? description) =>
-        description is { Format: SampleFormats.Pictures, Shape: { } shape } ? source with { ModelSample = shape, Size = [] } : source;
 
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
     {
@@ -301,7 +297,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
                     ? Pool(pool, partColumn)
                     : Pool([
                         .. pool.Select(source =>
-                            _sources.Open(SizedBy(source, description) with { HasFormerRules = isFormer }, cuts).By(description)
+                            _sources
+                                .Open(SampleSources.ReadBy(source, description) with { HasFormerRules = isFormer }, cuts)
+                                .By(description)
                         ),
                     ]),
             statistics => 16L * statistics.Mean.Length

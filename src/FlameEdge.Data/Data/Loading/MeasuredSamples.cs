@@ -52,7 +52,8 @@ internal sealed class MeasuredSamples : IMeasuredRows
     private bool HasClasses { get; }
 
     /// <summary>True for a folder, and for a file whose ending is that of arrays, pictures or sound.</summary>
-    public static bool AreIn(string path) => Directory.Exists(path) || SampleFormats.OfFile(path) is not null;
+    public static bool AreIn(string path) =>
+        Directory.Exists(path) || SampleFormats.OfFile(path) is not null || SampleFormats.OfUnread(path) is not null;
 
     /// <summary>Reads a table, an npz file, a picture, a recording, or a folder of pictures or recordings.</summary>
     /// <param name="decimalMark">A table's decimal mark; null to find it.</param>
@@ -87,12 +88,20 @@ internal sealed class MeasuredSamples : IMeasuredRows
     public string Place(int row) => _table.Place(row);
 
     /// <inheritdoc/>
+    public long? RecordingOf(int row) => _samples.RecordingOf(row);
+
+    /// <inheritdoc/>
     public IEnumerable<IReadOnlyList<string>> Cells() => Enumerable.Range(0, Count).Select(_samples.CellsOf);
 
     private static SampleUse UseFor(DataDescription description) => description.PredictsInput ? SampleUse.Unlabelled : SampleUse.Predicted;
 
     private static SourceSpec SourceOf(string path, DataDescription description)
     {
+        if (!Directory.Exists(path) && SampleFormats.OfUnread(path) is var (_, remedy))
+        {
+            throw SourceFile.Fault(path, $"{remedy:shown}");
+        }
+
         var format = Directory.Exists(path)
             ? (description.Window is null ? SampleFormats.Pictures : SampleFormats.Sound)
             : SampleFormats.OfFile(path);
@@ -102,6 +111,8 @@ internal sealed class MeasuredSamples : IMeasuredRows
             Paths = [path],
             Folder = DataFolder.Everywhere,
             ModelSample = description.SampleShape,
+            Bits = description.Bits,
+            HasFormerSamples = description.SampleRules == SampleRules.Former,
         };
         return (format, description) switch
         {

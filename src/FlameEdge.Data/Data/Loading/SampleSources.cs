@@ -1,5 +1,6 @@
 using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Loading;
@@ -22,7 +23,25 @@ internal static class SampleSources
         var (key, read) = source.Format == SampleFormats.Arrays ? OfArrays(source, use) : OfFolder(source, cache, use);
         var samples = cache.GetShared($"{source.Format} {use} {key}", read, static samples => samples.Bytes);
         ReadingBudget.Current.Hold(source.Paths[0], "samples", samples.Bytes);
-        return SampleTable.Of(source, samples);
+        return SampleTable.Of(source, samples is Arrays ? ChannelsFirst.For(samples, source.ModelSample) : samples);
+    }
+
+    /// <summary>The source as a job reads it: with the size that all gateways have agreed on, and by the rules of its start.</summary>
+    public static SourceSpec ReadBy(SourceSpec source, DataDescription? description)
+    {
+        if (description?.Format is null || !source.HasSamples)
+        {
+            return source;
+        }
+
+        var isFormer = description.SampleRules == SampleRules.Former;
+        return source with
+        {
+            ModelSample = description.Shape,
+            Size = [],
+            HasFormerSamples = isFormer,
+            HasFormerFolders = isFormer && description.Classes.Any(FolderLevels.IsFormerClass),
+        };
     }
 
     private static (string Key, Func<SampleSet> Read) OfArrays(SourceSpec source, SampleUse use) =>
@@ -30,7 +49,7 @@ internal static class SampleSources
 
     private static (string Key, Func<SampleSet> Read) OfFolder(SourceSpec source, SharedCache cache, SampleUse use)
     {
-        var folder = ClassFolder.Of(source.Folder, source.Paths, source.Format);
+        var folder = ClassFolder.Of(source.Folder, source.Paths, source.Format, source.HasFormerFolders);
         if (source.Window is { } window)
         {
             var names = string.Join('\n', source.Features.Select(static feature => feature.Column));
@@ -43,7 +62,10 @@ internal static class SampleSources
             () => PictureShape.Completed(given, Pictures.ShapesIn(source.Folder, folder, use)),
             static shape => sizeof(int) * shape.Length
         );
-        return ($"{folder.Stamp} {string.Join(' ', shape)}", () => Pictures.Read(source.Folder, folder, shape, use));
+        var form = new PictureForm(shape, source.Bits, source.HasFormerSamples);
+        return ($"{folder.Stamp} {form.Key} {source.IsTexture}", () =>
+            source.IsTexture ? Textures.Read(source.Folder, folder, form, use) : Pictures.Read(source.Folder, folder, form, use)
+        );
     }
 
     private static void Check(SourceSpec source)
@@ -53,7 +75,7 @@ internal static class SampleSources
         RowSelection.RequireNoColumns(
             source with
             {
-                Features = isArrays || isSound ? [] : source.Features,
+                Features = [],
                 Label = isArrays ? null : source.Label,
                 Window = isSound ? null : source.Window,
             }
@@ -63,6 +85,9 @@ internal static class SampleSources
             { Paths: [] } or { LabelsPath: not null } => "needs a 'path', and no 'labelsPath'",
             _ when isArrays && (source.Paths.Count > 1 || source.Features.Count > 1 || source.Labels.Count > 1) =>
                 "takes one file, with one array under 'features' and one under 'label'",
+            { Format: SampleFormats.Pictures, Features.Count: > 0, IsTexture: false } =>
+                "has no columns; remove 'features', or write features: texture",
+            { IsTexture: true, Predicts: PredictionKind.Input } => "needs its pixels for predict: input; remove 'features'",
             { PredictsNumbers: true } when !isArrays => "has one class for each file; remove 'predict', or write predict: input",
             { Ahead: not null } or { Lags.Count: > 0 } => "has no times; remove 'ahead' and 'lags'",
             { Window: null } when isSound => "needs a window, such as window: { samples: 1024 }",

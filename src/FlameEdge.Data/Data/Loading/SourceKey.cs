@@ -44,7 +44,7 @@ internal static class SourceKey
 
         if (source.HasSamples || source.Predicts > PredictionKind.Number)
         {
-            Add(key, source.Predicts, string.Join(' ', source.Size));
+            Add(key, source.Predicts, string.Join(' ', source.Size), source.Bits);
         }
 
         return key.ToString();

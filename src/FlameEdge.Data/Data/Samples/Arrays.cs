@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.IO.Compression;
 using FlameEdge.Diagnostics;
@@ -10,6 +11,9 @@ namespace FlameEdge.Data.Samples;
 internal sealed class Arrays(string path, NpyArray samples) : SampleSet
 {
     private const string Ending = ".npy";
+
+    // Rows of fewer values have near neighbours by chance.
+    private const int SmallestSketched = 64;
 
     /// <inheritdoc/>
     public override bool IsCompact => samples.Header is { Kind: not 'f', ItemBytes: <= 2 };
@@ -34,18 +38,16 @@ internal sealed class Arrays(string path, NpyArray samples) : SampleSet
             archive.Entries.Where(static entry => entry.FullName.EndsWith(Ending, StringComparison.Ordinal)).ToList()
         );
         var given = source.Features is [var named, ..] ? named.Column : null;
-        var x = Load(
-            Find(entries, given, "x", "arr_0")
-                ?? (use == SampleUse.Predicted ? Fitting(path, entries, source) : null)
-                ?? throw Absent("features", given ?? "x")
-        );
+        var found = Find(entries, given, "x", "arr_0") ?? (use == SampleUse.Predicted ? Fitting(path, entries, source) : null);
+        var guess = found is null && given is null ? ArrayNames.Guess(ShapesOf(path, entries), source.Label, use) : null;
+        var x = Load(found ?? entries.Find(entry => NameOf(entry) == guess?.Samples) ?? throw Absent("features", given ?? "x"));
         if (x.IsText || x.Header.Shape is [] || x.Count == 0)
         {
             throw SourceFile.Fault(path, $"array '{x.Name:shown}' holds no samples; it needs numbers, with one sample in each row");
         }
 
         var rows = x.Header.Shape[0];
-        var entry = use == SampleUse.Unlabelled ? null : Find(entries, source.Label, "y", "arr_1");
+        var entry = use == SampleUse.Unlabelled ? null : Find(entries, guess?.Labels ?? source.Label, "y", "arr_1");
         var y = entry is null ? null : Load(entry);
         var hasLabels = use == SampleUse.Labelled || (y is { Header.Shape: [var count, ..] } && count == rows);
         return new(path, x)
@@ -53,6 +55,10 @@ internal sealed class Arrays(string path, NpyArray samples) : SampleSet
             Shape = ShapeOf(x.Header),
             Labels = hasLabels ? ArrayLabels.Of(source, y ?? throw Absent("label", source.Label ?? "y"), rows) : SampleLabels.None(rows),
             Bytes = (long)x.Header.Bytes + (sizeof(double) * (long)(y?.Count ?? 0)),
+            Warnings =
+                guess is null || entries.Count <= 2
+                    ? []
+                    : [$"{Path.GetFileName(path):shown}: only the arrays '{x.Name:shown}' and '{y?.Name:shown}' are used."],
         };
 
         NpyArray Load(ZipArchiveEntry found) => Guarded(path, NameOf(found), () => NpyArray.Read(path, NameOf(found), found, file.Length));
@@ -61,12 +67,28 @@ internal sealed class Arrays(string path, NpyArray samples) : SampleSet
             SourceFile.Fault(
                 path,
                 $"it has no array '{name:shown}', but [{string.Join(", ", entries.Take(8).Select(one => Excerpt.Of(NameOf(one)))):shown}]; "
-                    + $"name one of them under '{key:shown}'"
+                    + $"name one of them under '{key:shown}', or without a job file with --set datasets.files.{key:shown}=NAME"
             );
     }
 
     /// <inheritdoc/>
     public override void Read(int sample, double scale, Span<double> values) => samples.Read(sample * values.Length, scale, values);
+
+    /// <inheritdoc/>
+    public override float[]? SketchOf(int sample)
+    {
+        var count = Shape.Aggregate(1, static (product, size) => product * size);
+        if (count < SmallestSketched)
+        {
+            return null;
+        }
+
+        var values = ArrayPool<double>.Shared.Rent(count);
+        Read(sample, 1, values.AsSpan(0, count));
+        var sketch = NearCopies.SketchOf<double>(values.AsSpan(0, count), height: 1, count);
+        ArrayPool<double>.Shared.Return(values);
+        return sketch;
+    }
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> CellsOf(int sample) => [sample.ToString(CultureInfo.InvariantCulture)];
@@ -96,14 +118,22 @@ internal sealed class Arrays(string path, NpyArray samples) : SampleSet
     private static ZipArchiveEntry? Fitting(string path, List<ZipArchiveEntry> entries, SourceSpec source)
     {
         var size = source.ModelSample?.Aggregate(1.0, static (product, size) => product * size);
-        return entries.FindAll(entry => Guarded(path, NameOf(entry), () => SampleSizeOf(entry)) == size) is [var only] ? only : null;
-
-        static double SampleSizeOf(ZipArchiveEntry entry)
-        {
-            using var stream = entry.Open();
-            return NpyHeader.Read(stream).Shape.Skip(1).Aggregate(1.0, static (product, size) => product * size);
-        }
+        var shapes = ShapesOf(path, entries);
+        return
+            entries.FindAll(entry => shapes[NameOf(entry)].Skip(1).Aggregate(1.0, static (product, size) => product * size) == size)
+                is [var only]
+            ? only
+            : null;
     }
+
+    private static Dictionary<string, IReadOnlyList<int>> ShapesOf(string path, List<ZipArchiveEntry> entries) =>
+        entries
+            .DistinctBy(NameOf, StringComparer.Ordinal)
+            .ToDictionary(NameOf, entry => Guarded<IReadOnlyList<int>>(path, NameOf(entry), () =>
+                    {
+                        using var stream = entry.Open();
+                        return NpyHeader.Read(stream).Shape;
+                    }), StringComparer.Ordinal);
 
     private static T Guarded<T>(string path, string? array, Func<T> read)
     {

@@ -8,7 +8,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Samples;
 
-/// <summary>The pictures or recordings below folders, sorted by name. A file's class is the name of its topmost subfolder.</summary>
+/// <summary>The pictures or recordings below folders, sorted by name. <see cref="FolderLevels"/> finds their classes.</summary>
 internal sealed class ClassFolder
 {
     /// <summary>The most files and folders that are listed.</summary>
@@ -23,13 +23,15 @@ internal sealed class ClassFolder
     private readonly DataFolder _folder;
     private readonly string _format;
     private readonly List<ClassFile> _files = [];
-    private readonly List<string> _others = [];
+    private readonly List<ClassFile> _others = [];
+    private readonly bool _hasFormerFolders;
     private readonly XxHash128 _stamp = new();
     private int _entries;
 
-    private ClassFolder(DataFolder folder, string format, string name)
+    private ClassFolder(DataFolder folder, string format, string name, bool hasFormerFolders)
     {
         _folder = folder;
+        _hasFormerFolders = hasFormerFolders;
         _format = format;
         Name = name;
     }
@@ -41,16 +43,17 @@ internal sealed class ClassFolder
     public IReadOnlyList<ClassFile> Files => _files;
 
     /// <summary>A cache key that changes with any file.</summary>
-    public string Stamp => $"{_folder.IsEverywhere} {Convert.ToHexString(_stamp.GetCurrentHash())}";
+    public string Stamp => $"{_folder.IsEverywhere} {_hasFormerFolders} {Convert.ToHexString(_stamp.GetCurrentHash())}";
 
     /// <summary>What the files are called in messages.</summary>
-    public string Noun => _format == SampleFormats.Sound ? "WAV files" : "PNG or JPEG files";
+    public string Noun => _format == SampleFormats.Sound ? "WAV files" : "PNG, JPEG, BMP or TIFF files";
 
     /// <summary>Lists the files of a source, whose paths are folders or single files.</summary>
+    /// <param name="hasFormerFolders">True to take each top folder for a class.</param>
     /// <exception cref="DatasetException">A path is missing or may not be read, or it has too many entries.</exception>
-    public static ClassFolder Of(DataFolder folder, IReadOnlyList<string> paths, string format)
+    public static ClassFolder Of(DataFolder folder, IReadOnlyList<string> paths, string format, bool hasFormerFolders = false)
     {
-        var listed = new ClassFolder(folder, format, paths[0]);
+        var listed = new ClassFolder(folder, format, paths[0], hasFormerFolders);
         foreach (var path in paths)
         {
             SourceFile.Guarded(path, () => listed.AddTop(path));
@@ -64,10 +67,11 @@ internal sealed class ClassFolder
     /// <exception cref="DatasetException">No such file is left.</exception>
     public IReadOnlyList<ClassFile> Usable(bool needsClasses, LeftFiles left)
     {
-        _others.ForEach(path => left.Add(path, $"only {Noun:shown} are read"));
+        _others.ForEach(file => left.Add(file.Path, $"{RemedyOf(file) ?? $"only {Noun} are read":shown}"));
         if (_files.Count == 0)
         {
-            throw SourceFile.Fault(Name, $"it has no {Noun:shown}; check the path and 'format', or convert the files");
+            var remedy = _others.Select(RemedyOf).OfType<string>().FirstOrDefault() ?? "check the path and 'format', or convert the files";
+            throw SourceFile.Fault(Name, $"it has no {Noun:shown}; {remedy:shown}");
         }
 
         if (!needsClasses)
@@ -95,11 +99,33 @@ internal sealed class ClassFolder
             ? SampleLabels.Named(names)
             : SampleLabels.None(files.Count);
 
+    /// <summary>What the folders show, if only these files could be read.</summary>
+    public DataConcerns ConcernsOf(IEnumerable<ClassFile> read)
+    {
+        string[] lost =
+        [
+            .. _files
+                .Concat(_others.Where(file => RemedyOf(file) is not null))
+                .Select(static file => file.Class)
+                .Except(read.Select(static file => file.Class), StringComparer.Ordinal)
+                .OfType<string>()
+                .Take(DescriptionText.MaxItems),
+        ];
+        return new() { LostClasses = lost.Length > 0 ? lost : null, RepeatsFolders = FolderLevels.Repeat(_files) };
+    }
+
+    private string? RemedyOf(ClassFile file) =>
+        SampleFormats.OfUnread(file.Path) is var (format, remedy) && format == _format ? remedy : null;
+
     private int AddTop(string path)
     {
         if (Directory.Exists(path))
         {
-            Add(path, className: null, depth: 0);
+            var (files, others) = (_files.Count, _others.Count);
+            Add(path, new(path, Class: null), depth: 0);
+            var level = _hasFormerFolders ? null : FolderLevels.SplitOf(_files[files..]);
+            Split(_files, files, level);
+            Split(_others, others, level);
             return _entries;
         }
 
@@ -108,7 +134,15 @@ internal sealed class ClassFolder
         return _entries;
     }
 
-    private void Add(string folder, string? className, int depth)
+    private static void Split(List<ClassFile> files, int first, int? level)
+    {
+        for (var at = first; at < files.Count; at++)
+        {
+            files[at] = FolderLevels.Split(files[at], level);
+        }
+    }
+
+    private void Add(string folder, ClassFile place, int depth)
     {
         var entries = _folder.List(folder).Take(MaxEntries + 1 - _entries).ToList();
         _entries += entries.Count;
@@ -120,13 +154,24 @@ internal sealed class ClassFolder
             );
         }
 
+        if (depth > 0 && !_hasFormerFolders && FolderLevels.HasResults(folder, entries))
+        {
+            return;
+        }
+
         foreach (var entry in entries.Where(IsVisible).OrderBy(static entry => entry.Name, StringComparer.Ordinal))
         {
             ReadingBudget.Current.ThrowIfStopped();
             var path = Path.Join(folder, entry.Name);
             if (entry is not FileInfo file)
             {
-                Add(path, className ?? ClassOf(path), depth + 1);
+                var inner = depth switch
+                {
+                    0 => place with { Class = ClassOf(path) },
+                    1 => place with { Below = NameOf(path) },
+                    _ => place,
+                };
+                Add(path, inner, depth + 1);
                 continue;
             }
 
@@ -138,17 +183,20 @@ internal sealed class ClassFolder
             // A pipe has no length, and opening it would block.
             if (SampleFormats.OfFile(path) == _format)
             {
-                _files.Add(new(path, className) { IsEmpty = real is { Exists: true, Length: 0 } });
+                _files.Add(place with { Path = path, IsEmpty = real is { Exists: true, Length: 0 } });
             }
             else
             {
-                _others.Add(path);
+                _others.Add(place with { Path = path });
             }
         }
     }
 
     private static bool IsVisible(FileSystemInfo entry) =>
         !entry.Name.StartsWith('.') && !s_litter.Contains(entry.Name, StringComparer.OrdinalIgnoreCase);
+
+    private static string NameOf(string folder) =>
+        string.Concat(ComposedText.Of(Path.GetFileName(folder).Trim()).Take(DescriptionText.MaxNameLength));
 
     private static string ClassOf(string folder) =>
         ComposedText.Of(Path.GetFileName(folder).Trim()) is { Length: > 0 and <= DescriptionText.MaxNameLength } name
@@ -160,6 +208,12 @@ internal sealed class ClassFolder
 /// <param name="Class">The name of its subfolder; null if it is in none.</param>
 internal sealed record ClassFile(string Path, string? Class)
 {
+    /// <summary>The name of its folder below that of its class; null if it is in none.</summary>
+    public string? Below { get; init; }
+
+    /// <summary>True in a folder such as <c>test</c>.</summary>
+    public bool IsForScoring { get; init; }
+
     /// <summary>True for a file without any byte.</summary>
     public bool IsEmpty { get; init; }
 }

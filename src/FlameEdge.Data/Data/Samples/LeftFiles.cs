@@ -20,7 +20,8 @@ internal sealed class LeftFiles(string folder)
         }
     }
 
-    private string Top => Path.GetFileName(Path.TrimEndingDirectorySeparator(folder));
+    /// <summary>The folder's own name.</summary>
+    public string Top => Path.GetFileName(Path.TrimEndingDirectorySeparator(folder));
 
     /// <summary>Notes a file that the source does not need.</summary>
     public void Add(string path, DataText why) => _others.Add(LineOf(path, why));

@@ -1,13 +1,12 @@
 using System.Buffers;
+using System.Numerics.Tensors;
 using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
 using Sdcb.SimdCodecs.Abstractions;
-using Sdcb.SimdCodecs.Jpeg;
-using Sdcb.SimdCodecs.Png;
 
 namespace FlameEdge.Data.Samples;
 
-/// <summary>Decodes a PNG or JPEG file, turns it upright, and resizes it. Its content decides the format, not its ending.</summary>
+/// <summary>Decodes a picture, turns it upright, and resizes it.</summary>
 internal static class PictureFile
 {
     /// <summary>The most pixels of a picture. The largest cameras of phones have 200 million.</summary>
@@ -23,41 +22,54 @@ internal static class PictureFile
     private const int Oversampling = 2;
 
     /// <summary>The channels, height and width of the upright picture; null if its header cannot be read. Grey has one channel.</summary>
-    public static int[]? ShapeOf(FileStream file) =>
-        WithBytes(file, HeaderBytes, static content => InfoOf(content.Span) is { } info ? ShapeOf(info) : null);
+    public static int[]? ShapeOf(FileStream file) => InfoOf(file) is { } info ? ShapeOf(info) : null;
 
     /// <summary>The picture as bytes: [channels, height, width].</summary>
-    /// <param name="shape">The channels, 1 or 3, and the height and width.</param>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
     /// <exception cref="DatasetException">The picture is beyond a limit.</exception>
-    public static byte[] Read(string path, FileStream file, IReadOnlyList<int> shape)
-    {
-        RequireFit(path, ShapeOf(file));
-        return file.Length <= MaxBytes
-            ? WithBytes(file, MaxBytes, content => Decode(path, content.Span, shape))
-            : throw SourceFile.Fault(path, $"the file is larger than {MaxBytes >> 20} MB; shrink or remove it");
-    }
+    public static byte[] Read(string path, FileStream file, PictureForm form) =>
+        WithWhole(path, file, content => Decode(path, content.Span, form));
 
-    /// <inheritdoc cref="Read"/>
-    public static byte[] Decode(string path, ReadOnlySpan<byte> content, IReadOnlyList<int> shape)
+    /// <summary>The brightest level of a picture of 16 bits; 0 for other pictures.</summary>
+    /// <inheritdoc cref="Read" path="/exception"/>
+    public static int PeakOf(string path, FileStream file) =>
+        InfoOf(file) is not { SampleFormat: SampleFormat.UInt16, Channels: 1 or 3 } info ? 0 : WithWhole(path, file, content =>
+            {
+                using var image = Decode(path, content.Span, info, denominator: 1);
+                return TensorPrimitives.Max(MemoryMarshal.Cast<byte, ushort>(image.Pixels));
+            });
+
+    private static byte[] Decode(string path, ReadOnlySpan<byte> content, PictureForm form)
     {
-        var info = InfoOf(content) ?? throw new InvalidDataException("it is no PNG or JPEG picture, or its header is damaged");
-        var own = ShapeOf(info);
-        RequireFit(path, own);
+        var info = PictureCodecs.InfoOf(content)
+            ?? throw new InvalidDataException("it is no PNG, JPEG, BMP or TIFF picture, or its header is damaged");
+        var (own, shape) = (ShapeOf(info), form.Shape);
         var denominator = 1;
         while (own[1] / (2 * denominator) >= Oversampling * shape[1] && own[2] / (2 * denominator) >= Oversampling * shape[2])
         {
             denominator *= 2;
         }
 
-        var isPng = PngImageDecoder.CanDecode(content);
-        if (!isPng && !HasEnd(content))
+        using var image = Decode(path, content, info, denominator);
+
+        // The decoder's last blocks may be partial. They lie at the right and lower edge of the stored picture, which EXIF may turn.
+        var turn = (int)info.Orientation;
+        var down = new PlaneSide(image.Height, form.HasFormerEdges ? image.Height : (double)own[1] / denominator, turn is 3 or 4 or 7 or 8);
+        var across = new PlaneSide(image.Width, form.HasFormerEdges ? image.Width : (double)own[2] / denominator, turn is 2 or 3 or 6 or 7);
+        return Resized(image, new(down, across, shape[1], shape[2]), form);
+    }
+
+    private static IDecodedImage Decode(string path, ReadOnlySpan<byte> content, ImageInfo info, int denominator)
+    {
+        RequireFit(path, ShapeOf(info));
+        if (info.SampleFormat is not (SampleFormat.UInt8 or SampleFormat.UInt16))
         {
-            throw new InvalidDataException("it is cut off");
+            throw new InvalidDataException("its pixels are floating-point numbers; save it with 8 or 16 bits");
         }
 
-        var decoded = (long)own[1] * own[2] / (isPng ? 1 : (long)Math.Pow(Math.Min(denominator, 8), 2));
-        var kept = (long)own[1] * own[2] / denominator / denominator;
+        var pixels = (long)info.Height * info.Width;
+        var decoded = pixels / (PictureCodecs.ShrinksEarly(content) ? (long)Math.Pow(Math.Min(denominator, 8), 2) : 1);
+        var kept = pixels / denominator / denominator;
         var bytesOfPixel = info.Channels * (info.SampleFormat == SampleFormat.UInt8 ? 1 : 2);
         ReadingBudget.Current.Hold(path, "picture", content.Length + (decoded * bytesOfPixel) + (kept * sizeof(float)));
         ReadingBudget.Current.Release(path, "picture");
@@ -67,22 +79,15 @@ internal static class PictureFile
             ApplyOrientation = true,
             Pool = ArrayPool<byte>.Shared,
         };
-        using var image = isPng ? PngImageDecoder.Decode(content, options) : JpegImageDecoder.Decode(content, options);
-        return Resized(image, shape);
+        return PictureCodecs.Decode(content, options);
     }
 
-    // The decoder fills the rest of a JPEG that was cut off, without an error. A preview in the header has an end of its own.
-    private static bool HasEnd(ReadOnlySpan<byte> jpeg)
+    private static T WithWhole<T>(string path, FileStream file, Func<ReadOnlyMemory<byte>, T> read)
     {
-        const byte StartOfScan = 0xDA;
-        const byte EndOfImage = 0xD9;
-        var rest = jpeg[2..];
-        while (rest is [0xFF, not StartOfScan and var marker, var high, var low, ..])
-        {
-            rest = rest[Math.Min(rest.Length, marker == 0xFF ? 1 : 2 + (high << 8) + low)..];
-        }
-
-        return rest.IndexOf([(byte)0xFF, EndOfImage]) >= 0;
+        RequireFit(path, ShapeOf(file));
+        return file.Length <= MaxBytes
+            ? WithBytes(file, MaxBytes, read)
+            : throw SourceFile.Fault(path, $"the file is larger than {MaxBytes >> 20} MB; shrink or remove it");
     }
 
     private static void RequireFit(string path, int[]? own)
@@ -112,30 +117,33 @@ internal static class PictureFile
         }
     }
 
-    private static ImageInfo? InfoOf(ReadOnlySpan<byte> content) =>
-        PngImageDecoder.CanDecode(content) && PngImageDecoder.TryReadInfo(content, out var png) ? png
-        : JpegImageDecoder.CanDecode(content) && JpegImageDecoder.TryReadInfo(content, out var jpeg) ? jpeg
-        : null;
+    private static ImageInfo? InfoOf(FileStream file)
+    {
+        var isEarly = WithBytes(file, PictureCodecs.SignatureBytes, static start => PictureCodecs.HasEarlyHeader(start.Span));
+        return WithBytes(file, isEarly || file.Length > MaxBytes ? HeaderBytes : MaxBytes, static content =>
+            PictureCodecs.InfoOf(content.Span)
+        );
+    }
 
     private static int[] ShapeOf(ImageInfo info) =>
         [info.Channels <= 2 ? 1 : 3, info.SwapsDimensions ? info.Width : info.Height, info.SwapsDimensions ? info.Height : info.Width];
 
-    private static byte[] Resized(IDecodedImage image, IReadOnlyList<int> shape)
+    private static byte[] Resized(IDecodedImage image, PlaneResizer resizer, PictureForm form)
     {
+        var shape = form.Shape;
         var picture = new byte[shape[0] * shape[1] * shape[2]];
         var plane = ArrayPool<float>.Shared.Rent(image.Width * image.Height);
-        var resizer = new PlaneResizer(image.Height, image.Width, shape[1], shape[2]);
         for (var channel = 0; channel < shape[0]; channel++)
         {
             var levels = plane.AsSpan(0, image.Width * image.Height);
             int? colour = shape[0] == 1 ? null : channel;
             if (image.SampleFormat == SampleFormat.UInt8)
             {
-                WritePlane(image.Pixels, image.Channels, colour, levels);
+                WritePlane(image.Pixels, image.Channels, colour, byte.MaxValue, levels);
             }
             else
             {
-                WritePlane(MemoryMarshal.Cast<byte, ushort>(image.Pixels), image.Channels, colour, levels);
+                WritePlane(MemoryMarshal.Cast<byte, ushort>(image.Pixels), image.Channels, colour, (1 << (form.Bits ?? 16)) - 1, levels);
             }
 
             resizer.Write(levels, picture.AsSpan(channel * shape[1] * shape[2], shape[1] * shape[2]));
@@ -146,7 +154,7 @@ internal static class PictureFile
     }
 
     // Writes levels from 0 to 255. Grey follows ITU-R BT.601, and what is transparent lies on white.
-    private static void WritePlane<T>(ReadOnlySpan<T> pixels, int channels, int? colour, Span<float> levels)
+    private static void WritePlane<T>(ReadOnlySpan<T> pixels, int channels, int? colour, float white, Span<float> levels)
         where T : struct, System.Numerics.IBinaryInteger<T>, System.Numerics.IMinMaxValue<T>
     {
         var full = float.CreateTruncating(T.MaxValue);
@@ -160,7 +168,7 @@ internal static class PictureFile
                     + (0.587f * float.CreateTruncating(pixel[1]))
                     + (0.114f * float.CreateTruncating(pixel[2]));
             var opacity = channels % 2 == 0 ? float.CreateTruncating(pixel[^1]) / full : 1;
-            levels[at] = ((level * opacity) + (full * (1 - opacity))) * (byte.MaxValue / full);
+            levels[at] = ((level * opacity) + (white * (1 - opacity))) * (byte.MaxValue / white);
         }
     }
 }

@@ -8,9 +8,6 @@ namespace FlameEdge.Data.Samples;
 /// <summary>The pictures of folders as bytes, all of one size: [channels, height, width].</summary>
 internal sealed class Pictures(List<ClassFile> files, List<byte[]> pixels) : SampleSet
 {
-    // The array's header, and the file's entry with its path.
-    private const int BytesBesidePixels = 256;
-
     /// <inheritdoc/>
     public override double Unit => 1.0 / byte.MaxValue;
 
@@ -37,33 +34,31 @@ internal sealed class Pictures(List<ClassFile> files, List<byte[]> pixels) : Sam
 
     /// <summary>Decodes all pictures. A damaged one is left out with a warning.</summary>
     /// <exception cref="DatasetException">No picture is left, one is beyond a limit, or they do not fit the memory.</exception>
-    public static Pictures Read(DataFolder within, ClassFolder folder, int[] shape, SampleUse use)
+    public static Pictures Read(DataFolder within, ClassFolder folder, PictureForm form, SampleUse use)
     {
-        var left = new LeftFiles(folder.Name);
-        var usable = folder.Usable(use == SampleUse.Labelled, left);
-        var bytes = usable.Count * (((long)shape[0] * shape[1] * shape[2]) + BytesBesidePixels);
-        ReadingBudget.Current.Hold(folder.Name, "samples", bytes);
-        List<ClassFile> files = [];
-        List<byte[]> pixels = [];
-        foreach (var file in usable)
+        var read = DecodedPictures<byte[]>.Of(
+            within,
+            folder,
+            form,
+            use,
+            (long)form.Shape[0] * form.Shape[1] * form.Shape[2],
+            static bytes => bytes
+        );
+        return new(read.Files, read.Kept)
         {
-            if (left.Read(within, file, stream => PictureFile.Read(file.Path, stream, shape)) is { } picture)
-            {
-                files.Add(file);
-                pixels.Add(picture);
-            }
-        }
-
-        return files.Count == 0
-            ? throw left.NothingLeft()
-            : new(files, pixels)
-            {
-                Shape = shape,
-                Labels = ClassFolder.LabelsOf(files, use),
-                Bytes = bytes,
-                Warnings = left.Warnings,
-            };
+            Shape = form.Shape,
+            Labels = ClassFolder.LabelsOf(read.Files, use),
+            Bytes = read.Bytes,
+            Warnings = read.Warnings,
+            Concerns = folder.ConcernsOf(read.Files),
+        };
     }
+
+    /// <inheritdoc/>
+    public override ClassFile FileOf(int sample) => files[sample];
+
+    /// <inheritdoc/>
+    public override float[] SketchOf(int sample) => NearCopies.SketchOf<byte>(pixels[sample], Shape[1], Shape[2]);
 
     /// <inheritdoc/>
     public override void Read(int sample, double scale, Span<double> values)

@@ -6,14 +6,15 @@ namespace FlameEdge.Data.Samples;
 /// Resizes one channel of a picture with a triangle filter, which is wider where the picture shrinks. That is the bilinear filter of
 /// Pillow and of torchvision, so a network from there sees the pixels that it expects.
 /// </summary>
-internal sealed class PlaneResizer(int fromHeight, int fromWidth, int height, int width)
+internal sealed class PlaneResizer(PlaneSide lines, PlaneSide columns, int height, int width)
 {
     /// <summary>Writes the resized channel.</summary>
-    /// <param name="levels">[fromHeight, fromWidth], from 0 to 255.</param>
+    /// <param name="levels">[lines, columns], from 0 to 255.</param>
     /// <param name="plane">[height, width]</param>
     public void Write(ReadOnlySpan<float> levels, Span<byte> plane)
     {
-        if (fromHeight == height && fromWidth == width)
+        var fromWidth = columns.Count;
+        if (lines.Count == height && fromWidth == width)
         {
             for (var at = 0; at < plane.Length; at++)
             {
@@ -29,7 +30,7 @@ internal sealed class PlaneResizer(int fromHeight, int fromWidth, int height, in
         for (var y = 0; y < height; y++)
         {
             line.Clear();
-            var down = new Reach(y, fromHeight, height);
+            var down = new Reach(y, lines, height);
             var total = 0f;
             for (var from = down.First; from < down.End; from++)
             {
@@ -53,7 +54,7 @@ internal sealed class PlaneResizer(int fromHeight, int fromWidth, int height, in
     {
         for (var x = 0; x < width; x++)
         {
-            var across = new Reach(x, fromWidth, width);
+            var across = new Reach(x, columns, width);
             var sum = 0.0;
             var total = 0.0;
             for (var from = across.First; from < across.End; from++)
@@ -72,12 +73,12 @@ internal sealed class PlaneResizer(int fromHeight, int fromWidth, int height, in
         private readonly double _centre;
         private readonly double _radius;
 
-        public Reach(int pixel, int from, int to)
+        public Reach(int pixel, PlaneSide from, int to)
         {
-            _centre = (pixel + 0.5) * from / to;
-            _radius = Math.Max(1, (double)from / to);
+            _centre = (from.IsTurned ? from.Count - from.Length : 0) + ((pixel + 0.5) * from.Length / to);
+            _radius = Math.Max(1, from.Length / to);
             First = Math.Max(0, (int)(_centre - _radius + 0.5));
-            End = Math.Min(from, (int)(_centre + _radius + 0.5));
+            End = Math.Min(from.Count, (int)(_centre + _radius + 0.5));
         }
 
         public int First { get; }
@@ -87,3 +88,9 @@ internal sealed class PlaneResizer(int fromHeight, int fromWidth, int height, in
         public float WeightOf(int pixel) => (float)Math.Max(0, 1 - (Math.Abs(pixel + 0.5 - _centre) / _radius));
     }
 }
+
+/// <summary>One side of a decoded picture.</summary>
+/// <param name="Count">Its pixels.</param>
+/// <param name="Length">The pixels that the picture covers. It is less if the last one stands for a partial block.</param>
+/// <param name="IsTurned">True if that pixel is the first one.</param>
+internal readonly record struct PlaneSide(int Count, double Length, bool IsTurned);

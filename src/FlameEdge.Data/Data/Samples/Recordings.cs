@@ -65,6 +65,7 @@ internal sealed class Recordings(List<Recordings.Cut> windows, WindowValues own,
             Labels = ClassFolder.LabelsOf([.. windows.Select(static one => one.File)], use),
             Bytes = bytes,
             Warnings = left.Warnings,
+            Concerns = folder.ConcernsOf(windows.Select(static one => one.File)),
         };
     }
 
@@ -91,6 +92,12 @@ internal sealed class Recordings(List<Recordings.Cut> windows, WindowValues own,
 
     /// <inheritdoc/>
     public override void Read(int sample, double scale, Span<double> values) => own.Read(ValuesOf(sample), scale, values);
+
+    /// <inheritdoc/>
+    public override ClassFile FileOf(int sample) => windows[sample].File;
+
+    /// <inheritdoc/>
+    public override long? RecordingOf(int sample) => windows[sample].Start - windows[sample].Frame;
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> CellsOf(int sample) => [windows[sample].File.Path, SecondOf(sample)];

@@ -18,6 +18,9 @@ internal abstract class SampleSet
     /// <summary>Warnings about files that were left out, one line each.</summary>
     public IReadOnlyList<DataText> Warnings { get; init; } = [];
 
+    /// <summary>What the folders show about the worth of a score.</summary>
+    public DataConcerns Concerns { get; init; } = new();
+
     /// <summary>The factor that brings stored values to their usual range.</summary>
     public virtual double Unit => 1;
 
@@ -38,6 +41,15 @@ internal abstract class SampleSet
 
     /// <summary>The position of a sample for messages.</summary>
     public abstract string Place(int sample);
+
+    /// <summary>The file of a picture or of a window; null for arrays.</summary>
+    public virtual ClassFile? FileOf(int sample) => null;
+
+    /// <inheritdoc cref="RowTable.RecordingOf"/>
+    public virtual long? RecordingOf(int sample) => null;
+
+    /// <inheritdoc cref="RowTable.SketchOf"/>
+    public virtual float[]? SketchOf(int sample) => null;
 
     /// <inheritdoc cref="RowTable.MomentsOf"/>
     public virtual ExactMoments[]? MomentsOf(IEnumerable<int> samples, double scale) => null;

@@ -59,6 +59,15 @@ internal sealed class SampleTable : RowTable
     public override string Place(int row) => Samples.Place(_rows[row]);
 
     /// <inheritdoc/>
+    public override long? RecordingOf(int row) => _source.HasFormerSamples ? null : Samples.RecordingOf(_rows[row]);
+
+    /// <inheritdoc/>
+    public override bool IsForScoring(int row) => !_source.HasFormerSamples && Samples.FileOf(_rows[row])?.IsForScoring == true;
+
+    /// <inheritdoc/>
+    public override float[]? SketchOf(int row) => Samples.SketchOf(_rows[row]);
+
+    /// <inheritdoc/>
     public override int[] Apart(int[] learned, Func<IEnumerable<int>> held) =>
         _window is not null && Samples is Recordings recordings
             ? _window.Apart(learned, held, row => recordings.StartOf(_rows[row]))
@@ -85,6 +94,10 @@ internal sealed class SampleTable : RowTable
             ClassCount = _source.Classes,
             Measured = labels.Values is null ? null : [.. labels.Names.Select((_, label) => Described(label, rows))],
             Scale = Scale,
+            SampleRules = Samples.FileOf(0) is null ? SampleRules.Former : SampleRules.Current,
+            IsTexture = Samples is Textures,
+            Bits = _source.Bits,
+            Concerns = Samples.Concerns,
             Warnings = [.. Samples.Warnings.Select(static warning => warning.Whole)],
             WarningsForOthers = [.. Samples.Warnings.Select(static warning => warning.ForOthers)],
         };
@@ -96,7 +109,7 @@ internal sealed class SampleTable : RowTable
             }
             : report with
             {
-                Shape = SampleShape,
+                Shape = (Samples as Textures)?.PictureShape ?? SampleShape,
             };
     }
 

@@ -19,9 +19,13 @@ internal sealed class WavFile : IDisposable
     private readonly WaveFileReader _reader;
     private readonly ISampleProvider _samples;
 
+    // arecord writes 24 bits into the low bytes of 32. All other writers fill the high bits.
+    private readonly bool _hasLowBits;
+
     private WavFile(WaveFileReader reader, WaveFormat format)
     {
         _reader = reader;
+        _hasLowBits = reader.WaveFormat is { Encoding: WaveFormatEncoding.Pcm, BitsPerSample: 24 } && format.BitsPerSample == 32;
         Channels = format.Channels;
         RateHz = format.SampleRate;
         Frames = reader.Length / format.BlockAlign;
@@ -44,24 +48,11 @@ internal sealed class WavFile : IDisposable
     {
         var announced = AnnouncedBytes(file);
         var reader = Guarded(() => new WaveFileReader(file));
-        var format = Guarded(reader.WaveFormat.AsStandardWaveFormat);
-        var isPlain =
-            (format.Encoding, format.BitsPerSample)
-            is
-                (WaveFormatEncoding.Pcm, 8 or 16 or 24 or 32)
-                or
-                (WaveFormatEncoding.IeeeFloat, 32 or 64);
-        if (
-            !isPlain
-            || format.Channels is < 1 or > MaxChannels
-            || format.SampleRate < 1
-            || reader.WaveFormat.BlockAlign != format.Channels * format.BitsPerSample / 8
-        )
-        {
-            throw new InvalidDataException($"only uncompressed sound with 1 to {MaxChannels} channels is read");
-        }
+        var format = FormatOf(reader.WaveFormat);
 
-        var bytes = announced ?? reader.Length;
+        // A recorder that writes to a pipe cannot know the length, and announces one of these.
+        var isOpenEnded = announced is 0x7FFFF000 or 0x7FFFFFFF or 0x80000000 or 0xFFFFFFFF && announced > file.Length - file.Position;
+        var bytes = (isOpenEnded ? null : announced) ?? reader.Length;
         if (bytes / (format.BitsPerSample / 8) is > MaxSamples and var samples)
         {
             throw SourceFile.Fault(path, $"its header announces {samples} samples, and at most {MaxSamples} are read; split or remove it");
@@ -81,6 +72,12 @@ internal sealed class WavFile : IDisposable
             left = _samples.Read(left) is > 0 and var read ? left[read..] : throw new InvalidDataException("it ends too early");
         }
 
+        foreach (ref var sample in _hasLowBits ? frames : [])
+        {
+            // The highest byte may have the sign, or be zero.
+            sample = (sample * 256) - (sample * 256 >= 1 ? 2 : 0);
+        }
+
         if (!frames.IsEmpty && !TensorPrimitives.IsFiniteAll<float>(frames))
         {
             throw new InvalidDataException("a sample is not a finite number");
@@ -89,6 +86,45 @@ internal sealed class WavFile : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _reader.Dispose();
+
+    // The format of the bytes that hold a sample. 12 and 20 bits are read as the 16 and 24 that they fill.
+    private static WaveFormat FormatOf(WaveFormat stated)
+    {
+        var encoding = stated switch
+        {
+            WaveFormatExtensible extensible => (WaveFormatEncoding)
+                BinaryPrimitives.ReadUInt16LittleEndian(extensible.SubFormat.ToByteArray()),
+            WaveFormatExtraData { Encoding: WaveFormatEncoding.Extensible, ExtraData: { Length: >= 8 } extra } => (WaveFormatEncoding)
+                BinaryPrimitives.ReadUInt16LittleEndian(extra.AsSpan(6)),
+            _ => stated.Encoding,
+        };
+        if (stated.Channels is < 1 or > MaxChannels || stated.SampleRate < 1 || stated.BlockAlign % stated.Channels != 0)
+        {
+            throw new InvalidDataException($"its header is damaged, or it has more than {MaxChannels} channels");
+        }
+
+        var bits = 8 * stated.BlockAlign / stated.Channels;
+        var unused = bits - stated.BitsPerSample;
+        return
+            (encoding, bits, unused)
+                is
+                    (WaveFormatEncoding.Pcm, 8 or 16 or 24 or 32, >= 0 and < 8)
+                    or
+                    (WaveFormatEncoding.Pcm, 32, 8)
+                    or
+                    (WaveFormatEncoding.IeeeFloat, 32 or 64, 0)
+            ? WaveFormat.CreateCustomFormat(
+                encoding,
+                stated.SampleRate,
+                stated.Channels,
+                stated.AverageBytesPerSecond,
+                stated.BlockAlign,
+                bits
+            )
+            : throw new InvalidDataException(
+                $"its samples are {encoding} with {stated.BitsPerSample} bits; convert it, for example with: ffmpeg -i OLD.wav NEW.wav"
+            );
+    }
 
     // The library shortens the data of a file that was cut off, without a word. Null if the size is in another chunk, as in RF64.
     private static long? AnnouncedBytes(Stream file)

@@ -31,7 +31,7 @@ internal static class TelemetryReports
         {
             Source = $"telemetry '{settings.Name}'",
             Rows = chosen.Rows.Length,
-            HeldOut = dataset.IsScored ? 0 : chosen.HeldOut,
+            HeldOut = dataset.IsScored ? 0 : chosen.Held.Length,
             IsScored = dataset.IsScored,
             Classes = [.. classes.Select((name, index) => new ReportedClass(name, counts[index]))],
             NamedClasses = settings.LearnsNumbers ? null : classes,

@@ -55,6 +55,7 @@ internal sealed class DataAccess(
                         HasFormerRules = dataset.HasFormerRules,
                         ModelInputs = dataset.ModelInputs,
                         ModelSample = dataset.ModelSample,
+                        TakesPlanes = dataset.TakesPlanes,
                     }
                 : IsCollected(id, dataset) ? dataset with { Id = id, Standardize = Pooled(dataset) }
                 : throw new DatasetException(

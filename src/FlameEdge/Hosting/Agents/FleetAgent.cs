@@ -101,6 +101,7 @@ public sealed partial class FleetAgent : IDisposable
                 SampleJobs.Support,
                 PatchJobs.Support,
                 OwnModel.Support,
+                PictureJobs.Support,
                 .. SliceSupport,
                 .. _setup.Supports,
             ],

@@ -1,6 +1,7 @@
 using System.Text;
 using CsCheck;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Testing;
 using FlameEdge.Testing.Samples;
@@ -43,10 +44,10 @@ public sealed class ArrayTests : TemporaryFiles
     [Fact]
     public void Other_arrays_are_named_in_the_job()
     {
-        var source = Source(("x_train", s_x), ("y_train", s_y));
+        var source = Source(("x_train", s_x), ("y_train", s_y), ("raw_train", s_x));
 
         Assert.Contains(
-            "no array 'x', but [x_train, y_train]; name one of them under 'features'",
+            "no array 'x', but [x_train, y_train, raw_train]; name one of them under 'features'",
             Refused(source),
             StringComparison.Ordinal
         );
@@ -87,6 +88,32 @@ public sealed class ArrayTests : TemporaryFiles
                 iter: 600,
                 threads: 1
             );
+
+    [Theory]
+    [InlineData("data", "labels")]
+    [InlineData("x_train", "y_train", "x_test", "y_test")]
+    public void The_only_arrays_that_fit_are_taken(params string[] names)
+    {
+        var rows = Load(Source([.. names.Select(static (name, at) => (name, at % 2 == 0 ? s_x : s_y))]));
+
+        Assert.Equal([1, 2, 3, 4], rows.Features.ToArray());
+        Assert.Equal([1, 0], rows.Labels.ToArray());
+    }
+
+    [Fact]
+    public void A_network_of_convolutions_gets_the_channels_first_and_a_stored_run_keeps_its_shape()
+    {
+        var x = NpzBytes.Array("|u1", [2, 5, 1, 3], Enumerable.Range(0, 30).Select(static at => (double)at));
+        var plain = ReferenceSpecs.Dataset(Source(("x", x), ("y", s_y)));
+        var loader = new DatasetLoader();
+
+        var turned = loader.Load(plain, DataDescription.Of([loader.Survey(plain with { TakesPlanes = true })])).Rows;
+        var kept = loader.Load(plain with { TakesPlanes = true }, DataDescription.Of([loader.Survey(plain)])).Rows;
+
+        Assert.Equal([3, 5, 1], turned.SampleShape);
+        Assert.Equal([0, 3, 6, 9, 12, 1], turned.Features[..6].ToArray());
+        Assert.Equal([5, 1, 3], kept.SampleShape);
+    }
 
     private float[]? TryLoad(byte[] file)
     {

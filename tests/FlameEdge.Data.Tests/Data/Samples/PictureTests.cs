@@ -184,6 +184,96 @@ public sealed class PictureTests : IDisposable
         }
     }
 
+    [Fact]
+    public void Bmp_and_tiff_give_their_levels_and_are_refused_if_cut_off()
+    {
+        foreach (
+            var (name, content) in new[]
+            {
+                ("a.bmp", PictureBytes.Bmp(51, 255)),
+                ("a.TIFF", PictureBytes.Tiff([0x3333, 0xFFFF], gap: 2 << 20)),
+            }
+        )
+        {
+            using var site = new SampleFolder("images");
+            site.Write($"ok/{name}", content);
+            Assert.Equal([51, 255], Levels(site)[..2]);
+
+            site.Write($"ok/{name}", content[..^6]);
+            Assert.Null(site.TryLoad());
+        }
+    }
+
+    [Fact]
+    public void Ten_bits_of_sixteen_are_found_and_fill_all_levels_if_the_job_names_them()
+    {
+        using var named = new SampleFolder("images") { Bits = 10 };
+        named.Write("ok/a.tif", PictureBytes.Tiff([0, 205, 1023, 2000]));
+        _site.Write("ok/a.tif", PictureBytes.Tiff([0, 205, 1023]));
+
+        Assert.Equal([0, 51, 255, 255], Levels(named));
+        Assert.Empty(named.Survey().Warnings);
+        Assert.Equal(10, DataDescription.Of([named.Survey()]).Bits);
+        Assert.EndsWith("write bits: 10 in the dataset.", Assert.Single(_site.Survey().Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_frame_without_huffman_tables_gets_the_usual_ones()
+    {
+        // With those tables, 100 100 is a step of 4 from the level 128, and 1010 ends the block.
+        var frame = PictureBytes.Jpeg([
+            [0],
+        ]);
+        var tables = frame.AsSpan().IndexOf((ReadOnlySpan<byte>)[0xFF, 0xC4]);
+        var scan = frame.AsSpan().IndexOf((ReadOnlySpan<byte>)[0xFF, 0xDA]);
+        _site.Write("ok/a.jpg", [.. frame[..tables], .. frame[scan..(scan + 10)], 0b100_100_10, 0b10_111111, 0xFF, 0xD9]);
+
+        Assert.All(Levels(_site), static level => Assert.Equal(132, level));
+    }
+
+    [Fact]
+    public void Stray_bytes_before_restart_markers_change_no_pixel() =>
+        Gen.Byte[0, 254]
+            .Array[1, 30]
+            .Seeded()
+            .Sample(
+                stray =>
+                {
+                    _site.Write(
+                        "ok/a.jpg",
+                        PictureBytes.Jpeg(
+                            [
+                                [10, 200],
+                                [250, 30],
+                                [90, 140],
+                            ],
+                            beforeRestarts: stray
+                        )
+                    );
+                    Assert.Equal([10, 200, 250, 30, 90, 140], Levels(_site).Distinct());
+                },
+                iter: 30,
+                threads: 1
+            );
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_partial_last_block_counts_only_in_part(byte orientation)
+    {
+        // The decoder shrinks 129 pixels to nine blocks of 16, of which the last has one pixel.
+        using var site = new SampleFolder("images") { Size = [4, 4] };
+        var ramp = Enumerable.Range(0, 129).Select(static x => (byte)x).ToArray();
+        site.Write("ok/a.png", PictureBytes.Png(129, 0, 8, [.. Enumerable.Repeat(ramp, 129)], ("eXIf", PictureBytes.Exif(orientation))));
+        var former = DataDescription.Of([site.Survey()]) with { SampleRules = SampleRules.Former };
+
+        var formerRows = new DatasetLoader().Load(ReferenceSpecs.Dataset(site.Source), former).Rows.Features.ToArray();
+
+        // The inner pixels of a ramp have the levels of their centres, 47.9 and 80.1, and the decoder rounds each block up by 0.5.
+        Assert.Equal([48, 81], Levels(site)[1..3].Order());
+        Assert.Equal([54, 90], formerRows[1..3].Select(static value => (int)Math.Round(value * 255)).Order());
+    }
+
     private static int[] Levels(SampleFolder site) =>
         [.. site.Load().Features.ToArray().Select(static value => (int)Math.Round(value * 255))];
 }

@@ -22,6 +22,7 @@ public sealed class RecordingTests : IDisposable
     [InlineData(64, true, false)]
     [InlineData(24, false, true)]
     [InlineData(32, true, true)]
+    [InlineData(64, true, true)]
     public void Each_kind_of_wav_gives_its_samples_by_channel(int bits, bool isFloat, bool isExtensible)
     {
         _site.Write("ok/a.WAV", new WavBytes(bits, Channels: 2) { IsFloat = isFloat, IsExtensible = isExtensible }.Of(0.5, -1, 0, 0.25));
@@ -30,6 +31,45 @@ public sealed class RecordingTests : IDisposable
 
         Assert.Equal([2, 2], rows.SampleShape);
         Assert.Equal([0.5f, 0, -1, 0.25f], rows.Features.ToArray());
+    }
+
+    [Theory]
+    [InlineData(12, 2, "0040 00C0")]
+    [InlineData(20, 3, "000040 0000C0")]
+    [InlineData(24, 4, "00004000 0000C0FF")]
+    [InlineData(24, 4, "00004000 0000C000")]
+    public void Samples_that_do_not_fill_their_bytes_are_read(byte bits, int bytes, string samples)
+    {
+        const int PlaceOfBits = 34;
+        var file = new WavBytes(8 * bytes).Of(0, 0);
+        file[PlaceOfBits] = bits;
+        Convert.FromHexString(samples.Replace(" ", "", StringComparison.Ordinal)).CopyTo(file, file.Length - (2 * bytes));
+        _site.Write("ok/a.wav", file);
+
+        Assert.Equal([0.5f, -0.5f], _site.Load().Features.ToArray());
+    }
+
+    [Theory]
+    [InlineData(0x7FFFF000u)]
+    [InlineData(0x80000000u)]
+    [InlineData(0xFFFFFFFFu)]
+    public void A_recording_from_a_pipe_is_read_to_its_end(uint announced)
+    {
+        var file = new WavBytes { Announced = announced }.Of(0.5, -0.5);
+        BitConverter.GetBytes((uint)Math.Min(announced + 36L, uint.MaxValue)).CopyTo(file, 4);
+        _site.Write("ok/a.wav", file);
+
+        Assert.Equal([0.5f, -0.5f], _site.Load().Features.ToArray());
+    }
+
+    [Fact]
+    public void A_compressed_form_is_named()
+    {
+        var file = new WavBytes(8).Of(0, 0);
+        file[20] = 7;
+        _site.Write("ok/a.wav", file);
+
+        Assert.Contains("its samples are MuLaw with 8 bits; convert it", _site.Refused(), StringComparison.Ordinal);
     }
 
     [Fact]

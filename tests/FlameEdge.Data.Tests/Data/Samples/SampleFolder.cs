@@ -19,11 +19,14 @@ internal sealed class SampleFolder(string format) : IDisposable
             Paths = [_folder.Path],
             Window = Window,
             Size = Size,
+            Bits = Bits,
         };
 
     public WindowSpec? Window { get; init; }
 
     public IReadOnlyList<int> Size { get; init; } = [];
+
+    public int? Bits { get; init; }
 
     public void Dispose() => _folder.Dispose();
 

@@ -1,0 +1,14 @@
+namespace FlameEdge.Models.Description;
+
+/// <summary>What a dataset's files show about the worth of a score. The top aggregator makes doubts of it.</summary>
+internal sealed record DataConcerns
+{
+    /// <summary>The scored rows; null if there are none, or if they are rows of a table.</summary>
+    public ScoredRows? Scored { get; init; }
+
+    /// <summary>The class folders of which no file could be read; null for none.</summary>
+    public IReadOnlyList<string>? LostClasses { get; init; }
+
+    /// <summary>True if all class folders have the same subfolders, which may be the real classes.</summary>
+    public bool RepeatsFolders { get; init; }
+}

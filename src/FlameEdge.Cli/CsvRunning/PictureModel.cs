@@ -1,0 +1,56 @@
+using FlameEdge.Running;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>Chooses between trees on the texture of pictures, and a network on their pixels.</summary>
+internal static class PictureModel
+{
+    /// <summary>From this many pictures on, a network learns better features than the fixed ones.</summary>
+    public const int NetworkFrom = 30_000;
+
+    private static readonly string[] s_ofTrees = ["model.trees", "model.depth"];
+
+    // Trees would ignore these settings, or give them another meaning.
+    private static readonly string[] s_ofNetworks = ["model", "training", "optimizer", "rounds.count", "standardize", "scale"];
+
+    /// <summary>The job with the model that suits the pictures and the settings.</summary>
+    /// <param name="job">The job with the built-in network, or with the kind that a setting names.</param>
+    /// <param name="decisions">Gets a line with the reason for a network.</param>
+    public static CsvJob Choose(CsvJob job, long pictures, GivenSettings settings, KindCatalog kinds, List<string> decisions)
+    {
+        // The loss of trees on a few hundred pictures rises while their accuracy still grows, so they do not stop early.
+        var trees = job with
+        {
+            Model = new() { Kind = ModelSpec.TreesKind },
+            IsTexture = true,
+            IsDeep = false,
+            EarlyStop = null,
+        };
+        if (job.Model.IsTrees || settings.Keys.Any(s_ofTrees.Contains))
+        {
+            return trees;
+        }
+
+        if (job.Model.Kind != "cnn" || settings.Keys.Contains("model.kind"))
+        {
+            return job;
+        }
+
+        var reason =
+            settings.Keys.FirstOrDefault(IsOfNetworks) is { } key ? $"--set {key} is a setting of networks"
+            : settings.TryRead(trees, kinds) is null ? "trees cannot take these settings"
+            : pictures >= NetworkFrom ? $"there are {pictures} pictures. For sites with unlike classes, add --set model.kind=trees"
+            : null;
+        if (reason is null)
+        {
+            return trees;
+        }
+
+        decisions.Add($"The model is a cnn and not trees, because {reason}");
+        return job with { HasLongRounds = pictures >= NetworkFrom };
+    }
+
+    private static bool IsOfNetworks(string key) =>
+        s_ofNetworks.Any(name => $".{key}.".Contains($".{name}.", StringComparison.Ordinal)) || key == "rounds";
+}

@@ -1,0 +1,67 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Models.Description;
+using FlameEdge.Models.Loading;
+using FlameEdge.Onnx.Declared;
+using FlameEdge.Running;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Cli.CsvRunning;
+
+/// <summary>Fits the network of <c>--model</c> to the classes of the files.</summary>
+internal static class PretrainedNetwork
+{
+    // The classes do not depend on the size of the pictures, and small ones are decoded sooner.
+    private static readonly Lazy<IReadOnlyList<int>?> s_smallPicture = new([1, 8, 8]);
+
+    /// <summary>The job with a new last layer, if the network has other outputs than the files have classes.</summary>
+    /// <param name="decisions">Gets a line if the job is changed.</param>
+    public static CsvJob Fit(CsvJob job, GivenSettings settings, KindCatalog kinds, List<string> decisions)
+    {
+        if (
+            job is not { Model.Kind: "onnx", PredictsNumbers: false, PredictsInput: false }
+            || settings.TryRead(job, kinds) is not { Model: { Kind: "onnx", NewLastLayer: null } model } read
+            || (model.Classes ?? ClassCountOf(read)) is not (> 1 and var classes)
+            || LastLayer.Fits(model, classes)
+        )
+        {
+            return job;
+        }
+
+        decisions.Add(
+            $"{Path.GetFileName(model.Path)} has no last layer for {classes} classes, so it gets a new one, and only that one learns. "
+                + "To train more layers, add --set model.trainLast=N"
+        );
+        return job with { Model = job.Model with { NewLastLayer = true, TrainLast = 1 } };
+    }
+
+    // Null if the files cannot be read. The run then reports why.
+    private static int? ClassCountOf(JobSpec job)
+    {
+        var loader = new DatasetLoader();
+        List<DataReport> reports = [];
+        foreach (var dataset in job.Datasets.Values.Where(static dataset => dataset.Source is not null))
+        {
+            if (Try(() => loader.Survey(dataset with { HoldOut = 0, ModelSample = s_smallPicture })) is { } report)
+            {
+                reports.Add(report);
+            }
+        }
+
+        return reports.Count > 0 && Try(() => DataDescription.Of(reports)) is { Measured: null, PredictsInput: false } all
+            ? all.Count
+            : null;
+    }
+
+    private static T? Try<T>(Func<T> read)
+        where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (DatasetException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+using FlameEdge.Diagnostics;
+using FlameEdge.Files;
+
+namespace FlameEdge.Data.Samples;
+
+/// <summary>What is kept of each picture of a folder that can be decoded.</summary>
+/// <param name="Bytes">The memory of all.</param>
+internal sealed record DecodedPictures<T>(List<ClassFile> Files, List<T> Kept, long Bytes, IReadOnlyList<DataText> Warnings)
+{
+    // The arrays' headers, and the file's entry with its path.
+    private const int BytesBesideValues = 256;
+
+    /// <summary>Decodes all pictures. A damaged one is left out with a warning.</summary>
+    /// <param name="bytesEach">The memory of what <paramref name="keep"/> makes of a picture's bytes.</param>
+    /// <exception cref="DatasetException">No picture is left, one is beyond a limit, or they do not fit the memory.</exception>
+    public static DecodedPictures<T> Of(
+        DataFolder within,
+        ClassFolder folder,
+        PictureForm form,
+        SampleUse use,
+        long bytesEach,
+        Func<byte[], T> keep
+    )
+    {
+        var left = new LeftFiles(folder.Name);
+        var usable = folder.Usable(use == SampleUse.Labelled, left);
+        var bytes = usable.Count * (bytesEach + BytesBesideValues);
+        ReadingBudget.Current.Hold(folder.Name, "samples", bytes);
+        List<ClassFile> files = [];
+        List<T> kept = [];
+        foreach (var file in usable)
+        {
+            if (left.Read(within, file, stream => PictureFile.Read(file.Path, stream, form)) is { } picture)
+            {
+                files.Add(file);
+                kept.Add(keep(picture));
+            }
+        }
+
+        if (files.Count == 0)
+        {
+            throw left.NothingLeft();
+        }
+
+        DataText[] dark =
+            use != SampleUse.Predicted && form.Bits is null && PictureDepth.Of(within, [folder]) is { } bits
+                ? [$"{left.Top:shown}: its pictures use only {bits} of their 16 bits; write bits: {bits} in the dataset."]
+                : [];
+        return new(files, kept, bytes, [.. left.Warnings, .. dark]);
+    }
+}

@@ -1,0 +1,11 @@
+namespace FlameEdge.Data.Samples;
+
+/// <summary>How a picture's file becomes bytes.</summary>
+/// <param name="Shape">The channels, 1 or 3, and the height and width.</param>
+/// <param name="Bits">The bits that a picture of 16 bits uses; null for all.</param>
+/// <param name="HasFormerEdges">True to shrink by <see cref="Models.Description.SampleRules.Former"/>.</param>
+internal sealed record PictureForm(IReadOnlyList<int> Shape, int? Bits = null, bool HasFormerEdges = false)
+{
+    /// <summary>A cache key.</summary>
+    public string Key => $"{string.Join(' ', Shape)} {Bits} {HasFormerEdges}";
+}

@@ -1,0 +1,89 @@
+using FlameEdge.Channels;
+using FlameEdge.Models.Description;
+using FlameEdge.Rounds;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Federated.HeldOut;
+
+/// <summary>Builds the warnings that follow from the reports of a classifier's datasets, whatever their format is.</summary>
+internal static class DataDoubts
+{
+    // Fewer copies raise the accuracy by less than this.
+    private const double CopiesShare = 0.05;
+    private const int MaxNamed = 3;
+    private const int LongestName = 30;
+
+    /// <summary>The warnings; none for a model of measured values and for an autoencoder.</summary>
+    /// <param name="evaluation">The dataset that is scored; null if the held-out rows of all are.</param>
+    /// <param name="matrix">The scores of the classes, if there are any.</param>
+    public static IEnumerable<string> Of(DescribedData? data, DatasetId? evaluation, ConfusionMatrix? matrix)
+    {
+        if (data is not { Description: { Measured: null, PredictsInput: false } })
+        {
+            return [];
+        }
+
+        var scored = data
+            .Datasets.Where(dataset => evaluation is null || dataset.Key == evaluation.Value.Value)
+            .Select(static dataset => dataset.Value.Concerns?.Scored)
+            .OfType<ScoredRows>()
+            .ToList();
+
+        // After a restart, the aggregator may lack the reports of the sites with other classes.
+        var hasScoredSeveral = matrix?.Classes.Count(static one => one.Rows > 0) > 1;
+        string?[] doubts =
+        [
+            !hasScoredSeveral && OneClass(data) is { } only ? $"{only}: add data of another class, or write predict: input" : null,
+            Lost(data),
+            Repeated(data),
+            OfRecordings(data.Description, scored),
+            OfCopies(scored),
+        ];
+        return doubts.OfType<string>();
+    }
+
+    /// <summary>Names the only class of all datasets; null if they have several, or none.</summary>
+    public static string? OneClass(DescribedData data) =>
+        data.Description is { Measured: null, PredictsInput: false }
+        && data.Datasets.Values.SelectMany(static dataset => dataset.Classes.Keys).Distinct(StringComparer.Ordinal).Take(2).ToList()
+            is [var only]
+            ? $"all sites together have only one class, {Listed([only])}, so the model gives it to everything"
+            : null;
+
+    /// <summary>Names the classes that have a folder, and that the model lacks; null if there is none.</summary>
+    public static string? Lost(DescribedData data) =>
+        data
+            .Datasets.Values.SelectMany(static dataset => dataset.Concerns?.LostClasses ?? [])
+            .Except(data.Description.Classes, StringComparer.Ordinal)
+            .ToList()
+            is [_, ..] lost
+            ? $"the model lacks the class {Listed(lost)}, because no file of it could be read: convert or replace the files"
+            : null;
+
+    private static string? Repeated(DescribedData data) =>
+        data.Datasets.Where(static dataset => dataset.Value.Concerns?.RepeatsFolders == true).Select(static one => one.Key).ToList()
+            is [_, ..] names
+            ? $"the class folders of {Listed(names)} all have the same subfolders: "
+                + "if those are the classes, name each folder above them as a site"
+            : null;
+
+    private static string? OfRecordings(DataDescription description, List<ScoredRows> scored) =>
+        scored.Exists(static rows => rows.AreCut) ? FileDoubts.Recognized("give at least two files of each class at each site")
+        : description is { Format: SampleFormats.Sound, SampleRules: SampleRules.Former } && scored.Count > 0
+            ? FileDoubts.Recognized("an older version has begun this run or takes part in it; update all, and start a new run")
+        : FileDoubts.Few(scored.Sum(static rows => (long)rows.Recordings));
+
+    private static string? OfCopies(List<ScoredRows> scored)
+    {
+        var copies = scored.Sum(static rows => (long)rows.Copies);
+        var compared = scored.Sum(static rows => (long)rows.Compared);
+        return copies > 0 && copies >= CopiesShare * compared
+            ? $"{copies} of {compared} compared held-out samples have a near copy among the learned ones, so the score may be too good: "
+                + "score on other parts, in a folder 'test' or as 'evaluation'"
+            : null;
+    }
+
+    private static string Listed(List<string> names) =>
+        string.Join(", ", names.Take(MaxNamed).Select(static name => $"'{RetainedForm.Cut(name, LongestName)}'"))
+        + (names.Count > MaxNamed ? $" and {names.Count - MaxNamed} more" : string.Empty);
+}

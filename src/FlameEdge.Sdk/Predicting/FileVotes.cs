@@ -1,0 +1,63 @@
+using FlameEdge.Data;
+using FlameEdge.Models;
+using FlameEdge.Rounds;
+
+namespace FlameEdge.Predicting;
+
+/// <summary>Gives each recording one class: the one with the largest sum of confidence over its windows.</summary>
+internal sealed class FileVotes(IMeasuredRows file, IReadOnlyList<string> classes)
+{
+    private readonly ClassCounter _score = new(classes.Count);
+    private bool _hasScored;
+
+    /// <summary>The confusion matrix of the files, after all rows are read; null if they have no labels that the model knows.</summary>
+    public ConfusionMatrix? Matrix => _hasScored ? _score.ToMatrix().Named(classes) : null;
+
+    /// <summary>The rows with the class of their file. A file's rows come when its last one is predicted.</summary>
+    public IEnumerable<PredictedRow> AddTo(IEnumerable<PredictedRow> rows)
+    {
+        List<PredictedRow> windows = [];
+        foreach (var row in rows)
+        {
+            windows.Add(row);
+            if (row.Row + 1 < file.Count && file.RecordingOf(row.Row + 1) == file.RecordingOf(row.Row))
+            {
+                continue;
+            }
+
+            var name = Vote(windows);
+            foreach (var window in windows)
+            {
+                yield return window with
+                {
+                    FileClass = name,
+                };
+            }
+
+            windows.Clear();
+        }
+    }
+
+    private string? Vote(List<PredictedRow> windows)
+    {
+        var sums = new double[classes.Count];
+        foreach (var found in windows.Select(static window => window.Prediction).Where(static found => found.Index >= 0))
+        {
+            sums[found.Index] += found.Confidence;
+        }
+
+        var best = sums.Index().MaxBy(static sum => sum.Item);
+        if (best.Item == 0)
+        {
+            return null;
+        }
+
+        if (file.LabelOf(windows[0].Row) is >= 0 and var label)
+        {
+            _hasScored = true;
+            _score.Add(label, best.Index);
+        }
+
+        return classes[best.Index];
+    }
+}
