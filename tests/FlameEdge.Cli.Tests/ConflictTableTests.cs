@@ -103,6 +103,7 @@ public partial class ConflictTableTests : Tool
     };
 
     [Fact]
+    [Trait("group", "all")]
     public void Each_cell_says_what_the_reader_accepts()
     {
         var rows = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "algorithms.md"))

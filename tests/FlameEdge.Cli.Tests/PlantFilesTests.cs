@@ -24,6 +24,7 @@ public class PlantFilesTests
         """;
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Machines_that_met_different_states_learn_them_all()
     {
         using var bench = Plant("mill.csv", "state,heat,current\n" + Rows(row => row % 2 == 0 ? "idle,0,0" : "jammed,4,0"));
@@ -47,6 +48,7 @@ public class PlantFilesTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_machine_without_a_usable_file_is_named_and_the_others_go_on()
     {
         using var bench = Plant("mill.csv", string.Empty);

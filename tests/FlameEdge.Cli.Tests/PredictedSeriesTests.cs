@@ -33,6 +33,7 @@ public class PredictedSeriesTests
     }
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData("press", "a", "b")]
     [InlineData("machine", "a")]
     [InlineData("Device_ID", "c", "c")]

@@ -8,6 +8,7 @@ public class YamlFuzzTests : Tool
     private const string Marks = "{}[]:,-?*&!|>%@`\"'#\n\t \\~=<\0é\ud83d0a";
 
     [Fact]
+    [Trait("group", "all")]
     public void A_mutated_job_file_answers_with_a_job_or_with_problems()
     {
         var random = new Random(20_240);

@@ -7,6 +7,7 @@ namespace FlameEdge.Tests.Control;
 public sealed class OddProfileTests
 {
     [Fact]
+    [Trait("group", "all")]
     public void A_sensor_profile_with_any_odd_value_is_read_or_rejected()
     {
         using var folder = new TemporaryFolder();

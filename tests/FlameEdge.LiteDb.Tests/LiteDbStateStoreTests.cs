@@ -115,6 +115,7 @@ public sealed class LiteDbStateStoreTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Every_byte_flipped_in_a_sample_opens_with_true_data_or_a_named_error()
     {
         await using (var store = Open())

@@ -15,6 +15,7 @@ public sealed class PowerCutTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(10)]
     [InlineData(7000)]
     public void A_confirmed_commit_stays_and_an_open_one_is_whole_or_absent(int letters)

@@ -15,6 +15,7 @@ public sealed class RowScanTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(0, 10)]
     [InlineData(64, 10)]
     [InlineData(65, 10)]

@@ -12,6 +12,7 @@ public sealed class DamagedDatabaseTests
     private int _count;
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(new[] { "usual" }, null)]
     [InlineData(new[] { "usual", """{"from":"2026-03-04T00:00:00Z","class":"unusual"}""" }, "unusual")]
     [InlineData(new string[0], "unusual")]

@@ -30,6 +30,7 @@ public sealed class WireAdapterTests
         );
 
     [Theory]
+    [Trait("group", "all")]
     [MemberData(nameof(Cuts))]
     public async Task Messages_are_told_whole_and_in_order_and_acknowledged_however_the_bytes_are_cut(MqttProtocolVersion version, int cut)
     {

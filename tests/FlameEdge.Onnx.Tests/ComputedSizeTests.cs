@@ -75,6 +75,7 @@ public class ComputedSizeTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void Random_arithmetic_on_sizes_gives_what_the_runtime_computes()
     {
         var generator = new PortableRandom(5);

@@ -12,6 +12,7 @@ public class MemoryTests
     public static TheoryData<OptimizerKind> Optimizers => [OptimizerKind.Sgd, OptimizerKind.Adam];
 
     [Theory]
+    [Trait("group", "all")]
     [MemberData(nameof(Optimizers))]
     public void Memory_does_not_grow_with_the_steps(OptimizerKind optimizer)
     {

@@ -35,6 +35,7 @@ public class BadModelTests
     public Task Is_refused_in_one_line(string what) => Cases.Single(one => one.What == what).CheckAsync();
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData("Tanh")]
     [InlineData("Softmax")]
     public async Task A_sound_model_by_hand_is_taken(string last)

@@ -31,6 +31,7 @@ public class BadStateTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task An_unfinished_run_is_not_thrown_away()
     {
         using var bench = new Bench();

@@ -20,6 +20,7 @@ public class WaitingTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_quorum_that_is_never_met_fails_the_job_and_a_resume_tries_again()
     {
         using var bench = new Bench();

@@ -96,6 +96,7 @@ public sealed class CanoeBenchTests : IDisposable
         ).IsRefusal(code, named);
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Who_interrupts_is_obeyed_within_a_batch()
     {
         using var interrupt = new CancellationTokenSource();

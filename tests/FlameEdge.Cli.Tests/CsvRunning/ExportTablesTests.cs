@@ -3,6 +3,7 @@ namespace FlameEdge.Cli.Tests.CsvRunning;
 public sealed class ExportTablesTests : Tool
 {
     [Fact]
+    [Trait("group", "all")]
     public async Task A_model_learns_from_the_tags_of_each_machine_and_predicts_the_same_export()
     {
         var lines =

@@ -8,6 +8,7 @@ public sealed class FileSearchTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData("north", "a-csv b-csv-gz c-tsv d-txt")]
     [InlineData("north/?.csv*", "a-csv b-csv-gz")]
     [InlineData("*th/a.csv", "north-a south-a")]
@@ -24,6 +25,7 @@ public sealed class FileSearchTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task What_a_pattern_catches_by_accident_is_left_out_and_named()
     {
         var press = _files.Press("in/a.csv");
@@ -77,6 +79,7 @@ public sealed class FileSearchTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_file_without_column_names_is_read_as_the_refusal_advises()
     {
         var file = _files.Table("a.csv", "0.5,0", row => $"{row % 2 * 9}.5,{row % 2}");

@@ -49,6 +49,7 @@ public sealed class WorthTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_run_of_trees_names_the_column_that_gives_the_label_away()
     {
         var rows = Enumerable.Range(0, 200).Select(static row => $"{row % 7},{row % 2},{(row % 2 == 0 ? "worn" : "ok")}");

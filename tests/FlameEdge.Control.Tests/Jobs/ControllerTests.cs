@@ -88,6 +88,7 @@ public class ControllerTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Stopped_at_any_commit_the_next_run_goes_on_and_moves_nobody()
     {
         var commits = await LifeAsync(stopAt: null, isAfter: false);

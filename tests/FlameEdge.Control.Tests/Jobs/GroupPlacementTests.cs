@@ -26,6 +26,7 @@ public sealed class GroupPlacementTests
         .Select(static agents => agents.Select(static (agent, at) => ($"{agent.Item1}-{at}", agent.Item2)).ToArray());
 
     [Fact]
+    [Trait("group", "all")]
     public void The_aggregator_of_each_hall_runs_in_it_whatever_the_names_and_loads_also_after_a_loss() =>
         Gen.Select(s_agents, Gen.Int[0, 2].Array[12], Gen.Bool)
             .Seeded()

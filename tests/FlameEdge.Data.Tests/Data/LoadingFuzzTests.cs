@@ -41,6 +41,7 @@ public class LoadingFuzzTests : TemporaryFiles
             );
 
     [Fact]
+    [Trait("group", "all")]
     public void Mutated_files_never_crash_any_reader() =>
         Gen.Select(Gen.Int[0, 3], Gen.Select(Gen.Int[0, 500], Gen.Byte).Array[1, 4], Gen.Int[0, 500])
             .Seeded()

@@ -99,6 +99,7 @@ public class VibrationTests : TemporaryFiles
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void A_federated_model_knows_faults_that_a_single_site_has_hardly_seen()
     {
         var loader = new DatasetLoader();

@@ -97,6 +97,7 @@ public sealed class PayloadPropertyTests
             );
 
     [Fact]
+    [Trait("group", "all")]
     public void Any_value_in_any_place_is_a_number_a_missing_one_or_a_fault_of_its_field() =>
         s_members
             .Array[0, 5]

@@ -149,6 +149,7 @@ public sealed class TagListTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void Every_name_that_a_warning_lists_works_as_a_field()
     {
         var listed = 0;

@@ -148,6 +148,7 @@ public class PlannerTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void Whatever_happens_every_trainer_counts_once_and_the_same_measurements_give_the_same_plan() =>
         Gen.Select(Gen.Int[1, 5], Gen.Int[1, 20], Gen.Double[0.01, 30].Array[5], Gen.Double[0, 20].Array[20], Gen.Int[0, 31].Array[8])
             .Seeded()

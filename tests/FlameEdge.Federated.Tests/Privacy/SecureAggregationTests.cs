@@ -11,6 +11,7 @@ public class SecureAggregationTests
     private static readonly MaskedRing s_ring = new(64, 24);
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(0, 0, 0)]
     [InlineData(1, 2, 0)]
     [InlineData(0, 3, 0)]

@@ -73,6 +73,7 @@ public sealed class RealSilenceTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_machine_that_is_off_outside_its_shift_has_two_false_alarms_and_a_stop_is_still_found()
     {
         var agent = Of(Measuring("'x'"), "'alarm':{'checks':[]}");

@@ -114,6 +114,7 @@ public sealed class AnswerTests
     }
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(null, false)]
     [InlineData("unusual", true)]
     public async Task Unusual_behaviour_becomes_usual_by_itself_unless_people_have_judged_it(string? answer, bool isAlarm)

@@ -9,6 +9,7 @@ public sealed class PeerTests
     private static readonly TimeSpan s_step = TimeSpan.FromMinutes(30);
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(true, 4, true)]
     [InlineData(false, 4, false)]
     [InlineData(true, 2, false)]

@@ -144,6 +144,7 @@ public sealed class BlindDeviceTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_device_without_a_place_is_reported_until_a_place_is_free()
     {
         for (var device = 0; device <= DeviceLimit.Default; device++)

@@ -50,6 +50,7 @@ public sealed class FirstDaysTests
     }
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(6.8, false)]
     [InlineData(10, false)]
     [InlineData(21, true)]

@@ -63,6 +63,7 @@ public sealed class JournalEventTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public Task In_any_history_the_open_alarms_of_the_journal_are_those_at_the_broker() =>
         Gen.Int[0, 9]
             .Array[40]

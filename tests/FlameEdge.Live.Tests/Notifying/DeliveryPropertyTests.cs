@@ -12,6 +12,7 @@ public sealed class DeliveryPropertyTests
     private static readonly double[] s_pauses = [0.1, 1, 7, 60, 700, 90_000];
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(false)]
     [InlineData(true)]
     public Task Each_alarm_is_delivered_or_counted_in_a_delivered_summary(bool refuses) =>

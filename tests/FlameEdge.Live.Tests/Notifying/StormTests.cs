@@ -16,6 +16,7 @@ public sealed class StormTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _state.DisposeAsync();
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(1, 0)]
     [InlineData(40, 3)]
     [InlineData(50, 36)]

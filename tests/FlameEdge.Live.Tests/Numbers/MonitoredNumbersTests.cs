@@ -134,6 +134,7 @@ public sealed class MonitoredNumbersTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_value_that_does_not_fit_the_others_raises_an_alarm_though_each_alone_is_usual()
     {
         var run = new PlayedRun();

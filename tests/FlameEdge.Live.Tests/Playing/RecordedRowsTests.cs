@@ -15,6 +15,7 @@ public sealed class RecordedRowsTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData("time", "yyyy-MM-dd'T'HH:mm:ss'Z'")]
     [InlineData("time", "dd.MM.yyyy HH:mm")]
     [InlineData("time", "dd'/'MM'/'yyyy HH:mm")]

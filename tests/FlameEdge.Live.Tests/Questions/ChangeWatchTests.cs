@@ -28,6 +28,7 @@ public sealed class ChangeWatchTests
     };
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData("constant", 0, 0)]
     [InlineData("zero", 0, 0)]
     [InlineData("last digit", 0, 0)]

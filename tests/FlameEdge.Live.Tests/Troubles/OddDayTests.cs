@@ -9,6 +9,7 @@ public sealed class OddDayTests
     private const int ColdFriday = 53;
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(30, 4, 0.08, true)]
     [InlineData(30, 4, 0.08, false)]
     [InlineData(10, 6.5, 0.02, true)]

@@ -10,6 +10,7 @@ public sealed class SpikyDeviceTests
 
     // Three values have one huge spike each, which makes the device spiky. On the thirteenth day the queue rises by less.
     [Theory]
+    [Trait("group", "all")]
     [InlineData(1, false)]
     [InlineData(2, false)]
     [InlineData(4, true)]

@@ -8,6 +8,7 @@ public sealed class TroubleTests
     public static TheoryData<Trouble> Troubles => [.. Enum.GetValues<Trouble>()];
 
     [Theory]
+    [Trait("group", "all")]
     [MemberData(nameof(Troubles))]
     public async Task A_clear_fault_is_found_after_a_trouble(Trouble trouble)
     {

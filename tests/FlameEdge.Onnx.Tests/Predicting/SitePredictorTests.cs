@@ -93,6 +93,7 @@ public sealed class SitePredictorTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void A_cnn_keeps_a_patch_that_serves_two_classes()
     {
         using var sites = new HelpedSites(1, 32) { Settings = s_patches };

@@ -178,6 +178,7 @@ public class AsynchronousTreeTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_coordinator_keeps_an_asynchronous_tree_off_a_slow_link()
     {
         var plan = CoordinatedJobs.Plan(

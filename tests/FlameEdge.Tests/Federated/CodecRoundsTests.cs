@@ -40,6 +40,7 @@ public class CodecRoundsTests
         };
 
     [Theory]
+    [Trait("group", "all")]
     [MemberData(nameof(Pairs))]
     public async Task Every_worker_is_counted_in_every_round_and_the_loss_ends_near_that_of_float32(string up, string down)
     {
@@ -94,6 +95,7 @@ public class CodecRoundsTests
     }
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData("top-k", "delta")]
     [InlineData("sign", "float16")]
     public async Task A_run_stopped_anywhere_resumes_to_the_undisturbed_bits(string up, string down)

@@ -32,6 +32,7 @@ public class MissingQuorumTests
     public static TheoryData<string> Shapes => ["flat", "tree", "fedavgm", "scaffold", "secure"];
 
     [Theory]
+    [Trait("group", "all")]
     [MemberData(nameof(Shapes))]
     public async Task A_round_that_lacks_its_quorum_is_repeated_to_the_bits_of_an_undisturbed_run(string shape)
     {

@@ -38,6 +38,7 @@ public class RobustJobTests
         );
 
     [Theory]
+    [Trait("group", "all")]
     [MemberData(nameof(Rules), DisableDiscoveryEnumeration = true)]
     public async Task Two_of_nine_that_turn_their_change_round_do_not_keep_the_others_from_learning(RobustSpec rule)
     {

@@ -58,6 +58,7 @@ public sealed class QuietBrokerTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Devices_that_send_cost_no_ping()
     {
         await using var plant = await StartAsync();

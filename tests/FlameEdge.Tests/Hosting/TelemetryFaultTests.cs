@@ -59,6 +59,7 @@ public sealed class TelemetryFaultTests : IAsyncLifetime
     }
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(true, "not collected: no right")]
     [InlineData(false, "not collected: InvalidOperationException")]
     public async Task A_failed_subscription_is_named_and_tried_again_and_no_device_counts_as_silent(bool isRefused, string fault)

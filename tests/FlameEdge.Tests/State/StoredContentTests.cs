@@ -79,6 +79,7 @@ public sealed class StoredContentTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void A_controller_with_any_odd_value_is_restored_or_reported()
     {
         var job = FleetJson.Write(ScriptedFleet.Running().Core.Lives["demo"].Record, ControllerJson.Default.JobRecord);

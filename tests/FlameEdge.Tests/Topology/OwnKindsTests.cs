@@ -28,6 +28,7 @@ public class OwnKindsTests
         """;
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_job_runs_with_a_selector_an_optimizer_and_a_format_of_the_programs_own()
     {
         var roles = Roles();

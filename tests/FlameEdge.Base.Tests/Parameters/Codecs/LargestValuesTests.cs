@@ -18,6 +18,7 @@ public class LargestValuesTests
             );
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(1)]
     [InlineData(3_000)]
     [InlineData(299_999)]

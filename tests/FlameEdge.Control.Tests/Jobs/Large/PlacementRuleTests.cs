@@ -15,6 +15,7 @@ public sealed class PlacementRuleTests
     private const int MostAgents = 12;
 
     [Fact]
+    [Trait("group", "all")]
     public void Every_choice_and_every_reason_is_that_of_the_plain_rule()
     {
         var choices = Enumerable.Range(0, Fleets).SelectMany(Compare).ToList();

@@ -20,6 +20,7 @@ public sealed class ReviewPaceTests
 
     // Four seconds: a review every two seconds, or five a second for news. The test's own question adds one.
     [Theory]
+    [Trait("group", "all")]
     [InlineData(BulletinKind.Metrics, WorkPhase.Waiting, 2, 3)]
     [InlineData(BulletinKind.State, WorkPhase.Running, 2, 3)]
     [InlineData(BulletinKind.State, WorkPhase.Waiting, 19, 21)]

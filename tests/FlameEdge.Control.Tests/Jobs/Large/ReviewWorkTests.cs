@@ -32,6 +32,7 @@ public sealed class ReviewWorkTests
 
     // Each search over the fleet for one worker allocates, so a square shows as 16 times the bytes.
     [Fact]
+    [Trait("group", "all")]
     public void Four_times_the_agents_take_less_than_five_times_the_memory_to_place_and_run()
     {
         LargeFleet.Running(Agents / 2);

@@ -63,6 +63,7 @@ public sealed class ArrayTests : TemporaryFiles
         Assert.Contains(message, Refused(Source(("x", NpzBytes.Header(type, [2, width])), ("y", s_y))), StringComparison.Ordinal);
 
     [Fact]
+    [Trait("group", "all")]
     public void A_changed_file_is_refused_or_keeps_its_values()
     {
         var file = NpzBytes.Of(("x", s_x), ("y", s_y));
@@ -76,6 +77,7 @@ public sealed class ArrayTests : TemporaryFiles
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void A_changed_header_is_refused_or_gives_all_values() =>
         Gen.Select(Gen.Int[0, s_x.Length - 17], Gen.Char["0123489(),'<>fiuUSOT \0"])
             .Seeded()

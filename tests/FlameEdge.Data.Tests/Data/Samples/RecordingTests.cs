@@ -125,6 +125,7 @@ public sealed class RecordingTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void A_changed_file_is_refused_or_gives_finite_samples()
     {
         var sound = new WavBytes(32) { IsFloat = true, IsExtensible = true }.Of(0.5, -0.5, 0.25, 0);

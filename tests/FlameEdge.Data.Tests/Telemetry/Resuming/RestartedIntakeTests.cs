@@ -200,6 +200,7 @@ public sealed class RestartedIntakeTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Many_large_windows_are_stored_seldom_and_the_small_ones_first()
     {
         var played = new PlayedIntake("'filter':'+','deviceLevel':0,'fields':['v'],'features':['mean'],'window':{'samples':4000}");

@@ -13,6 +13,7 @@ namespace FlameEdge.Tests.Collaborative.Roles;
 public class RevocationTests
 {
     [Fact]
+    [Trait("group", "all")]
     public async Task What_its_giver_takes_back_a_site_drops_and_takes_back_in_turn_and_nobody_else_can()
     {
         var hub = new MemoryHub();

@@ -20,6 +20,7 @@ public sealed class NumberScoreJobTests : IDisposable
 
     /// <summary>Each device sends sums; the aggregator's score must be that of all rows together.</summary>
     [Theory]
+    [Trait("group", "all")]
     [InlineData(PowerMeters.Flat)]
     [InlineData(
         """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall" }, { "name": "plant" }],"""
@@ -48,6 +49,7 @@ public sealed class NumberScoreJobTests : IDisposable
 
     /// <summary>Nothing is known of the others' data, and each device reports its error to its own people only.</summary>
     [Theory]
+    [Trait("group", "all")]
     [InlineData("\"secureAggregation\": {}", true)]
     [InlineData("\"secureAggregation\": {}", false)]
     [InlineData("\"privacy\": { \"kind\": \"client\", \"clip\": 2, \"noise\": 0.001 }", true)]
@@ -75,6 +77,7 @@ public sealed class NumberScoreJobTests : IDisposable
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task Devices_that_keep_all_secret_take_the_scale_of_the_evaluation_data()
     {
         var text = _meters

@@ -81,6 +81,7 @@ public class ReplicatedJobTests
     }
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(Programs.Aggregator, Programs.MiddleAggregator)]
     [InlineData(Programs.AsynchronousAggregator, Programs.AsynchronousAggregator)]
     public async Task The_trainers_of_a_replica_that_dies_go_to_the_others_and_come_back_with_it(string top, string middle)

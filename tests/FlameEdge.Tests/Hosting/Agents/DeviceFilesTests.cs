@@ -27,6 +27,7 @@ public sealed class DeviceFilesTests : IAsyncLifetime
     }
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData("""{ "name": "d", "path": "notes.txt", "label": "state" }""", "notes.txt: there is no column 'state'", true)]
     [InlineData("""{ "name": "d", "path": "notes.txt.gz", "label": "state" }""", "notes.txt.gz: there is no column 'state'", true)]
     [InlineData(

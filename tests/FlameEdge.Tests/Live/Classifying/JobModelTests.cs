@@ -47,6 +47,7 @@ public class JobModelTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task A_later_model_takes_over_after_a_day_through_a_restart()
     {
         await OfferAsync(s_first);
@@ -86,6 +87,7 @@ public class JobModelTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public async Task The_model_before_comes_back_at_once_and_the_one_that_was_left_stays_away()
     {
         await OfferAsync(s_first);

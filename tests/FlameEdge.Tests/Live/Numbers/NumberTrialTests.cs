@@ -45,6 +45,7 @@ public sealed class NumberTrialTests
     }
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(10.2f, true)]
     [InlineData(7, false)]
     public async Task The_model_of_a_job_is_tried_for_a_day(float factor, bool takesOver)

@@ -27,6 +27,7 @@ public sealed class SurveyLimitTests
     }
 
     [Theory]
+    [Trait("group", "all")]
     [InlineData(256, false, 1, null)]
     [InlineData(2000, false, 1, null)]
     [InlineData(40, true, 32, "an agent has at most 32 datasets")]
@@ -124,6 +125,7 @@ public sealed class SurveyLimitTests
     }
 
     [Fact]
+    [Trait("group", "all")]
     public void Each_machine_that_the_user_names_and_no_other_agent_watches_is_read_exactly_once() =>
         Gen.Select(Gen.Int[0, 2], Gen.Int[0, 3])
             .Array[1, 12]
