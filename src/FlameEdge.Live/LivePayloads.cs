@@ -344,6 +344,7 @@ public sealed record LiveLearning(double Right, double Alone, long Of, IReadOnly
 )]
 [JsonSerializable(typeof(LiveState))]
 [JsonSerializable(typeof(LiveAlarm))]
+[JsonSerializable(typeof(LiveClass))]
 [JsonSerializable(typeof(LiveDeviceList))]
 [JsonSerializable(typeof(LiveEarlierState))]
 [JsonSerializable(typeof(LiveLabel))]

@@ -9,8 +9,12 @@ namespace FlameEdge.Mqtt;
 /// </summary>
 internal sealed class FeedQueue
 {
-    // This number of messages always fits, whatever their size.
+    // This number of messages always fits, unless they are larger than any that a dataset of numbers reads.
     private const int MinMessages = 1024;
+    private const long MaxBytesOfFew = 80L << 20;
+
+    // Labels and reports of availability are at most this large.
+    private const int SmallBytes = 200;
 
     // Sensors' queues also hold the backlog of a gateway: a minute of a thousand small messages a second.
     private const int MaxMessages = 65_536;
@@ -29,15 +33,31 @@ internal sealed class FeedQueue
         _messages = Queues.DropOldest<TopicMessage>(name is null ? MaxMessages : MinMessages, Drop);
     }
 
+    /// <summary>True to refuse new large messages while the queue is full, so that the small ones between them stay.</summary>
+    public bool KeepsSmall { get; init; }
+
     /// <summary>The waiting messages. Pass each one that is read to <see cref="Taken"/>.</summary>
     public ChannelReader<TopicMessage> Reader => _messages.Reader;
+
+    /// <summary>Counts a message as lost if there is no room for it. Its bytes then need no copy.</summary>
+    public bool Refuses(long payloadBytes)
+    {
+        var waiting = Volatile.Read(ref _bytes);
+        var isRefused = KeepsSmall && payloadBytes > SmallBytes && Reader.Count > 0 && waiting + payloadBytes > MaxBytes;
+        if (isRefused)
+        {
+            Interlocked.Increment(ref _lost);
+        }
+
+        return isRefused;
+    }
 
     /// <summary>Adds a message. It never waits.</summary>
     public void Add(TopicMessage message)
     {
         Interlocked.Add(ref _bytes, BytesOf(message));
         _messages.Writer.TryWrite(message);
-        while (Volatile.Read(ref _bytes) > MaxBytes && Reader.Count > MinMessages && Reader.TryRead(out var oldest))
+        while (!KeepsSmall && IsFull() && Reader.TryRead(out var oldest))
         {
             Drop(oldest);
         }
@@ -52,6 +72,8 @@ internal sealed class FeedQueue
         Interlocked.Add(ref _bytes, -BytesOf(message));
         return message with { LostBefore = Interlocked.Exchange(ref _lost, 0) };
     }
+
+    private bool IsFull() => Volatile.Read(ref _bytes) > (Reader.Count > MinMessages ? MaxBytes : MaxBytesOfFew);
 
     private void Drop(TopicMessage message)
     {

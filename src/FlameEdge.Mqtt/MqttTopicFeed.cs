@@ -13,7 +13,7 @@ namespace FlameEdge.Mqtt;
 /// </summary>
 /// <param name="commands">Sends commands, because a broker may end the connection that sends a forbidden one.</param>
 /// <param name="queueName">The name under which dropped messages are counted; null if the readers count them for their datasets.</param>
-internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, string? queueName = null) : ITopicFeed, ICommandSender
+internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, string? queueName = null) : ITopicFeed, IMediaFeed, ICommandSender
 {
     private readonly Lock _gate = new();
     private (string[] Filters, FeedQueue Queue)[] _readers = [];
@@ -22,14 +22,22 @@ internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, st
     public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, CancellationToken cancellationToken) =>
         WatchAsync(filters, static () => { }, cancellationToken);
 
+    /// <inheritdoc/>
+    public IAsyncEnumerable<TopicMessage> WatchMediaAsync(IReadOnlyList<string> filters, CancellationToken cancellationToken) =>
+        WatchAsync(filters, static () => { }, keepsSmall: true, cancellationToken);
+
     /// <summary>Watches the filters, and calls back when the broker has confirmed the subscription.</summary>
-    public async IAsyncEnumerable<TopicMessage> WatchAsync(
+    public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, Action subscribed, CancellationToken cancellationToken) =>
+        WatchAsync(filters, subscribed, keepsSmall: false, cancellationToken);
+
+    private async IAsyncEnumerable<TopicMessage> WatchAsync(
         IReadOnlyList<string> filters,
         Action subscribed,
+        bool keepsSmall,
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        var queue = new FeedQueue(queueName);
+        var queue = new FeedQueue(queueName) { KeepsSmall = keepsSmall };
         var reader = (filters.ToArray(), queue);
         lock (_gate)
         {
@@ -94,16 +102,19 @@ internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, st
     private bool TryPass(string topic, MqttApplicationMessage message)
     {
         ReadOnlyMemory<byte>? payload = null;
+        var isRead = false;
         foreach (var (filters, queue) in _readers)
         {
-            if (MatchesAny(filters, topic))
+            var matches = MatchesAny(filters, topic);
+            isRead |= matches;
+            if (matches && !queue.Refuses(message.Payload.Length))
             {
                 // Copy the payload, because the client reuses its buffer.
                 queue.Add(new(topic, payload ??= message.Payload.ToArray()) { IsRetained = message.Retain });
             }
         }
 
-        return payload is not null;
+        return isRead;
     }
 
     private static bool MatchesAny(string[] filters, string topic)

@@ -177,6 +177,7 @@ public sealed class TopicScheme
             "refusal" => LiveKind.Refusal,
             "history" => LiveKind.History,
             "pong" => LiveKind.Pong,
+            "class" => LiveKind.Class,
             _ => null,
         };
 
@@ -190,6 +191,7 @@ public sealed class TopicScheme
             LiveKind.Command => $"{_prefix}/live/{agent}/{dataset}/{device}/command",
             LiveKind.History => $"{_prefix}/live/{agent}/{dataset}/{device}/history",
             LiveKind.Pong => $"{_prefix}/live/{agent}/{dataset}/{device}/pong",
+            LiveKind.Class => $"{_prefix}/live/{agent}/{dataset}/{device}/class",
             LiveKind.Model => $"{_prefix}/live/{agent}/{dataset}/model",
             LiveKind.Refusal => $"{_prefix}/live/{agent}/{dataset}/{device}/refusal",
             LiveKind.Devices => $"{_prefix}/live/{agent}/devices",

@@ -105,7 +105,7 @@ public sealed partial class FlameEdgeClient
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
         var fleet = new LearningFleet(await FleetReading.ReadAsync(session, cancellationToken).ConfigureAwait(false), dataset);
         fleet.Require();
-        var text = SensorJob.Yaml(dataset, isShared, fleet.IsRaw);
+        var text = fleet.JobOf(isShared);
         return await SubmitTextAsync(text, $"{dataset}.yaml", cancellationToken).ConfigureAwait(false);
     }
 

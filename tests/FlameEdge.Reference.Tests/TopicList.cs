@@ -125,6 +125,7 @@ internal static class TopicList
     [
         OfLive(LiveKind.State, "the agent", "people, dashboards", ("Device state", typeof(LiveState))),
         OfLive(LiveKind.Alarm, "the agent", "people, dashboards", ("Alarm", typeof(LiveAlarm))),
+        OfLive(LiveKind.Class, "the agent", "a program that sorts parts", ("Class of a picture or clip", typeof(LiveClass))),
         OfLive(LiveKind.Question, "the agent", "people, dashboards", ("Question", typeof(LiveQuestion))),
         OfLive(LiveKind.Answer, "people, dashboards", "the agent", ("Answer", typeof(AnswerText))) with
         {

@@ -66,6 +66,9 @@ public enum LiveKind
 
     /// <summary>The agent's reply to the command <c>ping</c>.</summary>
     Pong,
+
+    /// <summary>The class of one picture or clip.</summary>
+    Class,
 }
 
 /// <summary>The topic of a message about live data.</summary>

@@ -10,6 +10,9 @@ internal static class SampleFormats
     /// <summary>The largest height and width that pictures can be resized to.</summary>
     public const int MaxSide = 4096;
 
+    /// <summary>The samples of a window of sound, unless the user sets them. These are 64 ms at 16 kHz, and 21 ms at 48 kHz.</summary>
+    public const int UsualWindow = 1024;
+
     public static IReadOnlyList<string> All { get; } = [Arrays, Pictures, Sound];
 
     /// <summary>The format that a file's ending names; null for other files.</summary>

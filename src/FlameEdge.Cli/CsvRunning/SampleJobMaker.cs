@@ -11,8 +11,7 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <param name="error">Gets a line for each path that is left out.</param>
 internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSettings settings, TextWriter error)
 {
-    // These are 64 ms of sound at 16 kHz, and 21 ms at 48 kHz.
-    private const int UsualWindow = 1024;
+    
 
     // So many entries of a folder decide its format.
     private const int SurveyedEntries = 1000;
@@ -90,7 +89,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             PredictsInput = predictsInput,
             WindowSamples = !isSound
                 ? null
-                : request.Window ?? (request.Model?.Sample.DefaultIfEmpty().Max() is > 2 and var samples ? samples : UsualWindow),
+                : request.Window ?? (request.Model?.Sample.DefaultIfEmpty().Max() is > 2 and var samples ? samples : SampleFormats.UsualWindow),
             HasRawWindows = request.Model is not null || model.Kind == "cnn",
             IsDeep = !model.IsTrees,
             EarlyStop = CsvJobMaker.EarlyStopOf(model),

@@ -56,8 +56,16 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
         fleet.Require();
         await RequireControllerAsync(cancellationToken);
         var file = new LearnFile(Folder, dataset);
-        var parcel = file.Prepare(isShared, fleet.IsRaw);
+        var parcel = file.Prepare(isShared, fleet.JobOf);
         await output.WriteLineAsync($"Job: {file.Path}{(file.IsChanged ? ", with your changes" : string.Empty)}");
+        if (fleet.Format is not null && !file.IsChanged)
+        {
+            await output.WriteLineAsync(
+                $"Each gateway sends up to {Math.Ceiling(fleet.BytesOfRun / 1e6)} MB in a run, once a day, and the aggregator receives all of that. "
+                    + "No picture and no sound is sent."
+            );
+        }
+
         FleetReading.WarnOfMembers(agents, parcel.Text, error);
         if (fleet.LeftOut is { } leftOut)
         {

@@ -4,6 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Running;
 using FlameEdge.State;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Learning;
 
@@ -21,17 +22,19 @@ internal sealed class LearnFile(string folder, string dataset)
         && text != SensorJob.Yaml(dataset, isShared: false)
         && text != SensorJob.Yaml(dataset, isShared: true)
         && text != SensorJob.Yaml(dataset, isShared: true, isRaw: true)
+        && text != SensorJob.OfMedia(dataset, SampleFormats.Pictures)
+        && text != SensorJob.OfMedia(dataset, SampleFormats.Sound)
         && text != SensorJob.FormerShared(dataset);
 
     /// <summary>Writes the job unless the user has changed the file, and then reads the file.</summary>
     /// <exception cref="TopologyException">The changed file has a mistake, or is another job.</exception>
     /// <exception cref="StateException">The file cannot be written.</exception>
-    public JobParcel Prepare(bool isShared, bool isRaw = false)
+    public JobParcel Prepare(bool isShared, Func<bool, string> jobOf)
     {
         if (!IsChanged)
         {
+            var text = Encoding.UTF8.GetBytes(jobOf(isShared));
             Directory.CreateDirectory(folder);
-            var text = Encoding.UTF8.GetBytes(SensorJob.Yaml(dataset, isShared, isRaw));
             DurableFile.Write(System.IO.Path.GetFullPath(Path), new ReadOnlySequence<byte>(text));
         }
 

@@ -34,4 +34,7 @@ public sealed record TelemetryFigures
 
     /// <summary><c>true</c> if the rows hold raw samples. Missing otherwise, and from older agents.</summary>
     public bool? Raw { get; init; }
+
+    /// <summary><c>images</c> or <c>wav</c> if the messages are pictures or clips. Missing otherwise.</summary>
+    public string? Format { get; init; }
 }

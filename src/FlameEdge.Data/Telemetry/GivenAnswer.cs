@@ -23,6 +23,9 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
     /// <summary>True if the answer is only about the last window of the period.</summary>
     public bool IsAboutLast { get; init; }
 
+    /// <summary>True if the answer is about the alarm of a class.</summary>
+    public bool IsAboutClass { get; init; }
+
     /// <summary>True if the class is to be added to the dataset.</summary>
     public bool AddsClass { get; init; }
 

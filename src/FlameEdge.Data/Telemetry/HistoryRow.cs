@@ -9,6 +9,9 @@ internal sealed record HistoryRow(DateTimeOffset Time, float[] Values, bool IsUn
     /// <summary>The input of a model of raw samples. The history does not store it.</summary>
     public float[]? Samples { get; init; }
 
+    /// <summary>True if the model gave this window a class that raises an alarm. The history does not store it.</summary>
+    public bool ShowsFault { get; init; }
+
     /// <summary>The states that tell how the machine worked, such as <c>RUN</c>; null for none.</summary>
     public string? Mode { get; init; }
 }

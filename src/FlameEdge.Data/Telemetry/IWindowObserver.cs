@@ -1,3 +1,5 @@
+using FlameEdge.Telemetry.Media;
+
 namespace FlameEdge.Telemetry;
 
 /// <summary>
@@ -55,4 +57,7 @@ internal interface IWindowObserver
     /// <param name="features">The window's watched features.</param>
     /// <param name="samples">[fields, samples]; empty without <c>features: samples</c>. The observer may keep the array.</param>
     void Take(string device, float[] features, double[] values, float[] samples) => Take(device, features, values);
+
+    /// <summary>Receives a picture or a clip. A model may take its time here. The observer may keep the rows, but not the message.</summary>
+    void Take(string device, MediaMessage media) => Take(device, media.Summary);
 }

@@ -18,9 +18,10 @@ internal sealed class LearnedColumns
         _samples = settings.RawSamples;
         var names = WindowFeatures.ColumnsOf(settings);
         var terms = NumberLabelRules.Of(settings);
-        var each = names.Length / Math.Max(1, settings.Fields.Count); // The checks call this before they reject settings without fields.
+        var fields = settings.WatchedFields;
+        var each = names.Length / Math.Max(1, fields.Count); // The checks call this before they reject settings without fields.
         bool IsLabel(string field) => terms?.Labels.Any(label => label.Column == field) == true;
-        _ofWindow = [.. Enumerable.Range(0, names.Length).Where(at => terms?.Ahead is not null || !IsLabel(settings.Fields[at / each]))];
+        _ofWindow = [.. Enumerable.Range(0, names.Length).Where(at => terms?.Ahead is not null || !IsLabel(fields[at / each]))];
         _ofValues = terms?.Ahead is null
             ? []
             : [.. Enumerable.Range(0, terms.Labels.Count).Where(at => !names.Contains($"{terms.Labels[at].Column} mean"))];

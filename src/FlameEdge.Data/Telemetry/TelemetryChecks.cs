@@ -19,13 +19,14 @@ internal static class TelemetryChecks
     /// <summary>Returns each problem, with its key relative to the dataset and the reason.</summary>
     public static IEnumerable<(string Key, string Why)> Of(TelemetrySettings settings)
     {
-        var labels = settings.LearnsNumbers
+        var labels = settings is { LearnsNumbers: true, IsMedia: false }
             ? NumberLabelChecks.Of(settings)
             : Labels(settings).Concat(NumberLabelChecks.OfClasses(settings));
         var messages = General(settings)
             .Concat(States(settings))
             .Concat(Topics(settings))
             .Concat(Devices(settings))
+            .Concat(MediaChecks.Of(settings))
             .Concat(DecodingKeys.Checks(settings))
             .Concat(ReportKeys.Checks(settings));
         foreach (var (key, isSound, why) in messages.Concat(WindowChecks.Of(settings)).Concat(labels).Concat(Bounds(settings)))
@@ -46,12 +47,12 @@ internal static class TelemetryChecks
         );
         yield return (
             "fields",
-            (settings.Fields.Count is > 0 and <= MaximumFields || settings.HasOnlyStates)
+            (settings.Fields.Count is > 0 and <= MaximumFields || settings.HasOnlyStates || settings.IsMedia)
                 && settings.Fields.TrueForAll(IsName)
                 && settings.Fields.Distinct().Count() == settings.Fields.Count,
             $"name 1 to {MaximumFields} different fields"
         );
-        var hasColumns = settings.Format == "csv" ? settings.Columns.Count is > 0 and <= MaximumFields : settings.Columns.Count == 0;
+        var hasColumns = settings.Format == "csv" ? settings.Columns.Count is > 0 and <= MaximumFields : settings.Columns.Count == 0 || settings.IsMedia;
         yield return (
             "columns",
             hasColumns,

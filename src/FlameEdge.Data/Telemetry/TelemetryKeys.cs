@@ -10,7 +10,7 @@ internal static class TelemetryKeys
     private const string SomeFields = """["temperature", "vibration.x"]""";
     private const string SomeTopics = """["plant/hall-1/#"]""";
 
-    private static readonly string[] s_formats = ["json", "csv", "influx", "sparkplug"];
+    private static readonly string[] s_formats = ["json", "csv", "influx", "sparkplug", SampleFormats.Pictures, SampleFormats.Sound];
     private static readonly string[] s_keys =
     [
         .. TelemetryJson
@@ -54,7 +54,8 @@ internal static class TelemetryKeys
             QualityField = fields.Value("qualityField")?.Quoted(),
             Decode = DecodingKeys.Read(fields.Value("decode")),
             Window = WindowOf(fields.Given("window")),
-            Features = FeaturesOf(fields.Given("features")) ?? usual.Features,
+            Size = fields.Value("size") is { } size ? [.. OneOrList(size).Select(static side => side.Whole(1, MediaChecks.MaxSide) ?? 1)] : null,
+            Bits = fields.Whole("bits", 8, 16),
             Bands =
             [
                 .. fields.Given("bands")?.Items("a list such as [10, 50, 200]")?.Select(static one => one.Number()).OfType<double>() ?? [],
@@ -75,6 +76,7 @@ internal static class TelemetryKeys
                 ?? usual.MaximumRate,
             MaxDevices = fields.Whole("maxDevices", 1, DeviceLimit.Largest),
         };
+        settings.Features = FeaturesOf(fields.Given("features")) ?? settings.Features;
         settings.Reservoir = ReservoirOf(fields.Given("reservoir"), settings.IsRaw ? TelemetryChecks.MostRows(settings) : int.MaxValue);
         return settings;
     }

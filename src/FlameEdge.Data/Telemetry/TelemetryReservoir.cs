@@ -142,4 +142,7 @@ internal sealed record TelemetryRow(float[] Features, int Label)
 
     /// <summary>The number of earlier rows that got their label only after this row was measured.</summary>
     public long Waited { get; init; }
+
+    /// <summary>The number that all rows of one clip share; null for other rows.</summary>
+    public long? Recording { get; init; }
 }

@@ -1,3 +1,5 @@
+using FlameEdge.Telemetry.Media;
+
 namespace FlameEdge.Telemetry;
 
 /// <summary>Samples that one device took one after the other, all under one label.</summary>
@@ -14,6 +16,9 @@ internal sealed record TelemetrySamples(double? TimeSeconds, double[][] Fields, 
 
     /// <summary>True if the sender marks them as past values. They can give rows, but no monitor receives them.</summary>
     public bool IsHistorical { get; init; }
+
+    /// <summary>The picture or clip that the only sample stands for; null in other formats.</summary>
+    public MediaMessage? Media { get; init; }
 
     /// <summary>The number of samples per field.</summary>
     public int Count => Fields[0].Length;

@@ -1,6 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using FlameEdge.Data.Samples;
 using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Media;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Telemetry;
 
@@ -11,6 +14,8 @@ public sealed class TelemetrySettings
     internal const double DefaultTimeUnitSeconds = 0.001;
 
     private const int NamesOfDevice = 4;
+
+    
 
     /// <summary>Name of the dataset in jobs: 1 to 36 of <c>a-z</c>, <c>0-9</c> and dashes.</summary>
     public string Name { get; set; } = string.Empty;
@@ -33,12 +38,14 @@ public sealed class TelemetrySettings
     public List<string>? Only { get; set; }
 
     /// <summary>Form of the messages: <c>json</c>, which also reads CBOR, <c>csv</c> with one sample a line,
-    /// <c>influx</c> for Influx line protocol, or <c>sparkplug</c> for Sparkplug B.</summary>
+    /// <c>influx</c> for Influx line protocol, <c>sparkplug</c> for Sparkplug B, <c>images</c> for one picture a message, or <c>wav</c>
+    /// for one clip a message.</summary>
     public string Format { get; set; } = "json";
 
     /// <summary>
     /// The values to read: JSON paths such as <c>vibration.x</c>, names from <see cref="Columns"/>, or the names of Influx fields or
-    /// Sparkplug metrics. Each field gives features of its own.
+    /// Sparkplug metrics. Each field gives features of its own. With <c>images</c> and <c>wav</c>, it may name the JSON field that holds
+    /// the file as base64.
     /// </summary>
     public List<string> Fields { get; set; } = [];
 
@@ -65,8 +72,20 @@ public sealed class TelemetrySettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool OnlyChanges { get; set; }
 
-    /// <summary>All columns of a CSV line, in their order.</summary>
+    /// <summary>All columns of a CSV line, in their order. With <c>wav</c>, the names of the channels; by default the first two are read.</summary>
     public List<string> Columns { get; set; } = [];
+
+    /// <summary>
+    /// The height and width that pictures are resized to: one number or two, at most 1024. Without it, a picture keeps its proportions,
+    /// and is shrunk to at most 96 pixels a side.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [JsonConverter(typeof(NumberOrListConverter))]
+    public List<int>? Size { get; set; }
+
+    /// <summary>The bits that pictures of 16 bits use, such as 10 or 12. By default all.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Bits { get; set; }
 
     /// <summary>
     /// Field with the time of a message's first sample: a number, or ISO 8601, which is UTC if it names no offset. With it, the agent
@@ -143,9 +162,13 @@ public sealed class TelemetrySettings
     /// <summary>
     /// Features of each field: some of <c>mean</c>, <c>std</c>, <c>min</c>, <c>max</c>, <c>rms</c>, <c>peakToPeak</c>, <c>kurtosis</c>,
     /// <c>spectrum</c> and <c>envelope</c>. The last two need windows of at least 32 samples. <c>samples</c> alone gives a model the
-    /// samples themselves.
+    /// samples themselves. Clips get all features by default, and pictures get their texture.
     /// </summary>
-    public List<string> Features { get; set; } = ["mean", "std", "rms", "peakToPeak", "kurtosis"];
+    public List<string> Features
+    {
+        get => field ??= IsMedia ? [] : ["mean", "std", "rms", "peakToPeak", "kurtosis"];
+        set;
+    }
 
     /// <summary>
     /// Rising limits in Hz, such as <c>[10, 50, 200]</c>. Each pair of neighbours gives one more feature of each field: log10 of the power
@@ -222,6 +245,25 @@ public sealed class TelemetrySettings
     /// <summary>True if messages name their device; false if all are of one.</summary>
     internal bool HasDevices => DeviceLevels.Count > 0 || DeviceFields.Count > 0 || Format == "sparkplug";
 
+    /// <summary>True if each message is a picture or a clip.</summary>
+    internal bool IsMedia => Format is SampleFormats.Pictures or SampleFormats.Sound;
+
+    /// <summary>How a picture or a clip becomes rows; null for other formats.</summary>
+    internal MediaForm? Media =>
+        Format switch
+        {
+            SampleFormats.Pictures => new PictureRows(Size is [var side] ? [side, side] : Size, Bits),
+            SampleFormats.Sound => new ClipRows(
+                new() { Samples = Window.Samples ?? SampleFormats.UsualWindow, Step = (int?)Window.Step, Features = Features },
+                Columns.Count > 0 ? Columns : [SoundWindows.NameOf(0), SoundWindows.NameOf(1)],
+                RateHz
+            ),
+            _ => null,
+        };
+
+    /// <summary>The fields that give features. A picture or a clip is one field.</summary>
+    internal List<string> WatchedFields => Media is { } media ? [media.Noun] : Fields;
+
     /// <summary>True if the dataset has states and no measurements, and so makes no windows.</summary>
     internal bool HasOnlyStates => Fields.Count == 0 && States is { Count: > 0 };
 
@@ -229,7 +271,7 @@ public sealed class TelemetrySettings
     internal IEnumerable<string> ReadFields => NumberFields.Concat(States ?? []);
 
     /// <summary>True if a row holds the samples of a window: [fields, samples].</summary>
-    internal bool IsRaw => Features is [Topology.WindowSpec.Raw];
+    internal bool IsRaw => Features is [WindowSpec.Raw];
 
     /// <summary>The samples of each field in a row; 0 if a row holds features.</summary>
     internal int RawSamples => IsRaw ? WindowBuffer.LengthsOf(this).Samples : 0;
@@ -245,7 +287,7 @@ public sealed class TelemetrySettings
 
     /// <summary>The fields whose numbers are read: first those for features, then those that only labels and rules need.</summary>
     internal IEnumerable<string> NumberFields =>
-        Fields
+        WatchedFields
             .Concat(Label.Rules.Select(static rule => rule.Field))
             .Concat(LearnsNumbers ? Label.Fields.Append(Label.Field).OfType<string>() : [])
             .Distinct();

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Media;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry;
@@ -39,6 +40,11 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     /// <summary>The length of a window and the step between two windows, both in samples.</summary>
     public static (int Samples, int Step) LengthsOf(TelemetrySettings settings)
     {
+        if (settings.Media is { } media)
+        {
+            return media is ClipRows { Window: var window } ? (window.Samples, window.Step ?? window.Samples) : (1, 1);
+        }
+
         // Lengths are capped before the conversion to int, so that the checks reject a huge value as too long.
         var scale = settings.Window.Samples is null ? settings.RateHz ?? 1 : 1;
         var samples = Rounded((settings.Window.Samples ?? settings.Window.Seconds ?? 0) * scale);

@@ -20,10 +20,13 @@ internal static class WindowChecks
 
     /// <summary>Returns each check with its key relative to the dataset, whether it passed, and the requirement.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> Of(TelemetrySettings settings) =>
-        OfLength(settings).Concat(OfFeatures(settings)).Concat(OfRawSamples(settings)).Concat(OfReadings(settings));
+        OfLength(settings).Concat(settings.IsMedia ? [] : OfFeatures(settings).Concat(OfRawSamples(settings))).Concat(OfReadings(settings));
 
     /// <summary>Checks the length and the step, which every window needs.</summary>
-    public static IEnumerable<(string Key, bool IsSound, string Why)> OfLength(TelemetrySettings settings)
+    public static IEnumerable<(string Key, bool IsSound, string Why)> OfLength(TelemetrySettings settings) =>
+        settings.IsMedia ? MediaChecks.OfWindows(settings) : OfSamples(settings);
+
+    private static IEnumerable<(string Key, bool IsSound, string Why)> OfSamples(TelemetrySettings settings)
     {
         var window = settings.Window;
         if (settings.HasOnlyStates && window is { Samples: null, Seconds: null })

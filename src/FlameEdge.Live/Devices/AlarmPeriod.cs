@@ -12,6 +12,9 @@ internal sealed record AlarmPeriod(string Id, DateTimeOffset From, DateTimeOffse
     /// <summary>The class of the alarm, until people contradict it; null for unusual behaviour.</summary>
     public string? Class { get; init; }
 
+    /// <summary>True for the alarm of a class, also after people have contradicted it.</summary>
+    public bool IsOfClass { get; init; }
+
     /// <summary>The id by which answers refer to an alarm for a class or for unusual behaviour; null for other kinds.</summary>
     public static string? IdOf(LiveAlarm alarm) =>
         alarm.Is(CauseKind.Class) || alarm.Is(CauseKind.Behaviour)

@@ -4,6 +4,7 @@ using FlameEdge.Live.Devices.Captions;
 using FlameEdge.Live.History;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Media;
 
 namespace FlameEdge.Live.Devices;
 
@@ -24,6 +25,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly WatchedDevices _devices;
     private readonly DeviceTurns _turns;
     private readonly BlindSpots _blind;
+    private readonly ClassPosts _classes;
     private long _windows;
     private bool _isTurnWanted = true;
     private readonly ModelInUse _model = new();
@@ -47,6 +49,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         _devices = new(terms, _posts, Recent, journal);
         _questions = new(terms, _devices);
         _blind = new(terms, _devices, _posts);
+        _classes = new(terms.Dataset, _blind.Lines);
         Model = new(_gate, _model, _devices, _posts, () => Now);
         Requests = new(_gate, terms, _model, _devices, _posts, _questions, () => (Now, time.GetUtcNow()), HurryAll);
         Overview = new(_gate, _devices, _blind);
@@ -308,6 +311,41 @@ internal sealed class DatasetMonitor : IWindowObserver
         Hurry();
     }
 
+    /// <inheritdoc/>
+    public void Take(string device, MediaMessage media)
+    {
+        Interlocked.Add(ref _windows, media.Rows.Count);
+        LiveMetrics.AddWindows(_terms.Dataset, media.Rows.Count);
+
+        // A network may take long, and the alarms of all datasets wait while a turn waits for the lock.
+        var (named, why) = _model.ClassOf(media, LevelOf(device));
+        lock (_gate)
+        {
+            var utc = _time.GetUtcNow();
+            if (GetOrAdd(device, Now) is not { } sender)
+            {
+                return;
+            }
+
+            if (sender.Take(media.Summary, named, _model, Now, utc) is { } row)
+            {
+                foreach (var values in media.Rows)
+                {
+                    Recent.Add(sender.Level, row with { Values = values }, Now);
+                }
+            }
+
+            if (_terms.Model is not null)
+            {
+                _classes.Add(sender.Level, media, named, why, utc);
+            }
+
+            _turns.TickAtOnce(sender, Now, utc);
+        }
+
+        Hurry();
+    }
+
     /// <summary>Announces all devices again, because a receiver may have lost the announcements.</summary>
     public void AnnounceAgain()
     {
@@ -348,7 +386,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         lock (_gate)
         {
             _isTurnWanted = false;
-            return _turns.Take(Now, _time.GetUtcNow(), isEnding);
+            return _classes.MoveTo(_turns.Take(Now, _time.GetUtcNow(), isEnding));
         }
     }
 
@@ -357,7 +395,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (_gate)
         {
-            return _turns.TakeFresh(Now, _time.GetUtcNow());
+            return _classes.MoveTo(_turns.TakeFresh(Now, _time.GetUtcNow()));
         }
     }
 

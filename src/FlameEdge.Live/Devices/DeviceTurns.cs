@@ -36,6 +36,13 @@ internal sealed class DeviceTurns(
     /// <summary>Marks a device as changed for the next turn.</summary>
     public void Note(WatchedDevice device) => _fresh.Add(device);
 
+    /// <summary>Evaluates a device before the next turn. The frame after a bad part must not hide it.</summary>
+    public void TickAtOnce(WatchedDevice device, TimeSpan now, DateTimeOffset utc)
+    {
+        Tick(device, now, utc);
+        Note(device);
+    }
+
     /// <summary>Excludes the time since the last turn, because the agent could not listen.</summary>
     public void Excuse(TimeSpan now)
     {

@@ -4,12 +4,15 @@ using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Numbers;
 using FlameEdge.Telemetry;
 using FlameEdge.Telemetry.Collecting;
+using FlameEdge.Telemetry.Media;
 
 namespace FlameEdge.Live.Devices;
 
 /// <summary>Holds a monitor's model, which predicts classes or measured values, and its confidence threshold. Not thread-safe.</summary>
 internal sealed class ModelInUse
 {
+    // Guards the model itself, which classifies pictures outside the monitor's lock.
+    private readonly Lock _using = new();
     private IWindowClassifier? _classifier;
 
     /// <summary>The classes that the model knows; empty without a model.</summary>
@@ -37,8 +40,12 @@ internal sealed class ModelInUse
     /// <summary>Switches to this model, or to none for null, and disposes of the previous one.</summary>
     public void Use(IWindowClassifier? model)
     {
-        _classifier?.Dispose();
-        _classifier = model;
+        lock (_using)
+        {
+            _classifier?.Dispose();
+            _classifier = model;
+        }
+
         SureAbove = Certainty.Unjudged;
         IsUnjudged = model is not null;
         Numbers = model is null ? null : new(model as INumberModel);
@@ -68,6 +75,7 @@ internal sealed class ModelInUse
     {
         try
         {
+            using var held = _using.EnterScope();
             NamedClass? named = _classifier is LearnerClassifier learner
                 ? learner.Name(level, features)
                 : _classifier?.Classify(samples ?? features);
@@ -76,6 +84,23 @@ internal sealed class ModelInUse
         catch (ModelMismatchException)
         {
             return null;
+        }
+    }
+
+    /// <summary>The class of a picture or a clip, or why it has none. Any thread may call this.</summary>
+    public (NamedClass? Named, string? Why) ClassOf(MediaMessage media, string level)
+    {
+        try
+        {
+            using var held = _using.EnterScope();
+            NamedClass? named = _classifier is IMediaClassifier whole ? whole.Classify(media) : ClassOf(media.Summary, level);
+            return named is { } found && double.IsFinite(found.Confidence) ? (found, null)
+                : _classifier is null ? (null, "it has no model yet; the topic 'model' has the reason")
+                : (null, "the model has no answer");
+        }
+        catch (ModelMismatchException error)
+        {
+            return (null, error.Message);
         }
     }
 }

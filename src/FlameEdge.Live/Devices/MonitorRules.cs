@@ -5,6 +5,7 @@ using FlameEdge.Live.Settings;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Telemetry;
 using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Media;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
@@ -34,6 +35,12 @@ internal sealed record MonitorRules
 
     /// <summary>The number of a window's values per field. The values of one field are adjacent.</summary>
     public int ValuesOfField => (Values.Count - Labels.Count) / Math.Max(1, Fields.Count);
+
+    /// <summary>True if each message is a picture or a clip, which stands for one part or event.</summary>
+    public bool IsMedia { get; init; }
+
+    /// <summary>False if the monitor neither learns nor checks the usual behaviour.</summary>
+    public bool WatchesUsual { get; init; } = true;
 
     /// <summary>True if topics name devices; otherwise the dataset is one device.</summary>
     public required bool HasDevices { get; init; }
@@ -141,28 +148,32 @@ internal sealed record MonitorRules
             .Index()
             .Where(label => !form.Values.Contains(label.Item))
             .ToList();
+        var raiseAfter = dataset.IsMedia && settings.Alarm.GivenRaiseAfter is null ? TimeSpan.Zero : TimeOf(settings.Alarm.RaiseAfter);
+        var watchesUsual = dataset.Media is not PictureRows || settings.Alarm.Checks is [_, ..];
         return new()
         {
             Dataset = settings.Dataset,
+            IsMedia = dataset.IsMedia,
+            WatchesUsual = watchesUsual,
             Form = form with { Values = [.. form.Values, .. labels.Select(static label => label.Item)] },
             Labels = [.. labels.Select(static label => label.Index)],
             Raw = RawInputs.Of(dataset),
             HasDevices = dataset.HasDevices,
             MaxDevices = dataset.Places,
-            Fields = [.. dataset.Fields],
+            Fields = [.. dataset.WatchedFields],
             Filter = dataset.Filter.Length > 0 ? dataset.Filter : dataset.Topics.Values.FirstOrDefault(string.Empty),
             Scope = dataset.Only is null ? null : new(dataset),
             States = [.. dataset.States ?? []],
             When = [.. FixedRules.StatesOf(settings)],
             Described = new(settings, [.. dataset.ReadFields]),
             Limits = [.. (settings.Limits ?? []).Select(FieldLimit.Of)],
-            FirstSilentAfter = settings.FirstSilentAfter is { } first ? TimeOf(first) : null,
+            FirstSilentAfter = settings.FirstSilentAfter is { } first ? TimeOf(first) : dataset.IsMedia ? SilenceWatch.OfEvents : null,
             Model = settings.Model,
             QuestionsPerDay = dataset.Label.IsGiven ? 0 : settings.QuestionsPerDay,
             Classes = dataset.Classes,
             ChosenClasses = settings.Alarm.Classes,
             Features = [.. dataset.Features],
-            Sampling = WindowBuffer.Described(dataset),
+            Sampling = dataset.IsMedia ? null : WindowBuffer.Described(dataset),
             Window = new()
             {
                 Samples = dataset.Window.Samples,
@@ -170,16 +181,16 @@ internal sealed record MonitorRules
                 Step = dataset.Window.Step,
             },
             SilentAfter = settings.SilentAfter is { } text ? TimeOf(text) : null,
-            RaiseAfter = TimeOf(settings.Alarm.RaiseAfter),
+            RaiseAfter = raiseAfter,
             ClearAfter = TimeOf(settings.Alarm.ClearAfter),
             AcceptAfter = TimeOf(settings.Alarm.AcceptAfter),
             IsAnnounced = settings.Discovery is not null,
             Detector = new()
             {
                 FalseAlarmsPerWeek = settings.Alarm.FalseAlarmsPerWeek,
-                RaiseAfter = TimeOf(settings.Alarm.RaiseAfter),
+                RaiseAfter = raiseAfter,
                 ClearAfter = settings.Alarm.HasClearAfter ? TimeOf(settings.Alarm.ClearAfter) : null,
-                Checks = settings.Alarm.Checks is { } checks ? CheckSet.Of(checks) : CheckSet.All,
+                Checks = settings.Alarm.Checks is { } checks ? CheckSet.Of(checks) : watchesUsual ? CheckSet.All : default,
                 HasPeers = settings.Peers,
             },
         };

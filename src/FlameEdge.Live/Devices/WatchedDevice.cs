@@ -16,6 +16,7 @@ internal sealed class WatchedDevice
     private const double MaxShownScore = 999;
     private const int LongestShown = 100;
     private static readonly TimeSpan s_day = TimeSpan.FromDays(1);
+    private static readonly TimeSpan s_testWithoutDelay = TimeSpan.FromSeconds(30);
     private readonly MonitorRules _terms;
     private readonly ShownName _shown;
     private readonly SilenceWatch _silence;
@@ -226,7 +227,7 @@ internal sealed class WatchedDevice
 
     /// <summary>True if the device's state shows the values of its last window, or its readings before the first window.</summary>
     public bool ShowsValues =>
-        _terms is { IsMetered: false, SendsHistory: true } && !IsSilent && (_targets.Newest is not null || _first.AreShown);
+        _terms is { IsMetered: false, SendsHistory: true, WatchesUsual: true } && !IsSilent && (_targets.Newest is not null || _first.AreShown);
 
     /// <summary>The values that the device's state shows; null if it shows none.</summary>
     public IReadOnlyDictionary<string, double>? Values =>
@@ -271,7 +272,7 @@ internal sealed class WatchedDevice
     /// <summary>Classifies the last window if it came before the model was open.</summary>
     public void NameLast(ModelInUse model)
     {
-        if (_terms.Model is not null && _classes.Named is null && _targets.Last is { } last && !IsBlind)
+        if (_terms is { Model: not null, IsMedia: false } && _classes.Named is null && _targets.Last is { } last && !IsBlind)
         {
             _classes.Take(model.ClassOf(last.Values, Level, last.Samples), model, last.Values.AsSpan().Count(float.NaN));
         }
@@ -309,7 +310,7 @@ internal sealed class WatchedDevice
         _clock.NoteWindow(now);
         _classes.Take(named, model, named is null ? 0 : features.AsSpan().Count(float.NaN));
         var compared = _numbers.Take(features, samples ?? features, now);
-        if (!IsPaused && _changes.Take(features, _usual.IsLearning, now, utc, States.ModeCount) is { } question && !_classes.ShowsFault)
+        if (!IsPaused && !_terms.IsMedia && _changes.Take(features, _usual.IsLearning, now, utc, States.ModeCount) is { } question && !_classes.ShowsFault)
         {
             // A change that the model classifies as a fault gets an alarm, so it needs no question.
             Ask(new(question, features));
@@ -317,8 +318,8 @@ internal sealed class WatchedDevice
 
         _sources.Incident.Take(features, utc - _targets.Newest?.Time ?? default);
         var hasClass = Causes[CauseKind.Class] is not null && !Causes.IsResting(CauseKind.Class);
-        var isUnusual = hasClass || _usual.IsOn || _changes.ShowsFault || _sources.Incident.IsInDoubt;
-        var last = new HistoryRow(utc, features, isUnusual) { Samples = samples, Mode = States.ModeText };
+        var isUnusual = (_terms.IsMedia ? _classes.ShowsFault : hasClass) || _usual.IsOn || _changes.ShowsFault || _sources.Incident.IsInDoubt;
+        var last = new HistoryRow(utc, features, isUnusual) { Samples = samples, Mode = States.ModeText, ShowsFault = _classes.ShowsFault };
         _targets.Add(last);
         if (_pausedUntil is not null)
         {
@@ -326,8 +327,12 @@ internal sealed class WatchedDevice
         }
 
         var isKnownFault = hasClass || _classes.ShowsFault || _changes.ShowsFault || _sources.MayShowKnownFault;
-        var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _usual.Step);
-        _usual.Take(compared, peers, _clock.Age(now), utc, isKnownFault, Causes.IsResting(CauseKind.Behaviour));
+        if (_terms.WatchesUsual)
+        {
+            var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _usual.Step);
+            _usual.Take(compared, peers, _clock.Age(now), utc, isKnownFault, Causes.IsResting(CauseKind.Behaviour));
+        }
+
         _minute.Offer(last);
         _classes.Hints.Take(named, now, utc);
         _targets.Question = _classes.Hints.Ask(Question, _changes.Changed is null ? null : _changes.Last?.Id, HasBehaviourAlarm, last, now);
@@ -352,7 +357,7 @@ internal sealed class WatchedDevice
     public HistoryRow? TakeRow(DateTimeOffset utc, bool isEnding) => _minute.TakeDue(isEnding ? DateTimeOffset.MaxValue : utc);
 
     /// <summary>True if the device should learn its usual behaviour again.</summary>
-    public bool IsFitDue(TimeSpan now) => _fits.IsDue(now, _usual.IsInDoubt);
+    public bool IsFitDue(TimeSpan now) => _terms.WatchesUsual && _fits.IsDue(now, _usual.IsInDoubt);
 
     /// <inheritdoc cref="FitSchedule.Hurry"/>
     public void HurryFit() => _fits.Hurry();
@@ -502,7 +507,7 @@ internal sealed class WatchedDevice
     }
 
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
-    public void Test(TimeSpan now) => _sources.Test.Until = now + _terms.RaiseAfter;
+    public void Test(TimeSpan now) => _sources.Test.Until = now + (_terms.RaiseAfter > TimeSpan.Zero ? _terms.RaiseAfter : s_testWithoutDelay);
 
     /// <summary>
     /// Advances the timers. Returns true if the device must be stored. A new class alone is no reason, because it can change every second.
@@ -564,11 +569,11 @@ internal sealed class WatchedDevice
             From = _classes.From,
             Unusual = _usual.OfLimit is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MaxShownScore), 2) : null,
             Numbers = IsSilent ? null : _numbers.Shown,
-            LearningUntil = _usual.IsLearning && !_silence.HasOnlyStates ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
+            LearningUntil = _terms.WatchesUsual && _usual.IsLearning && !_silence.HasOnlyStates ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
             Heard = LastValueTime(now, utc),
             States = _terms is { IsMetered: false, SendsHistory: true } ? States.Values : null,
             Limits = Limits.Texts,
-            Unchecked = _unchecked.Of(Known),
+            Unchecked = LacksClass ? _terms.Fields : _unchecked.Of(Known),
             Ended = Alarm is null ? Causes.LastEnd : null,
             Silent = IsSilent,
             Alarm = Alarm is not null,
@@ -633,6 +638,10 @@ internal sealed class WatchedDevice
             Ask(new(question, _targets.Newest?.Values ?? []));
         }
     }
+
+    // True if the last picture or clip got no class, and either the settings expect one or nothing else checks it.
+    private bool LacksClass =>
+        _terms is { IsMedia: true } and ({ Model: not null } or { WatchesUsual: false }) && _targets.Last is not null && _classes.Named is null && !IsSilent && !IsPaused;
 
     // A change of any of these values is stored at once.
     private (bool, ulong, LiveAlarm?, bool, string?) Essence => (IsSilent, _silence.BlindFields, Alarm, IsPaused, _classes.Corrected);

@@ -32,6 +32,7 @@ internal sealed class RecentWindows(int valueCount)
                 {
                     IsUnusual = row.IsUnusual,
                     Samples = row.Samples,
+                    ShowsFault = row.ShowsFault,
                     Mode = row.Mode,
                 }
             );
@@ -52,6 +53,7 @@ internal sealed class RecentWindows(int valueCount)
                     .Select(static entry => new HistoryRow(entry.Time, entry.Values, entry.IsUnusual)
                     {
                         Samples = entry.Samples,
+                        ShowsFault = entry.ShowsFault,
                         Mode = entry.Mode,
                     }),
             ];
@@ -92,6 +94,8 @@ internal sealed class RecentWindows(int valueCount)
         public bool IsUnusual { get; set; }
 
         public float[]? Samples { get; init; }
+
+        public bool ShowsFault { get; init; }
 
         public string? Mode { get; init; }
     }

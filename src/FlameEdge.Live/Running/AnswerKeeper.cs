@@ -94,6 +94,16 @@ internal sealed class AnswerKeeper(
                 + "the agent has every window of the last hours since its start, and one of each minute of the last 7 days";
         }
 
+        if (monitor.Terms.IsMedia && answer.IsAboutClass)
+        {
+            // Good parts pass between two bad ones.
+            shown = [.. shown.Where(static row => row.ShowsFault)];
+            if (shown.Count == 0)
+            {
+                return "the agent no longer knows which messages raised this alarm; label their time instead";
+            }
+        }
+
         if (answer.IsByTime && !await TryAcceptAsync(answer, cancellationToken))
         {
             return null;

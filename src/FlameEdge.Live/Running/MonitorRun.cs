@@ -126,6 +126,11 @@ internal sealed class MonitorRun
             _host.Tell(line);
         }
 
+        foreach (var classes in output.Classes.Chunk(StatesAtOnce))
+        {
+            await Task.WhenAll(classes.Select(one => PostAsync([one], cancellationToken)));
+        }
+
         var posts = output.Posts.ToLookup(IsFree(output.Posts));
         foreach (var states in posts[true].Chunk(_monitor.Count > DeviceLimit.Few ? StatesAtOnce : 1))
         {

@@ -1,11 +1,12 @@
 using FlameEdge.Live.Classifying;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Numbers;
+using FlameEdge.Telemetry.Media;
 
 namespace FlameEdge.Live.Running;
 
 /// <summary>A finished model under the present names of its classes. A removed class gives no prediction.</summary>
-internal sealed class RenamingClassifier(IWindowClassifier model, MonitorRules terms) : IWindowClassifier
+internal sealed class RenamingClassifier(IWindowClassifier model, MonitorRules terms) : IWindowClassifier, IMediaClassifier
 {
     public IReadOnlyList<string> Classes => [.. model.Classes.Select(terms.NameOf).OfType<string>().Distinct(StringComparer.Ordinal)];
 
@@ -16,8 +17,13 @@ internal sealed class RenamingClassifier(IWindowClassifier model, MonitorRules t
 
     public void ScaleBy(IReadOnlyList<float[]> windows) => model.ScaleBy(windows);
 
-    public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window) =>
-        model.Classify(window) is var (found, confidence) && terms.NameOf(found) is { } name ? (name, confidence) : null;
+    public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window) => Renamed(model.Classify(window));
+
+    public (string Class, double Confidence)? Classify(MediaMessage media) =>
+        Renamed(model is IMediaClassifier whole ? whole.Classify(media) : model.Classify(media.Summary));
 
     public void Dispose() => model.Dispose();
+
+    private (string Class, double Confidence)? Renamed((string Class, double Confidence)? answer) =>
+        answer is var (found, confidence) && terms.NameOf(found) is { } name ? (name, confidence) : null;
 }

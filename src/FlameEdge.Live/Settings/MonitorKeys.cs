@@ -99,7 +99,7 @@ internal static class MonitorKeys
         alarm.When = RulesOf(fields.Value("when"));
         alarm.Checks = fields.Value("checks")?.Texts("""["range", "stuck"]""", static check => check.OneOf(CheckSet.Names));
         alarm.FalseAlarmsPerWeek = fields.Given("falseAlarmsPerWeek")?.Number(0.05, 5) ?? alarm.FalseAlarmsPerWeek;
-        alarm.RaiseAfter = fields.Given("raiseAfter")?.DurationText() ?? alarm.RaiseAfter;
+        alarm.GivenRaiseAfter = fields.Given("raiseAfter")?.DurationText();
         alarm.AcceptAfter = fields.Given("acceptAfter")?.DurationText(or: MonitorSettings.Never) ?? alarm.AcceptAfter;
 
         // Setting this key to its default also changes when an alarm ends.

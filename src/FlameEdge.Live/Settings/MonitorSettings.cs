@@ -21,7 +21,7 @@ public sealed class MonitorSettings
 
     /// <summary>
     /// How long a device may send no value before it counts as silent, such as <c>30s</c>; <c>never</c> turns this off. The default is
-    /// twice its longest pause of the last 7 days, at least 10 s, and 1 h on the first day.
+    /// twice its longest pause of the last 7 days, at least 10 s, and 1 h on the first day. For pictures and clips it is at least 25 h.
     /// </summary>
     public string? SilentAfter { get; set; }
 
@@ -81,7 +81,7 @@ public sealed class AlarmSettings
     public Dictionary<string, JsonElement>? When { get; set; }
 
     /// <summary>
-    /// Checks that raise an alarm for unusual behaviour. By default all:
+    /// Checks that raise an alarm for unusual behaviour. By default none for pictures, and otherwise all:
     /// <c>range</c>, <c>relation</c>, <c>record</c>, <c>jump</c>, <c>clock</c>, <c>stuck</c>, <c>week</c> and <c>drift</c>.
     /// </summary>
     public List<string>? Checks { get; set; }
@@ -89,11 +89,21 @@ public sealed class AlarmSettings
     /// <summary>False alarms for unusual behaviour that you accept, for each device: 0.05 to 5 a week.</summary>
     public double FalseAlarmsPerWeek { get; set; } = 1;
 
+    /// <summary>How long a class or unusual behaviour must last before it raises an alarm. Until it is set, pictures and clips use 0.</summary>
+    [JsonIgnore]
+    public string RaiseAfter
+    {
+        get => GivenRaiseAfter ?? "30s";
+        set => GivenRaiseAfter = value;
+    }
+
     /// <summary>
-    /// How long a class or unusual behaviour must last before it raises an alarm. For a machine with several modes, set it longer than a
-    /// window.
+    /// How long a class or unusual behaviour must last before it raises an alarm. The default is <c>30s</c>, and 0 for pictures and
+    /// clips. For a machine with several modes, set it longer than a window.
     /// </summary>
-    public string RaiseAfter { get; set; } = "30s";
+    [JsonInclude]
+    [JsonPropertyName("raiseAfter")]
+    internal string? GivenRaiseAfter { get; set; }
 
     /// <summary>
     /// How long the cause must be over before the alarm ends. If this is not set, unusual behaviour must be over for 12 windows, at least

@@ -2,6 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Telemetry.Media;
 
 namespace FlameEdge.Onnx.Predicting;
 
@@ -39,6 +40,11 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
     /// <inheritdoc cref="OpenClassifier"/>
     public static IWindowClassifier Open(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes)
     {
+        if (MediaForm.FormatOf(values) is { } format)
+        {
+            return MediaClassifier.Open(content, name, format, values, classes);
+        }
+
         if (!PredictorFile.IsPredictor(ModelFile.Parse(content, name)))
         {
             return new OwnClassifier(content, name, values, classes);
@@ -49,7 +55,7 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         {
             if (predictor.Description.Shape is not null)
             {
-                throw new ModelMismatchException($"{name} has learned from pictures or arrays; use a model that has learned from windows");
+                throw new ModelMismatchException($"{name} has learned from pictures or arrays; use a model of windows, or set 'format' to images");
             }
 
             if (predictor.Description.Measured is not null)
@@ -64,7 +70,7 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
                 ? new LiveClassifier(
                     predictor,
                     places,
-                    predictor.Description.PredictsInput ? ClassesOf(predictor, name, classes) : predictor.Classes
+                    predictor.Description.PredictsInput ? ClassesOf(predictor.Origin, name, classes) : predictor.Classes
                 )
                 : throw Missing(name, predictor.Description, missing, values);
         }
@@ -124,9 +130,10 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
     /// <inheritdoc/>
     public void Dispose() => _predictor.Dispose();
 
-    // A dataset with only its healthy class takes the further classes of a model. Any other dataset would raise no alarm.
-    private static string[] ClassesOf(Predictor autoencoder, string name, IReadOnlyList<string> classes) =>
-        autoencoder.Origin.Limit is null
+    /// <summary>The classes of an autoencoder: the healthy one, and that of an error above its limit.</summary>
+    /// <remarks>A dataset with only its healthy class takes the further classes of a model. Any other would raise no alarm.</remarks>
+    internal static string[] ClassesOf(ModelOrigin autoencoder, string name, IReadOnlyList<string> classes) =>
+        autoencoder.Limit is null
             ? throw new ModelMismatchException($"{name} has no limit for its error; learn it again with holdOut: 20%")
         : classes is [var healthy and not Anomaly, ..] && (classes.Count == 1 || classes.Contains(Anomaly)) ? [healthy, Anomaly]
         : throw new ModelMismatchException($"{name} is an autoencoder; write \"classes\": [\"ok\", \"{Anomaly}\"] in the dataset");

@@ -129,6 +129,9 @@ public sealed class Predictor : IDisposable
         _session.Dispose();
     }
 
+    /// <summary>Opens a file that has been checked.</summary>
+    internal static Predictor Open(PredictorFile file, string name) => new(file, name);
+
     /// <summary>The names of the numbers of a row, with one for each raw sample.</summary>
     internal IReadOnlyList<string> InputNames() => Description.Window is { IsRaw: true } ? FeatureNames.Of(Description) : Columns.Numbers;
 

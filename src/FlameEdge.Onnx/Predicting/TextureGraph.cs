@@ -9,6 +9,9 @@ namespace FlameEdge.Onnx.Predicting;
 /// <summary>Puts the <see cref="Texture"/> of pictures in front of a model that has learned from it. The model then takes pixels.</summary>
 internal sealed class TextureGraph(GraphWriter writer)
 {
+    /// <summary>The name of the unscaled features in the graph.</summary>
+    public const string Features = "flameedge.texture";
+
     private const int Cells = Texture.Grid * Texture.Grid;
 
     /// <summary>The model with an input of pixels from 0 to 1, and the description of that input. Other models stay as they are.</summary>
@@ -34,7 +37,9 @@ internal sealed class TextureGraph(GraphWriter writer)
         graph.Node.Clear();
         input.Type = GraphWriter.ValueInfo(input.Name, DataType.Float, ["N", channels, height, width]).Type;
         var pixels = writer.Op("Round", byte.MaxValue * writer.Existing(input.Name));
-        var features = (float)description.Scale * new TextureGraph(writer).FeaturesOf(pixels, channels, height, width);
+        new TextureGraph(writer).FeaturesOf(pixels, channels, height, width);
+        graph.Node[^1].Output[0] = writer.Fresh(Features);
+        var features = (float)description.Scale * writer.Existing(graph.Node[^1].Output[0]);
         var figures = description.Standardize == "none" ? null : StandardFigures.Of(description);
         _ = figures is null
             ? writer.Op("Identity", features)

@@ -1,4 +1,6 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Trees.Growing;
+using FlameEdge.Running;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -25,8 +27,32 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
             : null;
 
     /// <summary>True if fewer than two classes have rows on all gateways together.</summary>
-    public bool LacksClasses =>
-        Gateways.SelectMany(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Rows.Keys ?? []).Distinct().Count() < 2;
+    public bool LacksClasses => ClassCount < 2;
+
+    /// <summary><c>images</c> or <c>wav</c> if the gateways collect pictures or clips; otherwise null.</summary>
+    public string? Format => Gateways.Select(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Format).FirstOrDefault(static one => one is not null);
+
+    /// <summary>The most bytes that a gateway sends in a run of the job for pictures or clips. They do not depend on the features.</summary>
+    public long BytesOfRun 
+    {
+        get
+        {
+            var trees = TreeShape.Of(new() { Kind = ModelSpec.TreesKind }, [1], Math.Max(2, ClassCount));
+            return (long)trees.Rounds * trees.Sums.Length * sizeof(float);
+        }
+    }
+
+    private int ClassCount => Gateways.SelectMany(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Rows.Keys ?? []).Distinct().Count();
+
+    /// <summary>The job that suits the gateways' dataset.</summary>
+    /// <exception cref="TopologyException">Live Canoe cannot learn it.</exception>
+    public string JobOf(bool isShared) =>
+        Format is not { } format ? SensorJob.Yaml(dataset, isShared, IsRaw)
+        : isShared ? SensorJob.OfMedia(dataset, format)
+        : throw new TopologyException(
+            $"'{dataset}' has {(format == SampleFormats.Sound ? "sound clips" : "pictures")}, which only a shared model learns well. "
+                + $"Run: flame-edge learn {dataset} --shared"
+        );
 
     /// <summary>True if a gateway collects raw samples.</summary>
     public bool IsRaw => Gateways.Any(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Raw == true);

@@ -1,3 +1,5 @@
+using FlameEdge.Topology;
+
 namespace FlameEdge.Running;
 
 /// <summary>Writes the job that lets all agents with one telemetry dataset learn together. The job has the dataset's name.</summary>
@@ -13,6 +15,25 @@ internal static class SensorJob
     /// <param name="isRaw">True if the dataset has raw samples. A shared model is then a network that takes them.</param>
     public static string Yaml(string dataset, bool isShared, bool isRaw = false) =>
         (isShared ? Shared(dataset, isRaw) : Canoe(dataset)).ReplaceLineEndings("\n");
+
+    /// <summary>The job for pictures or clips. It has the model that <c>run</c> gives their folders.</summary>
+    /// <param name="format"><c>images</c> or <c>wav</c>.</param>
+    public static string OfMedia(string dataset, string format) =>
+        $$"""
+            # All gateways grow trees from the features of their labelled {{(format == SampleFormats.Sound ? "clips" : "pictures")}}, again every day.
+            job: "{{dataset}}"
+            topology:
+              roles:
+                - { name: trainer, isDataConsumer: true }
+                - { name: aggregator }
+              channels:
+                - { name: param, pair: [trainer, aggregator] }
+            datasets:
+              - { name: "{{dataset}}", onBoard: "{{dataset}}", holdOut: 20% }
+            model: { kind: trees }
+            {{(format == SampleFormats.Sound ? "rounds: { earlyStop: 20 }\n" : "")}}fleet: { repeat: 24h }
+
+            """.ReplaceLineEndings("\n");
 
     /// <summary>The shared job as earlier releases wrote it.</summary>
     public static string FormerShared(string dataset) => Yaml(dataset, isShared: true).Replace(EarlyStop, "", StringComparison.Ordinal);

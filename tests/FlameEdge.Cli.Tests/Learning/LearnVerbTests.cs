@@ -65,7 +65,7 @@ public sealed class LearnVerbTests
         using var folder = new TemporaryFolder();
         var file = new LearnFile(folder["flame-edge"], "cnc");
 
-        var job = file.Prepare(isShared: true, isRaw: true).Text;
+        var job = file.Prepare(isShared: true, isShared => SensorJob.Yaml("cnc", isShared, isRaw: true)).Text;
 
         Assert.Equal("cnn", $"{job.GetProperty("model").GetProperty("kind")}");
         Assert.Equal("100", $"{job.GetProperty("training").GetProperty("steps")}");
@@ -81,8 +81,8 @@ public sealed class LearnVerbTests
         using var folder = new TemporaryFolder();
         var file = new LearnFile(folder["flame-edge"], dataset);
 
-        Assert.Equal(dataset, file.Prepare(isShared: false).Job.Value);
-        Assert.Equal("1h", file.Prepare(isShared: true).Text.GetProperty("fleet").GetProperty("repeat").GetString());
+        Assert.Equal(dataset, file.Prepare(isShared: false, isShared => SensorJob.Yaml(dataset, isShared)).Job.Value);
+        Assert.Equal("1h", file.Prepare(isShared: true, isShared => SensorJob.Yaml(dataset, isShared)).Text.GetProperty("fleet").GetProperty("repeat").GetString());
         Assert.False(file.IsChanged);
     }
 

@@ -18,7 +18,7 @@ public partial class FolderOrderTests
             + "| Devices | HomeAssistant, Notifying | Running | Playing",
         ["Models"] = "Description | . | Declared, Loops",
         ["Parameters"] = ". | Codecs, Tensors",
-        ["Telemetry"] = ". | Decoding | Modes, Payloads, Readings | Collecting | Finding",
+        ["Telemetry"] = "Media | . | Decoding | Modes, Payloads, Readings | Collecting | Finding",
         ["Topology"] = ". | Reading | Checks | Flame",
         ["Collaborative"] =
             "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance | Drift | . | "

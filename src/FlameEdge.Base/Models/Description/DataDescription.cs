@@ -115,6 +115,11 @@ public sealed record DataDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsTexture { get; init; }
 
+    /// <summary>True if each picture was shrunk with its own proportions. The shape is then only the commonest one.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool KeepsProportions { get; init; }
+
     /// <summary>The bits that pictures of 16 bits use; null for all.</summary>
     [JsonInclude]
     internal int? Bits { get; init; }

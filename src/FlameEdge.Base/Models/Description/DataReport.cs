@@ -118,6 +118,11 @@ public sealed record DataReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsTexture { get; init; }
 
+    /// <summary>True if each picture was shrunk with its own proportions. The shape is then only the commonest one.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool KeepsProportions { get; init; }
+
     /// <inheritdoc cref="DataDescription.Bits"/>
     [JsonInclude]
     internal int? Bits { get; init; }

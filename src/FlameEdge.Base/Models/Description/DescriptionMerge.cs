@@ -52,6 +52,7 @@ internal static class DescriptionMerge
             Rules = DataRules.Current,
             SampleRules = taken.Min(static report => report.Report.SampleRules),
             IsTexture = first.IsTexture,
+            KeepsProportions = taken.Exists(static report => report.Report.KeepsProportions),
             Bits = first.Bits,
             ClassCount =
                 first.Measured is null && taken.Max(report => report.Report.ClassCount) is { } count && count > classes.Names.Count

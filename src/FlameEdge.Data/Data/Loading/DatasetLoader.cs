@@ -153,6 +153,14 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             : Cut(dataset, table, description.Measured);
     }
 
+    /// <summary>Loads a dataset from a table in memory, by a common description if there is one.</summary>
+    /// <exception cref="DatasetException">The rows are not what the job learns from.</exception>
+    internal DescribedRows Load(DatasetSpec dataset, RowTable table, DataDescription? description)
+    {
+        List<string> leftOut = [];
+        return new(description is null ? Cut(dataset, table) : Make(dataset, ChosenRows.Of(dataset, table), description, leftOut), leftOut);
+    }
+
     /// <summary>Runs <paramref name="read"/> on the thread pool. Rows that a program's code fetches are awaited first.</summary>
     internal async Task<T> ReadAsync<T>(DatasetSpec dataset, Func<DatasetLoader, T> read, CancellationToken cancellationToken)
     {

@@ -30,8 +30,20 @@ internal static class PictureFile
     public static byte[] Read(string path, FileStream file, PictureForm form) =>
         WithWhole(path, file, content => Decode(path, content.Span, form));
 
+    /// <summary>The picture of a message as bytes: [channels, height, width].</summary>
+    /// <inheritdoc cref="Read(string, FileStream, PictureForm)" path="/exception"/>
+    public static byte[] Read(ReadOnlySpan<byte> content, PictureForm form) => Decode("the picture", content, form);
+
+    /// <summary>The shape of the upright picture, and the bytes of a decoded pixel.</summary>
+    /// <exception cref="InvalidDataException">The header cannot be read.</exception>
+    public static (int[] Shape, int BytesOfPixel) HeaderOf(ReadOnlySpan<byte> content)
+    {
+        var info = InfoOf(content);
+        return (ShapeOf(info), BytesOfPixel(info));
+    }
+
     /// <summary>The brightest level of a picture of 16 bits; 0 for other pictures.</summary>
-    /// <inheritdoc cref="Read" path="/exception"/>
+    /// <inheritdoc cref="Read(string, FileStream, PictureForm)" path="/exception"/>
     public static int PeakOf(string path, FileStream file) =>
         InfoOf(file) is not { SampleFormat: SampleFormat.UInt16, Channels: 1 or 3 } info ? 0 : WithWhole(path, file, content =>
             {
@@ -41,8 +53,7 @@ internal static class PictureFile
 
     private static byte[] Decode(string path, ReadOnlySpan<byte> content, PictureForm form)
     {
-        var info = PictureCodecs.InfoOf(content)
-            ?? throw new InvalidDataException("it is no PNG, JPEG, BMP or TIFF picture, or its header is damaged");
+        var info = InfoOf(content);
         var (own, shape) = (ShapeOf(info), form.Shape);
         var denominator = 1;
         while (own[1] / (2 * denominator) >= Oversampling * shape[1] && own[2] / (2 * denominator) >= Oversampling * shape[2])
@@ -70,8 +81,8 @@ internal static class PictureFile
         var pixels = (long)info.Height * info.Width;
         var decoded = pixels / (PictureCodecs.ShrinksEarly(content) ? (long)Math.Pow(Math.Min(denominator, 8), 2) : 1);
         var kept = pixels / denominator / denominator;
-        var bytesOfPixel = info.Channels * (info.SampleFormat == SampleFormat.UInt8 ? 1 : 2);
-        ReadingBudget.Current.Hold(path, "picture", content.Length + (decoded * bytesOfPixel) + (kept * sizeof(float)));
+        
+        ReadingBudget.Current.Hold(path, "picture", content.Length + (decoded * BytesOfPixel(info)) + (kept * sizeof(float)));
         ReadingBudget.Current.Release(path, "picture");
         var options = new DecodeOptions
         {
@@ -125,6 +136,11 @@ internal static class PictureFile
         );
     }
 
+    private static ImageInfo InfoOf(ReadOnlySpan<byte> content) =>
+        PictureCodecs.InfoOf(content) ?? throw new InvalidDataException("it is no PNG, JPEG, BMP or TIFF picture, or its header is damaged");
+
+    private static int BytesOfPixel(ImageInfo info) => info.Channels * (info.SampleFormat == SampleFormat.UInt8 ? 1 : 2);
+
     private static int[] ShapeOf(ImageInfo info) =>
         [info.Channels <= 2 ? 1 : 3, info.SwapsDimensions ? info.Width : info.Height, info.SwapsDimensions ? info.Height : info.Width];
 
@@ -137,7 +153,11 @@ internal static class PictureFile
         {
             var levels = plane.AsSpan(0, image.Width * image.Height);
             int? colour = shape[0] == 1 ? null : channel;
-            if (image.SampleFormat == SampleFormat.UInt8)
+            if (image is { SampleFormat: SampleFormat.UInt8, Channels: 1 } or { SampleFormat: SampleFormat.UInt8, Channels: 3 } && image.Channels <= shape[0])
+            {
+                CopyPlane(image.Pixels[(channel % image.Channels)..], image.Channels, levels);
+            }
+            else if (image.SampleFormat == SampleFormat.UInt8)
             {
                 WritePlane(image.Pixels, image.Channels, colour, byte.MaxValue, levels);
             }
@@ -151,6 +171,15 @@ internal static class PictureFile
 
         ArrayPool<float>.Shared.Return(plane);
         return picture;
+    }
+
+    // The frames of cameras need no conversion.
+    private static void CopyPlane(ReadOnlySpan<byte> pixels, int channels, Span<float> levels)
+    {
+        for (var at = 0; at < levels.Length; at++)
+        {
+            levels[at] = pixels[at * channels];
+        }
     }
 
     // Writes levels from 0 to 255. Grey follows ITU-R BT.601, and what is transparent lies on white.

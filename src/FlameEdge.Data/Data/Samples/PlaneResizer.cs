@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Numerics.Tensors;
 
 namespace FlameEdge.Data.Samples;
 
@@ -8,6 +9,8 @@ namespace FlameEdge.Data.Samples;
 /// </summary>
 internal sealed class PlaneResizer(PlaneSide lines, PlaneSide columns, int height, int width)
 {
+    private (int First, float[] Weights, double Total)[]? _across;
+
     /// <summary>Writes the resized channel.</summary>
     /// <param name="levels">[lines, columns], from 0 to 255.</param>
     /// <param name="plane">[height, width]</param>
@@ -24,9 +27,10 @@ internal sealed class PlaneResizer(PlaneSide lines, PlaneSide columns, int heigh
             return;
         }
 
-        // One line of the result needs only one line of memory, whatever the sizes are.
-        var buffer = ArrayPool<float>.Shared.Rent(fromWidth);
+        // One line of the result needs only two lines of memory, whatever the sizes are.
+        var buffer = ArrayPool<float>.Shared.Rent(2 * fromWidth);
         var line = buffer.AsSpan(0, fromWidth);
+        var weighted = buffer.AsSpan(fromWidth, fromWidth);
         for (var y = 0; y < height; y++)
         {
             line.Clear();
@@ -36,10 +40,9 @@ internal sealed class PlaneResizer(PlaneSide lines, PlaneSide columns, int heigh
             {
                 var weight = down.WeightOf(from);
                 total += weight;
-                for (var x = 0; x < line.Length; x++)
-                {
-                    line[x] += weight * levels[(from * fromWidth) + x];
-                }
+                // Two steps, because a fused one would give other bits on other processors.
+                TensorPrimitives.Multiply(levels.Slice(from * fromWidth, fromWidth), weight, weighted);
+                TensorPrimitives.Add(line, weighted, line);
             }
 
             WriteLine(line, total, plane.Slice(y * width, width));
@@ -52,15 +55,14 @@ internal sealed class PlaneResizer(PlaneSide lines, PlaneSide columns, int heigh
 
     private void WriteLine(ReadOnlySpan<float> line, float weightOfLine, Span<byte> pixels)
     {
+        _across ??= [.. Enumerable.Range(0, width).Select(x => new Reach(x, columns, width).Weights())];
         for (var x = 0; x < width; x++)
         {
-            var across = new Reach(x, columns, width);
+            var (first, weights, total) = _across[x];
             var sum = 0.0;
-            var total = 0.0;
-            for (var from = across.First; from < across.End; from++)
+            for (var at = 0; at < weights.Length; at++)
             {
-                total += across.WeightOf(from);
-                sum += across.WeightOf(from) * line[from];
+                sum += weights[at] * line[first + at];
             }
 
             pixels[x] = Rounded(sum / total / weightOfLine);
@@ -84,6 +86,12 @@ internal sealed class PlaneResizer(PlaneSide lines, PlaneSide columns, int heigh
         public int First { get; }
 
         public int End { get; }
+
+        public (int First, float[] Weights, double Total) Weights()
+        {
+            float[] weights = [.. Enumerable.Range(First, Math.Max(0, End - First)).Select(WeightOf)];
+            return (First, weights, weights.Aggregate(0.0, static (total, weight) => total + weight));
+        }
 
         public float WeightOf(int pixel) => (float)Math.Max(0, 1 - (Math.Abs(pixel + 0.5 - _centre) / _radius));
     }

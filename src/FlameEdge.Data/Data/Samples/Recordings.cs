@@ -41,10 +41,10 @@ internal sealed class Recordings(List<Recordings.Cut> windows, WindowValues own,
                 using var sound = WavFile.Open(file.Path, stream);
                 RequireAlike(first ?? (file, sound.Channels, sound.RateHz), file, sound);
                 WindowValues.RequireFit(file.Path, window, sound.Channels);
-                var count = sound.Frames < window.Samples ? 0 : ((sound.Frames - window.Samples) / (window.Step ?? window.Samples)) + 1;
+                var count = SoundWindows.CountOf(sound, window);
                 var more = count * ((sizeof(float) * sound.Channels * WindowRecipe.Of(window).Count) + BytesBesideValues);
                 ReadingBudget.Current.Hold(folder.Name, "samples", bytes + more);
-                var made = CutsOf(file, sound, window, count, windows is [.., var last] ? last.Start + window.Samples : 0);
+                var made = CutsOf(file, sound, window, windows is [.., var last] ? last.Start + window.Samples : 0);
                 first ??= made.Count > 0 ? (file, sound.Channels, sound.RateHz) : null;
                 bytes += more;
                 return made;
@@ -118,7 +118,7 @@ internal sealed class Recordings(List<Recordings.Cut> windows, WindowValues own,
     }
 
     private static string[] NamesOf(SourceSpec source, int channels) =>
-        source.Features.Count == 0 ? [.. Enumerable.Range(1, channels).Select(static channel => $"channel {channel}")]
+        source.Features.Count == 0 ? [.. Enumerable.Range(0, channels).Select(SoundWindows.NameOf)]
         : source.Features.Count == channels && source.Features.All(static feature => feature.Kind == "value")
             ? [.. source.Features.Select(static feature => feature.Column)]
         : throw SourceFile.Fault(
@@ -126,31 +126,13 @@ internal sealed class Recordings(List<Recordings.Cut> windows, WindowValues own,
             $"the recordings have {channels} channels, but {source.Features.Count} are named; give one name for each"
         );
 
-    // Only one window of a file is in memory at a time.
-    private static List<Cut> CutsOf(ClassFile file, WavFile sound, WindowSpec window, long count, long offset)
+    private static List<Cut> CutsOf(ClassFile file, WavFile sound, WindowSpec window, long offset)
     {
-        var recipe = WindowRecipe.Of(window);
-        var step = window.Step ?? window.Samples;
-        var frames = new float[count == 0 ? 0 : window.Samples * sound.Channels];
-        var samples = new double[count == 0 ? 0 : window.Samples];
         List<Cut> cuts = [];
-        for (var start = 0L; cuts.Count < count; start += step)
+        foreach (var values in SoundWindows.Of(sound, window, sound.Channels))
         {
             ReadingBudget.Current.ThrowIfStopped();
-            var kept = start == 0 ? 0 : (window.Samples - step) * sound.Channels;
-            frames.AsSpan(frames.Length - kept).CopyTo(frames);
-            sound.Read(frames.AsSpan(kept));
-            var values = new float[sound.Channels * recipe.Count];
-            for (var channel = 0; channel < sound.Channels; channel++)
-            {
-                for (var at = 0; at < samples.Length; at++)
-                {
-                    samples[at] = frames[(at * sound.Channels) + channel];
-                }
-
-                recipe.Write(samples, values.AsSpan(channel * recipe.Count, recipe.Count));
-            }
-
+            var start = (long)cuts.Count * (window.Step ?? window.Samples);
             cuts.Add(new(file, start, offset + start, values));
         }
 

@@ -216,7 +216,12 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
         var rows = new List<LabelledRow>();
         foreach (var answer in stored.Answers.Where(answer => answer.IsHeldAside == isHeldAside))
         {
-            rows.AddRange(RowsOf(answer, stored).Select(values => new LabelledRow(values, answer.Class)));
+            rows.AddRange(
+                from row in answer.Times.Index()
+                let values = form.Read(answer.Row(row.Index), stored.Forms[answer.Form])
+                where values is not null
+                select new LabelledRow(values, answer.Class) { Time = row.Item }
+            );
         }
 
         return rows;
@@ -249,4 +254,8 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
 /// <summary>A row that people have labelled.</summary>
 /// <param name="Values">Its features; NaN if a value is missing.</param>
 /// <param name="Class">The class by name.</param>
-internal sealed record LabelledRow(float[] Values, string Class);
+internal sealed record LabelledRow(float[] Values, string Class)
+{
+    /// <summary>When its message came, in milliseconds since 1970. The rows of a clip share it.</summary>
+    public long Time { get; init; }
+}

@@ -146,6 +146,12 @@ internal sealed class DeviceReadings(
 
     private void AddToWindow(TelemetryDevice device, TimedReading reading)
     {
+        if (reading.Samples.Media is { } media)
+        {
+            rows.Take(device, media);
+            return;
+        }
+
         _complete.Clear();
         var isBacklog = reading.Samples.IsHistorical || (reading.Behind > 0 && !device.Windows.TryInsert(reading, _complete));
         if (isBacklog)

@@ -5,7 +5,7 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <summary>Finds which fields a message contained, with or without a value. Fields that only labels need are ignored.</summary>
 internal sealed class MessageSigns(TelemetrySettings settings)
 {
-    private readonly bool[] _isShared = [.. settings.Fields.Select(field => !settings.Topics.ContainsKey(field))];
+    private readonly bool[] _isShared = [.. settings.WatchedFields.Select(field => !settings.Topics.ContainsKey(field))];
 
     /// <summary>The signs of two parts of one message. A field with a value in either has a value.</summary>
     public static FieldSigns Join(FieldSigns one, FieldSigns other) =>

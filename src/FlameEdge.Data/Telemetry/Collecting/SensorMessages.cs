@@ -166,6 +166,9 @@ internal sealed class SensorMessages(
 
             readings.Take(device, reading);
         }
+
+        // A reading may hold a large picture.
+        _due.Clear();
     }
 
     private void Preview(TelemetryDevice device, int field, double value)

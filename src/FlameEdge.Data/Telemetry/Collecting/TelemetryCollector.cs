@@ -242,8 +242,8 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
     {
         var (settings, rows) = await RowsAsync(dataset, patience, isOfJob: null, cancellationToken);
-        return settings.LearnsNumbers
-            ? _loader.Load(dataset, rows, TelemetryReports.DescriptionOf(dataset, settings, rows))
+        return settings.IsMedia ? _loader.Load(dataset, MediaTable.Of(settings, rows), description: null).Rows
+            : settings.LearnsNumbers ? _loader.Load(dataset, rows, TelemetryReports.DescriptionOf(dataset, settings, rows))
             : _loader.Load(dataset, rows);
     }
 

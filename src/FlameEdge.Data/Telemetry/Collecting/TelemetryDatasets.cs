@@ -1,3 +1,4 @@
+using FlameEdge.Data;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
@@ -39,7 +40,9 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         var (settings, rows) = dataset.IsLive
             ? await collector!.WindowsAsync(dataset, patience, cancellationToken)
             : await collector!.RowsAsync(dataset, patience, isOfJob: null, cancellationToken);
-        return TelemetryReports.Of(dataset, settings, rows);
+        return settings.IsMedia && !dataset.IsLive
+            ? ChosenRows.Of(dataset, MediaTable.Of(settings, rows)).Report(dataset)
+            : TelemetryReports.Of(dataset, settings, rows);
     }
 
     /// <inheritdoc/>
@@ -56,6 +59,11 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             : null;
         // The collector is not null, because it collects this dataset.
         var (settings, rows) = await collector!.RowsAsync(dataset, patience, isOfJob, cancellationToken);
+        if (settings.IsMedia)
+        {
+            return _loader.Load(dataset, MediaTable.Of(settings, rows), description);
+        }
+
         description ??= settings.LearnsNumbers ? TelemetryReports.DescriptionOf(dataset, settings, rows) : null;
         return new(
             description is null ? _loader.Load(dataset, rows) : _loader.Load(dataset, Arrange(rows, settings, description), description),

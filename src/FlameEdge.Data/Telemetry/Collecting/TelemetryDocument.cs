@@ -20,12 +20,17 @@ internal sealed record TelemetryDocument(int Label, byte[] Features, long Number
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? CopyOf { get; init; }
 
+    /// <inheritdoc cref="TelemetryRow.Recording"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? Recording { get; init; }
+
     // JSON of floats would be four times as long.
     public static TelemetryDocument Of(TelemetryRow row) =>
         new(row.Label, MemoryMarshal.AsBytes(row.Features.AsSpan()).ToArray(), row.Number)
         {
             Values = row.Values is { } values ? MemoryMarshal.AsBytes<double>([.. values, .. row.Last ?? []]).ToArray() : null,
             Waited = row.Waited,
+            Recording = row.Recording,
         };
 
     /// <summary>The row; null if the document is not of this form.</summary>
@@ -43,7 +48,7 @@ internal sealed record TelemetryDocument(int Label, byte[] Features, long Number
             return null;
         }
 
-        var row = new TelemetryRow(MemoryMarshal.Cast<byte, float>(Features).ToArray(), Label) { Number = Number };
+        var row = new TelemetryRow(MemoryMarshal.Cast<byte, float>(Features).ToArray(), Label) { Number = Number, Recording = Recording };
         return labels == 0
             ? row
             : row with

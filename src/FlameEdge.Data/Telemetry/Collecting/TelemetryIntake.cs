@@ -16,6 +16,7 @@ internal sealed class TelemetryIntake
     private const int Phases = 3;
     private readonly TelemetrySettings _settings;
     private readonly PayloadReader _reader;
+    private readonly MediaPayload? _media;
     private readonly TopicRoutes _routes;
     private readonly DeviceNames _names;
     private readonly MessageAllowance _allowance;
@@ -37,6 +38,7 @@ internal sealed class TelemetryIntake
         Clock = new(time);
         Taken = new(settings.MostNames);
         _reader = new(settings);
+        _media = settings.Media is { } form ? new(settings, form) : null;
         _names = new(settings);
         _signs = new(settings);
         _routes = new(settings, _reader.Fields);
@@ -207,7 +209,7 @@ internal sealed class TelemetryIntake
             }
             else
             {
-                TakeReadings(arrived, route, payload);
+                TakeReadings(arrived, route, message.Payload);
             }
         }
     }
@@ -250,8 +252,9 @@ internal sealed class TelemetryIntake
         }
     }
 
-    private void TakeReadings(ArrivedMessage message, TopicRoute route, ReadOnlySpan<byte> payload)
+    private void TakeReadings(ArrivedMessage message, TopicRoute route, ReadOnlyMemory<byte> content)
     {
+        var payload = content.Span;
         Messages++;
         if (!_allowance.TryTake(message.Arrival))
         {
@@ -264,7 +267,7 @@ internal sealed class TelemetryIntake
         }
 
         var faults = _faults.Reset();
-        var samples = route.IsShared ? _reader.Read(message.Topic, payload, faults) : [];
+        var samples = route.IsShared ? _media?.Read(message.Topic, content, faults) ?? _reader.Read(message.Topic, payload, faults) : [];
         message = message with { HoldsValues = faults.HoldsValues || (_settings.OnlyChanges && !faults.HasAny) };
         var hasStates = _states.Take(message, route, payload, faults, isNews: true);
         var isUsed = hasStates || samples.Count > 0;

@@ -221,6 +221,11 @@ internal sealed class TelemetrySource : IAsyncDisposable
             );
         }
 
+        if (_settings.IsMedia)
+        {
+            return MediaTable.Join(_settings, all, classes.Count, text => _intake.Drops.Warn("other rates", text));
+        }
+
         TelemetryRow[] rows = [.. all.Where(row => !isComplete || !row.Features.Any(float.IsNaN))];
         if (rows.Length < all.Length)
         {
@@ -275,14 +280,23 @@ internal sealed class TelemetrySource : IAsyncDisposable
             Waiting = _intake.Waiting,
             SetAside = SetAside,
             IsRaw = _settings.IsRaw,
+            Format = _settings.IsMedia ? _settings.Format : null,
         };
     }
 
     // Labels and readings share one stream, because a label applies to the readings after it.
     private async Task CollectAsync(ITopicFeed feed, RebirthRequests? rebirths, CancellationToken cancellationToken)
     {
-        await foreach (var message in feed.WatchAsync(_intake.Filters, cancellationToken))
+        var large = _settings.IsMedia ? feed as IMediaFeed : null;
+        var messages = large?.WatchMediaAsync(_intake.Filters, cancellationToken) ?? feed.WatchAsync(_intake.Filters, cancellationToken);
+        await foreach (var message in messages)
         {
+            if (large is not null)
+            {
+                // A camera can keep its queue full. Other datasets need the thread between two frames.
+                await Task.Yield();
+            }
+
             using var held = await _gate.EnterAsync(cancellationToken);
             _faults.ReadingWorks();
             rebirths?.NoteMessage(message.Topic);

@@ -41,4 +41,7 @@ public sealed record TelemetryStatus(
 
     /// <summary>True if the rows hold raw samples.</summary>
     internal bool IsRaw { get; init; }
+
+    /// <summary><c>images</c> or <c>wav</c>; null for other formats.</summary>
+    internal string? Format { get; init; }
 }

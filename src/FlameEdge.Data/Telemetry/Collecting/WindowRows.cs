@@ -1,4 +1,5 @@
 using FlameEdge.Models.Telemetry;
+using FlameEdge.Telemetry.Media;
 
 namespace FlameEdge.Telemetry.Collecting;
 
@@ -64,7 +65,7 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
 
         var features = WindowFeatures.Of(settings, window.Fields, window.Weights);
         var measured = Numbers?.Take(device, window, features);
-        var level = Learner is null ? device.Level : Observer?.LevelOf(device.Name) ?? device.Level;
+        var level = LevelOf(device);
         var isWatched = Observer is not null || Learner is not null || _remembersLatest;
         var watched = settings.IsRaw && isWatched ? WindowFeatures.Of(_watched, window.Fields, window.Weights) : features;
 
@@ -87,6 +88,27 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
         _rows.AddRange(measured?.Labelled ?? []);
     }
 
+    /// <summary>Takes a picture or a clip. All its rows get one label.</summary>
+    public void Take(TelemetryDevice device, MediaMessage media)
+    {
+        Count += media.Rows.Count;
+        var label = Labels.Of(new([], EndSeconds: 0), device);
+        var level = LevelOf(device);
+        Remember(media.Summary);
+        Learner?.See(level, media.Summary);
+        Observer?.Take(device.Name, media);
+        if (label is not { } known)
+        {
+            return;
+        }
+
+        foreach (var row in media.Rows)
+        {
+            Learner?.Learn(level, row, settings.Classes[known]);
+            _rows.Add(new(row, known) { Recording = media.Recording });
+        }
+    }
+
     /// <summary>Removes a device's class and waiting windows.</summary>
     public void Forget(TelemetryDevice device)
     {
@@ -97,6 +119,8 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
 
         Numbers?.Forget(device);
     }
+
+    private string LevelOf(TelemetryDevice device) => Learner is null ? device.Level : Observer?.LevelOf(device.Name) ?? device.Level;
 
     // Keeps the latest windows, so that a new live job can compute its scale at once.
     private void Remember(float[] features)

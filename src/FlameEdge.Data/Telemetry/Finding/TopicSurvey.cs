@@ -1,5 +1,8 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Telemetry.Finding.Describing;
+using FlameEdge.Telemetry.Media;
 using FlameEdge.Telemetry.Payloads;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
 using FlameEdge.Topology;
@@ -32,6 +35,7 @@ internal sealed class TopicSurvey(string prefix)
     // Thousands of descriptions must not hide the other skipped topics.
     private readonly HashSet<string> _described = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _limits = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _mediaFormats = new(StringComparer.Ordinal);
     private readonly DescriptionStore _descriptions = new();
     private long _bytes;
     private long _count;
@@ -81,7 +85,14 @@ internal sealed class TopicSurvey(string prefix)
                 return;
             }
 
-            if (WhySkipped(message) is { } why)
+            var media = MediaSigns.FormatOf(message.Payload.Span);
+            if (media is not null)
+            {
+                NoteMedia(message.Topic, media);
+            }
+
+            // A JSON message may have measurements beside its picture.
+            if (WhySkipped(message, media) is { } why)
             {
                 Skip(message.Topic, why);
             }
@@ -124,17 +135,37 @@ internal sealed class TopicSurvey(string prefix)
             select new TopicMessage(topic.Name, message.Payload) { IsRetained = message.IsRetained },
         ];
 
-    private string? WhySkipped(TopicMessage message)
+    private string? WhySkipped(TopicMessage message, string? media)
     {
-        if (message.Topic.Length > TopicFilter.MaxLength || !TopicFilter.IsTopic(message.Topic) || message.Topic.Any(char.IsControl))
+        if (!IsNameable(message.Topic))
         {
             return "no filter can name this topic";
         }
 
         var largest = SparkplugTopic.Of(message.Topic) is null ? PayloadReader.LargestBytes : SparkplugMessage.LargestBytes;
+        if (media is not null && (message.Payload.Length > largest || message.Payload.Span.TrimStart(" \t\r\n"u8)[0] != (byte)'{'))
+        {
+            return media == SampleFormats.Sound ? "sound" : "pictures";
+        }
+
         var why = _topics.ContainsKey(message.Topic) ? null : TopicWords.WhyNoSensor(message.Topic);
         return why ?? (message.Payload.Length > largest ? $"larger than {largest >> 10} KiB" : null);
     }
+
+    // No decoder sees the bytes of a topic that no person has chosen.
+    private void NoteMedia(string topic, string format)
+    {
+        if (IsNameable(topic) && _mediaFormats.Add(format))
+        {
+            var (what, name) = format == SampleFormats.Sound ? ("sound clips", "microphones") : ("pictures", "cameras");
+            var filter = JsonEncodedText.Encode(topic, JavaScriptEncoder.UnsafeRelaxedJsonEscaping);
+            _limits.Add(
+                $$"""To read {{what}}, add to 'telemetry' in agent.json: { "name": "{{name}}", "filter": "{{filter}}", "format": "{{format}}" }"""
+            );
+        }
+    }
+
+    private static bool IsNameable(string topic) => topic.Length <= TopicFilter.MaxLength && TopicFilter.IsTopic(topic) && !topic.Any(char.IsControl);
 
     private void NoteDescription(TopicMessage message)
     {

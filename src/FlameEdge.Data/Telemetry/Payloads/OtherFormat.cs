@@ -1,5 +1,7 @@
 using System.Text;
+using FlameEdge.Telemetry.Media;
 using FlameEdge.Telemetry.Payloads.Sparkplug;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Payloads;
 
@@ -12,6 +14,7 @@ internal static class OtherFormat
         var (name, value) = payload.TrimStart(" \t\r\n"u8) switch
         {
             { Length: 0 } => (null, format),
+            _ when MediaSigns.FormatOf(payload) is { } found => (found == SampleFormats.Sound ? "a sound clip" : "a picture", found),
             [(byte)'{', ..] or [(byte)'[', .., (byte)']'] => ("JSON", "json"),
             _ when SparkplugTopic.Of(topic) is not null => ("Sparkplug B", "sparkplug"),
             _ when IsInflux(payload) => ("Influx line protocol", "influx"),

@@ -32,7 +32,7 @@ internal sealed class AlarmPeriods(DeviceAlarm alarm)
 
         AlarmPeriod? Next(AlarmPeriod? last, CauseKind kind, string? named, bool wasResting) =>
             alarm[kind] is { } cause && AlarmPeriod.IdOf(cause) is { } id && (id != last?.Id || (wasResting && !alarm.IsResting(kind)))
-                ? new(id, startOf(cause), utc) { Class = named }
+                ? new(id, startOf(cause), utc) { Class = named, IsOfClass = kind == CauseKind.Class }
                 : last;
     }
 

@@ -203,6 +203,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
             Waiting = status.Waiting,
             SetAside = status.SetAside > 0 ? status.SetAside : null,
             Raw = status.IsRaw ? true : null,
+            Format = status.Format,
         };
 
     // Limits the number of names, because a thousand classes would fill the message.

@@ -97,6 +97,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
         || now.Blind != before.Blind
         || now.SetAside != before.SetAside
         || now.Raw != before.Raw
+        || now.Format != before.Format
         || (now.DroppedPercent > 50) != (before.DroppedPercent > 50)
         || (now.Waiting is null) != (before.Waiting is null)
         || (CountsMessages(before, now) && HasChanged(before.Messages, now.Messages))
