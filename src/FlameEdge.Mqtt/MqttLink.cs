@@ -368,9 +368,13 @@ internal sealed partial class MqttLink : IAsyncDisposable
             isNew = _skipped.Count < MaxSkipped && _skipped.Add(topic);
         }
 
-        if (isNew)
+        if (isNew && bytes > WireAdapter.LargestPacketBytes)
         {
             LogSkipped(topic, bytes, WireAdapter.LargestPacketBytes);
+        }
+        else if (isNew)
+        {
+            LogNoMemory(topic, bytes);
         }
     }
 
@@ -391,6 +395,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
         Message = "The message on {Topic} has {Bytes:N0} bytes and is ignored: at most {Most:N0} are accepted."
     )]
     private partial void LogSkipped(string topic, int bytes, int most);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The message on {Topic} has {Bytes:N0} bytes and is ignored: no memory is left.")]
+    private partial void LogNoMemory(string topic, int bytes);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "A request of {Client} has failed, so it connects again: {Cause}.")]
     private partial void LogFailed(string client, string cause);

@@ -109,8 +109,9 @@ internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, st
             isRead |= matches;
             if (matches && !queue.Refuses(message.Payload.Length))
             {
-                // Copy the payload, because the client reuses its buffer.
-                queue.Add(new(topic, payload ??= message.Payload.ToArray()) { IsRetained = message.Retain });
+                // The client reuses all but the largest buffers, so a smaller payload needs a copy.
+                payload ??= message.Payload.Length > WireAdapter.LargestPooledBytes && message.Payload.IsSingleSegment ? message.Payload.First : message.Payload.ToArray();
+                queue.Add(new(topic, payload.Value) { IsRetained = message.Retain });
             }
         }
 

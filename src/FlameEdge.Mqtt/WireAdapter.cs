@@ -39,6 +39,9 @@ internal sealed class WireAdapter(
     /// </summary>
     public const int LargestPacketBytes = 20 * 1024 * 1024;
 
+    /// <summary>A larger packet gets a buffer of its own, which its reader may keep. The pool would double it and never free it.</summary>
+    public const int LargestPooledBytes = 2 * 1024 * 1024;
+
     private const int PublishType = 3;
 
     private readonly AsyncLock _writing = new();
@@ -109,7 +112,9 @@ internal sealed class WireAdapter(
                 continue;
             }
 
-            if (header.BodyBytes > LargestPacketBytes)
+            var isBuffered = _end - _start - header.Bytes >= header.BodyBytes;
+            var large = isBuffered ? [] : TryRent(header.BodyBytes);
+            if (large is null)
             {
                 if (!await SkipAsync(header, cancellationToken))
                 {
@@ -120,7 +125,7 @@ internal sealed class WireAdapter(
             }
 
             _start += header.Bytes;
-            if (_end - _start >= header.BodyBytes)
+            if (isBuffered)
             {
                 var body = new ArraySegment<byte>(_small, _start, header.BodyBytes);
                 _start += header.BodyBytes;
@@ -132,7 +137,6 @@ internal sealed class WireAdapter(
                 continue;
             }
 
-            var large = ArrayPool<byte>.Shared.Rent(header.BodyBytes);
             watch.BeginsLarge();
             try
             {
@@ -149,7 +153,10 @@ internal sealed class WireAdapter(
             finally
             {
                 watch.EndsLarge();
-                ArrayPool<byte>.Shared.Return(large);
+                if (header.BodyBytes <= LargestPooledBytes)
+                {
+                    ArrayPool<byte>.Shared.Return(large);
+                }
             }
         }
     }
@@ -173,6 +180,21 @@ internal sealed class WireAdapter(
         await WriteAsync(encoded, cancellationToken);
         watch.Wrote(identifier);
         formatter.Cleanup();
+    }
+
+    // Null for a packet that is beyond the limit, or for which no memory is left. It must not end the connection.
+    private static byte[]? TryRent(int bytes)
+    {
+        try
+        {
+            return bytes > LargestPacketBytes ? null
+                : bytes > LargestPooledBytes ? GC.AllocateUninitializedArray<byte>(bytes)
+                : ArrayPool<byte>.Shared.Rent(bytes);
+        }
+        catch (OutOfMemoryException) when (bytes > LargestPooledBytes)
+        {
+            return null;
+        }
     }
 
     /// <summary>Handles a message here, and gives any other packet to the library.</summary>

@@ -146,7 +146,7 @@ internal sealed class PlayedAgent
             Agent = new("line-3"),
             Board = Board,
             State = State,
-            DataFolder = ".",
+            DataFolder = AppContext.BaseDirectory,
             Open = static (_, _, _, _) => throw new InvalidOperationException("the test has no model files"),
             IsListening = () => IsListening,
             Refuse = static (_, _, _) => Task.CompletedTask,

@@ -21,4 +21,35 @@ public sealed class FeedQueueTests
         Assert.Equal(sent - kept, BitConverter.ToInt32(oldest.Payload.Span));
         Assert.Equal(sent - kept, queue.Taken(oldest).LostBefore);
     }
+
+    [Fact]
+    public void A_full_queue_of_pictures_refuses_further_ones_and_keeps_each_label()
+    {
+        var queue = new FeedQueue(null) { KeepsSmall = true };
+        var picture = new byte[5 << 20];
+        foreach (var payload in Enumerable.Range(0, 20).Select(turn => turn % 2 == 0 ? "ok"u8.ToArray() : picture))
+        {
+            if (!queue.Refuses(payload.Length))
+            {
+                queue.Add(new TopicMessage("line", payload));
+            }
+        }
+
+        Assert.Equal(10 + 3, queue.Reader.Count);
+        Assert.True(queue.Reader.TryRead(out var first));
+        Assert.Equal(7, queue.Taken(first).LostBefore);
+    }
+
+    [Fact]
+    public void Pictures_on_the_topics_of_another_dataset_wait_in_bounded_memory()
+    {
+        var queue = new FeedQueue(null);
+        var picture = new byte[9 << 20];
+        for (var message = 0; message < 100; message++)
+        {
+            queue.Add(new TopicMessage("line", picture));
+        }
+
+        Assert.Equal(8, queue.Reader.Count);
+    }
 }

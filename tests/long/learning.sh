@@ -270,6 +270,21 @@ workbook_memory() {
   [ "$(jq .model "$work/run-csv/result.json")" = "$(jq .model "$work/run-xlsx/result.json")" ] || fail "The models differ."
 }
 
+# ./test long cameras [--program AGENT] [--parts 'learn speed flood damaged canoe']
+# Uses the native agent AGENT, or publishes one. Needs mosquitto, the reference data, and the Pillow of ./test setup release.
+# Fails unless the model from topics is within 0.03 of that from folders, and a frame takes at most twice the time of Pillow.
+# In a flood of frames a leak must raise its alarm within 2 s. The agent must stay within 256 MiB, also with damaged messages.
+cameras() {
+  local program='' parts='' python=$root/artifacts/pytorch/bin/python
+  read_options '--program --parts' '' "$@"
+  require mosquitto "$python"
+  require_data
+  build src/FlameEdge.Cli
+  use_native src/FlameEdge.Agent flame-edge-agent
+  # shellcheck disable=SC2086 # Each part is an argument.
+  "$python" -B tests/python/cameras.py "$root/${tool_dll%.dll}" "$program" "$work" "$shared" $parts
+}
+
 # ./test long own-loops [--program AGENT] [--parts 'libraries fleet large']
 # Uses the native agent AGENT, or publishes one. Needs mosquitto, and the PyTorch that ./test setup release installs.
 # Fails unless each library gives the weights of plain FedAvg, and a job on a secured fleet survives kills and leaves no process.

@@ -124,7 +124,7 @@ class Fleet:
         self.classes.clear()
         for content in contents:
             self.sensor.publish(topic, content)
-        until(lambda: len(self.classes) >= len(contents), "the classes", 120)
+        until(lambda: len(self.classes) >= len(contents), "the classes", 30)
         assert [one["crc32"] for one in self.classes] == [f"{zlib.crc32(one):08x}" for one in contents], "the classes are out of order"
         return [one.get("class", one.get("why")) for one in self.classes]
 
@@ -149,10 +149,10 @@ def started(name: str) -> Iterator[Fleet]:
             process.wait()
 
 
-def start_sites(fleet: Fleet, name: str) -> None:
+def start_sites(fleet: Fleet, name: str, sites: list[str]) -> None:
     fleet.start("controller", TOOL, "controller", *fleet.broker)
     classes = sorted({file.parent.name for file in files_of(name, "test")})
-    for site in [*SITES, "fourth"]:
+    for site in sites:
         dataset = {"name": "parts", "filter": f"{site}/file", "format": FORMATS[name], "classes": classes}
         label = {"label": {"topic": f"{site}/label"}} if site in SITES else {}
         fleet.agent(site, [dataset | label], [{"dataset": "parts", "model": "parts"}])
@@ -171,7 +171,7 @@ def learn() -> None:
         tests = files_of(name, "test")
         of_run = mean_recall(tests, predicted(run_on_folders(name), name))
         with started(f"learn-{name}") as fleet:
-            start_sites(fleet, name)
+            start_sites(fleet, name, [*SITES, "fourth"])
             for site in SITES:
                 send_labelled(fleet, site, files_of(name, site))
             sent = sum(len(files_of(name, site)) for site in SITES)
@@ -192,7 +192,7 @@ def canoe() -> None:
         tests = files_of(name, "test")
         known = sorted({file.parent.name for file in tests})[::2]
         with started(f"canoe-{name}") as fleet:
-            start_sites(fleet, name)
+            start_sites(fleet, name, SITES)
             streams = {site: random.Random(1).sample(files_of(name, site), len(files_of(name, site))) for site in SITES}
             streams["site-3"] = [file for file in streams["site-3"] if file.parent.name in known]
             for site in SITES:
@@ -202,6 +202,7 @@ def canoe() -> None:
             tool("learn", "parts", *fleet.broker)
             for site in SITES:
                 send_labelled(fleet, site, streams[site][40:], pause=0.02)
+            until(lambda: fleet.get("live/site-3/parts/model").get("classes"), "the live model", 30)  # noqa: B023
             time.sleep(20)
             for site in ["site-1", "site-3"]:
                 fleet.sensor.publish(f"{site}/label", "")

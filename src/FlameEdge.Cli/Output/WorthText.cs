@@ -1,6 +1,7 @@
 using FlameEdge.Agent.Running;
 using FlameEdge.Cli.Live;
 using FlameEdge.Federated.HeldOut;
+using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
@@ -31,7 +32,10 @@ internal static class WorthText
     public static void Write(TextWriter output, ConfusionMatrix? matrix, IReadOnlyList<FeatureShare>? importance)
     {
         WriteRareClass(output, matrix);
-        WriteImportance(output, importance, OnDevices);
+        
+        // The features of a picture or a clip are always known.
+        var isOfMedia = importance is [{ Feature: var first }, ..] && (Texture.Names.Contains(first) || first.StartsWith("channel ", StringComparison.Ordinal));
+        WriteImportance(output, importance, isOfMedia ? null : OnDevices);
     }
 
     /// <summary>Advice on how to remove a feature from the job; null if the job's data has no columns.</summary>

@@ -69,17 +69,13 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
         var settled = topics.FindAll(topic => isOfAll || topic.FirstSeconds <= now - SettlingSeconds);
         var existing = settings?["telemetry"] as JsonArray ?? [];
         var removed = (earlier ?? []).Where(item => !existing.Any(other => JsonNode.DeepEquals(item, other)));
+        List<TelemetrySettings> known = [.. existing.Concat(removed).SelectMany(static item => TelemetryReading.Read([(byte)'[', .. BytesOf(item), (byte)']']).Sources)];
         var found = new DatasetProposal(
             settled,
             new(filters, now)
             {
                 Profiles = EmbeddedProfiles.Read(),
-                Existing =
-                [
-                    .. existing
-                        .Concat(removed)
-                        .SelectMany(static item => TelemetryReading.Read([(byte)'[', .. BytesOf(item), (byte)']']).Sources),
-                ],
+                Existing = known,
                 Names = [.. existing.Select(static item => $"{(item as JsonObject)?["name"]}")],
                 Others = _others,
                 Descriptions = _survey.Descriptions,
@@ -87,7 +83,10 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
             isOlder
         );
         var doubts = Shortened(found.Doubts);
-        List<string> notes = [.. found.Notes, .. doubts, .. limits, .. LimitModels(found.Datasets, settings)];
+        var media = _survey.Media.ToLookup(topic => known.Exists(topic.IsReadBy));
+        var read = media[true].Select(static one => one.Topic).ToHashSet(StringComparer.Ordinal);
+        var advice = media[false].DistinctBy(static one => one.Format).Select(static one => one.Advice);
+        List<string> notes = [.. found.Notes, .. doubts, .. limits, .. advice, .. LimitModels(found.Datasets, settings)];
         if (isOlder && found.Described.Any(static one => !one.Keys.IsEmpty))
         {
             notes.Add(
@@ -103,7 +102,7 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
                     Described = one.Described,
                 }),
             ],
-            [.. found.LeftOut.Concat(skipped).Select(static one => (one.What, one.Why))],
+            [.. found.LeftOut.Concat(skipped).Where(one => !read.Contains(one.What)).Select(static one => (one.What, one.Why))],
             notes
         )
         {

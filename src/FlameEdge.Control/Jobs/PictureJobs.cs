@@ -1,3 +1,4 @@
+using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
@@ -12,4 +13,15 @@ internal static class PictureJobs
     public static bool Has(JobSpec job) =>
         job.Model?.NewLastLayer is not null
         || job.Datasets.Values.Any(static dataset => dataset.Source is { IsTexture: true } or { Bits: not null });
+
+    /// <summary>True if an agent collects a dataset of the job from cameras. An older aggregator would refuse its description.</summary>
+    public static bool HasCameras(JobSpec job, IEnumerable<AgentBirth> agents)
+    {
+        var ofCameras = agents
+            .SelectMany(static agent => agent.Telemetry ?? Enumerable.Empty<KeyValuePair<string, TelemetryFigures>>())
+            .Where(static dataset => dataset.Value.Format == SampleFormats.Pictures)
+            .Select(static dataset => dataset.Key)
+            .ToHashSet(StringComparer.Ordinal);
+        return ofCameras.Count > 0 && job.Datasets.Values.Any(dataset => dataset.Source is null && ofCameras.Contains(dataset.NameOnDevice ?? dataset.Id.Value));
+    }
 }

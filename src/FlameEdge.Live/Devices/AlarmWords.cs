@@ -33,7 +33,7 @@ internal static class AlarmWords
     public static CauseText NoFields(TimeSpan lasted, IReadOnlyList<string> fields) => new(Lacking(fields), lasted);
 
     /// <summary>The text and severity for a class. A class that only a neighbour knows is a warning until a label confirms it.</summary>
-    public static (CauseText Text, string Severity) Class(string name, TimeSpan lasted, Resemblance? resemblance) =>
+    public static (CauseText Text, string Severity) Class(string name, TimeSpan? lasted, Resemblance? resemblance) =>
         resemblance is var (from, values)
             ? (new CauseText($"looks like {name}, known from {from}", null, values.Length > 0 ? $": {values}" : string.Empty), Warning)
             : (new CauseText(name, lasted), Major);

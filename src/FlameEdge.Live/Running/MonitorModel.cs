@@ -17,6 +17,7 @@ internal sealed class MonitorModel
     // This many windows estimate the mean and deviation well enough.
     private const int LeastForScale = 60;
     private const int MaxWindows = 20_000;
+    private const int MaxNamed = 10;
     private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(10);
     private readonly DatasetMonitor _monitor;
     private readonly IWindowHistory _history;
@@ -137,12 +138,14 @@ internal sealed class MonitorModel
         _monitor.Model.Use(opened);
         _described = _described with { Classes = opened is INumberModel ? null : opened.Classes, Refused = null };
         await AddClassesAsync(opened.Classes, cancellationToken);
+        WarnOfOtherClasses(opened.Classes);
     }
 
     // Settings with only the healthy class name no faults. So the classes that the model learned at other agents become faults here too.
     private async Task AddClassesAsync(IReadOnlyList<string> known, CancellationToken cancellationToken)
     {
-        if (_monitor.Terms is not { Classes: [var healthy] named, Added: { } added } || known is not [var first, ..] || first != healthy)
+        // The classes of folders are sorted by name, so the healthy one need not be the first.
+        if (_monitor.Terms is not { Classes: [var healthy] named, Added: { } added } terms || !known.Take(terms.IsMedia ? known.Count : 1).Contains(healthy))
         {
             return;
         }
@@ -153,6 +156,18 @@ internal sealed class MonitorModel
             {
                 _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' raises no alarm for the class {ReceivedText.Quote(name)}: {why}");
             }
+        }
+    }
+
+    // The names of folders and those in the settings are written apart, and a typo would let bad parts pass.
+    private void WarnOfOtherClasses(IReadOnlyList<string> known)
+    {
+        if (_monitor.Terms is { IsMedia: true, ChosenClasses: null } terms && known.Except(terms.AllClasses).ToList() is [_, ..] others)
+        {
+            _host.Tell(
+                $"the monitor of '{terms.Dataset}' raises no alarm for {string.Join(", ", others.Take(MaxNamed).Select(static name => ReceivedText.Quote(name)))}, "
+                    + "which its model knows; list them in the dataset's 'classes', after the class of good parts"
+            );
         }
     }
 

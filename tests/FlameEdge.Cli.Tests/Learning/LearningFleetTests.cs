@@ -29,11 +29,29 @@ public sealed class LearningFleetTests
         Assert.StartsWith(why, Assert.Throws<TopologyException>(() => fleet.Require()).Message, StringComparison.Ordinal);
     }
 
-    private static AgentReading Gateway(string name, bool hasClasses = true, string model = "cnc")
+    [Theory]
+    [InlineData("images", false)]
+    [InlineData("wav", true)]
+    public void Pictures_and_clips_get_the_trees_of_run_once_a_day_and_no_live_job(string format, bool stopsEarly)
+    {
+        var fleet = new LearningFleet([Gateway("gw-1", format: format)], "cnc");
+
+        var job = JobParcel.OfText(fleet.JobOf(isShared: true), "cnc.yaml").Text;
+
+        Assert.Equal(("trees", "24h"), ($"{job.GetProperty("model").GetProperty("kind")}", $"{job.GetProperty("fleet").GetProperty("repeat")}"));
+        Assert.Equal(stopsEarly, job.TryGetProperty("rounds", out _));
+        Assert.EndsWith("learn cnc --shared", Assert.Throws<TopologyException>(() => fleet.JobOf(isShared: false)).Message, StringComparison.Ordinal);
+
+        // The manual gives 36 kB for an update of two classes, and a run has 200 rounds.
+        Assert.Equal(200 * 36e3, fleet.BytesOfRun, tolerance: 200 * 500);
+    }
+
+    private static AgentReading Gateway(string name, bool hasClasses = true, string model = "cnc", string? format = null)
     {
         TelemetryFigures figures = new()
         {
             Messages = 1,
+            Format = format,
             Rows = new Dictionary<string, int>(),
             Dropped = new Dictionary<string, long>(),
         };

@@ -15,6 +15,19 @@ public sealed class ProposalTextTests
     public ProposalTextTests() => _heard = new("flameedge", ["#"], "gw", _clock);
 
     [Fact]
+    public void A_camera_is_named_with_its_dataset_until_a_person_has_added_one()
+    {
+        _heard.Add(new TopicMessage("frigate/bay/person/snapshot", (byte[])[0xFF, 0xD8, 0xFF, 0xE0]));
+
+        var first = _heard.Propose(null);
+        var dataset = Assert.Single(first.Notes);
+        var second = _heard.Propose(new JsonObject { ["telemetry"] = new JsonArray(JsonNode.Parse(dataset[dataset.IndexOf('{', StringComparison.Ordinal)..])) });
+
+        Assert.Equal([("frigate/bay/person/snapshot", "pictures")], first.LeftOut);
+        Assert.Equal(0, first.Datasets.Count + second.Datasets.Count + second.Notes.Count + second.LeftOut.Count);
+    }
+
+    [Fact]
     public void The_screen_has_a_line_for_each_dataset_and_one_for_what_is_left_out()
     {
         for (var step = 0; step < 60; step++)

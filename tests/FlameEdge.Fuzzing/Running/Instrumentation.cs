@@ -14,6 +14,9 @@ internal static unsafe class Instrumentation
     private const int MapBytes = 1 << 16;
     private const int LongestWord = 32;
 
+    // The decoders of pictures read the bytes of messages without bounds checks, so their branches guide the fuzzer too.
+    private const string Decoders = "Sdcb.SimdCodecs";
+
     private static readonly string[] s_assemblies =
     [
         .. CoreAssemblies.Parts.Select(static part => $"{part}.dll"),
@@ -21,6 +24,7 @@ internal static unsafe class Instrumentation
         "FlameEdge.Mqtt.dll",
         "FlameEdge.Onnx.dll",
         "FlameEdge.Sdk.dll",
+        .. Directory.EnumerateFiles(AppContext.BaseDirectory, $"{Decoders}*.dll").Select(static path => Path.GetFileName(path)),
     ];
 
     /// <summary>How often each edge was taken.</summary>
@@ -69,7 +73,8 @@ internal static unsafe class Instrumentation
 
     // The reader of ONNX's protobuf is generated, and uses edges that our checks need.
     private static bool IsOurs(string type) =>
-        type.StartsWith("FlameEdge.", StringComparison.Ordinal) && !type.StartsWith("FlameEdge.Onnx.Format.", StringComparison.Ordinal);
+        type.StartsWith(Decoders, StringComparison.Ordinal)
+        || (type.StartsWith("FlameEdge.", StringComparison.Ordinal) && !type.StartsWith("FlameEdge.Onnx.Format.", StringComparison.Ordinal));
 
     private static bool EndsCounting(Instruction instruction) =>
         instruction.OpCode == OpCodes.Stsfld && instruction.Operand is IField field && field.Name == nameof(Trace.PrevLocation);

@@ -15,6 +15,7 @@ internal static class AllTargets
         ["settings"] = SettingsParsers.All,
         ["data"] = static () => [.. FileParsers.All(), .. PayloadParsers.All()],
         ["samples"] = SampleParsers.All,
+        ["media"] = MediaParsers.All,
         ["onnx"] = OnnxParsers.All,
         ["weights"] = WeightParsers.All,
     };

@@ -21,6 +21,9 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
     /// <summary>The memory that the model takes at least, in bytes.</summary>
     public long LeastMemory { get; } = WorkerMemory.LeastOf(job, role, file.Bytes);
 
+    /// <summary>True if a dataset of the job is the telemetry of cameras. Only the agents' births show that.</summary>
+    public bool HasCameras { get; init; }
+
     /// <summary>The custom kinds that the agent's program must provide.</summary>
     public IReadOnlyList<OwnKind> Kinds => field ??= [.. job.OwnKindsOf(Role)];
 
@@ -56,7 +59,7 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
             yield return SampleJobs.Support;
         }
 
-        if (PictureJobs.Has(job))
+        if (HasCameras || PictureJobs.Has(job))
         {
             yield return PictureJobs.Support;
         }

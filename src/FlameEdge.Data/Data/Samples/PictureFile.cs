@@ -21,6 +21,9 @@ internal static class PictureFile
     // The decoder shrinks a picture only so far that the filter still has two pixels for each one that it makes.
     private const int Oversampling = 2;
 
+    // The shared pool would keep the buffers of a 4K frame, which are a quarter of a small gateway's heap.
+    private static readonly ArrayPool<byte> s_pool = ArrayPool<byte>.Create(maxArrayLength: 4 << 20, maxArraysPerBucket: 4);
+
     /// <summary>The channels, height and width of the upright picture; null if its header cannot be read. Grey has one channel.</summary>
     public static int[]? ShapeOf(FileStream file) => InfoOf(file) is { } info ? ShapeOf(info) : null;
 
@@ -88,7 +91,7 @@ internal static class PictureFile
         {
             ScaleDenominator = denominator,
             ApplyOrientation = true,
-            Pool = ArrayPool<byte>.Shared,
+            Pool = s_pool,
         };
         return PictureCodecs.Decode(content, options);
     }

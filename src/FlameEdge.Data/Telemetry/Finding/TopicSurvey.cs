@@ -1,5 +1,3 @@
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Telemetry.Finding.Describing;
 using FlameEdge.Telemetry.Media;
@@ -35,14 +33,14 @@ internal sealed class TopicSurvey(string prefix)
     // Thousands of descriptions must not hide the other skipped topics.
     private readonly HashSet<string> _described = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _limits = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _mediaFormats = new(StringComparer.Ordinal);
+    private readonly HashSet<MediaTopic> _media = [];
     private readonly DescriptionStore _descriptions = new();
     private long _bytes;
     private long _count;
     private int _senders;
 
     /// <summary>Grows whenever a new sender may have appeared, or a description has changed.</summary>
-    public int Senders => _senders + _descriptions.Changes;
+    public int Senders => _senders + _descriptions.Changes + _media.Count;
 
     /// <summary>What the senders have declared so far.</summary>
     public Descriptions Descriptions
@@ -52,6 +50,18 @@ internal sealed class TopicSurvey(string prefix)
             lock (_gate)
             {
                 return _descriptions.All;
+            }
+        }
+    }
+
+    /// <summary>The topics with pictures or clips, sorted by name.</summary>
+    public List<MediaTopic> Media
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return [.. _media.OrderBy(static one => one.Topic, StringComparer.Ordinal)];
             }
         }
     }
@@ -85,13 +95,12 @@ internal sealed class TopicSurvey(string prefix)
                 return;
             }
 
-            var media = MediaSigns.FormatOf(message.Payload.Span);
-            if (media is not null)
+            var media = MediaSigns.FormatOf(message.Payload.Span) is { } format ? new MediaTopic(message.Topic, format) : null;
+            if (media is not null && IsNameable(message.Topic) && _media.Count < MaxTopics)
             {
-                NoteMedia(message.Topic, media);
+                _media.Add(media);
             }
 
-            // A JSON message may have measurements beside its picture.
             if (WhySkipped(message, media) is { } why)
             {
                 Skip(message.Topic, why);
@@ -135,7 +144,9 @@ internal sealed class TopicSurvey(string prefix)
             select new TopicMessage(topic.Name, message.Payload) { IsRetained = message.IsRetained },
         ];
 
-    private string? WhySkipped(TopicMessage message, string? media)
+    private static bool IsNameable(string topic) => topic.Length <= TopicFilter.MaxLength && TopicFilter.IsTopic(topic) && !topic.Any(char.IsControl);
+
+    private string? WhySkipped(TopicMessage message, MediaTopic? media)
     {
         if (!IsNameable(message.Topic))
         {
@@ -143,29 +154,16 @@ internal sealed class TopicSurvey(string prefix)
         }
 
         var largest = SparkplugTopic.Of(message.Topic) is null ? PayloadReader.LargestBytes : SparkplugMessage.LargestBytes;
+        
+        // A small JSON message may have measurements beside its file.
         if (media is not null && (message.Payload.Length > largest || message.Payload.Span.TrimStart(" \t\r\n"u8)[0] != (byte)'{'))
         {
-            return media == SampleFormats.Sound ? "sound" : "pictures";
+            return media.Content;
         }
 
         var why = _topics.ContainsKey(message.Topic) ? null : TopicWords.WhyNoSensor(message.Topic);
         return why ?? (message.Payload.Length > largest ? $"larger than {largest >> 10} KiB" : null);
     }
-
-    // No decoder sees the bytes of a topic that no person has chosen.
-    private void NoteMedia(string topic, string format)
-    {
-        if (IsNameable(topic) && _mediaFormats.Add(format))
-        {
-            var (what, name) = format == SampleFormats.Sound ? ("sound clips", "microphones") : ("pictures", "cameras");
-            var filter = JsonEncodedText.Encode(topic, JavaScriptEncoder.UnsafeRelaxedJsonEscaping);
-            _limits.Add(
-                $$"""To read {{what}}, add to 'telemetry' in agent.json: { "name": "{{name}}", "filter": "{{filter}}", "format": "{{format}}" }"""
-            );
-        }
-    }
-
-    private static bool IsNameable(string topic) => topic.Length <= TopicFilter.MaxLength && TopicFilter.IsTopic(topic) && !topic.Any(char.IsControl);
 
     private void NoteDescription(TopicMessage message)
     {

@@ -6,7 +6,8 @@ namespace FlameEdge.Live.Devices.Alarms;
 /// <param name="shown">The device's name in messages.</param>
 /// <param name="mode">The mode in which the cause began.</param>
 /// <param name="startOfNamed">Gives the start of the alarm that people have named with the present class; otherwise null.</param>
-internal sealed class ClassCause(ShownName shown, ClassWatch classes, UsualWatch usual, AlarmMode mode, Func<DateTimeOffset?> startOfNamed)
+/// <param name="isAtOnce">True if one picture or clip raises the alarm. Its text then names no duration.</param>
+internal sealed class ClassCause(ShownName shown, ClassWatch classes, UsualWatch usual, AlarmMode mode, Func<DateTimeOffset?> startOfNamed, bool isAtOnce = false)
     : ICauseSource
 {
     private IReadOnlyList<string> _named = classes.OfCause;
@@ -49,7 +50,7 @@ internal sealed class ClassCause(ShownName shown, ClassWatch classes, UsualWatch
         var isNew = names.Except(_named.Select(classes.NameOf)).Any();
         var since = isNew ? start : cause?.Time ?? start;
         var lasted = new TimeSpan(Math.Max(classes.Lasted(time.Seen).Ticks, (time.Utc - since)?.Ticks ?? 0));
-        var (text, severity) = AlarmWords.Class(AlarmWords.Either(names), lasted, classes.Resemblance);
+        var (text, severity) = AlarmWords.Class(AlarmWords.Either(names), isAtOnce ? null : lasted, classes.Resemblance);
         _named = names;
         return cause is null || isNew
             ? LiveAlarm.Of(CauseKind.Class, shown.Text, text, severity, start ?? time.Utc) with
