@@ -13,7 +13,10 @@ namespace FlameEdge.Mqtt;
 /// </summary>
 /// <param name="commands">Sends commands, because a broker may end the connection that sends a forbidden one.</param>
 /// <param name="queueName">The name under which dropped messages are counted; null if the readers count them for their datasets.</param>
-internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, string? queueName = null) : ITopicFeed, IMediaFeed, ICommandSender
+internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, string? queueName = null)
+    : ITopicFeed,
+        IMediaFeed,
+        ICommandSender
 {
     private readonly Lock _gate = new();
     private (string[] Filters, FeedQueue Queue)[] _readers = [];
@@ -27,8 +30,11 @@ internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, st
         WatchAsync(filters, static () => { }, keepsSmall: true, cancellationToken);
 
     /// <summary>Watches the filters, and calls back when the broker has confirmed the subscription.</summary>
-    public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, Action subscribed, CancellationToken cancellationToken) =>
-        WatchAsync(filters, subscribed, keepsSmall: false, cancellationToken);
+    public IAsyncEnumerable<TopicMessage> WatchAsync(
+        IReadOnlyList<string> filters,
+        Action subscribed,
+        CancellationToken cancellationToken
+    ) => WatchAsync(filters, subscribed, keepsSmall: false, cancellationToken);
 
     private async IAsyncEnumerable<TopicMessage> WatchAsync(
         IReadOnlyList<string> filters,
@@ -110,7 +116,10 @@ internal sealed class MqttTopicFeed(MqttLink bulk, ShortConnections commands, st
             if (matches && !queue.Refuses(message.Payload.Length))
             {
                 // The client reuses all but the largest buffers, so a smaller payload needs a copy.
-                payload ??= message.Payload.Length > WireAdapter.LargestPooledBytes && message.Payload.IsSingleSegment ? message.Payload.First : message.Payload.ToArray();
+                payload ??=
+                    message.Payload.Length > WireAdapter.LargestPooledBytes && message.Payload.IsSingleSegment
+                        ? message.Payload.First
+                        : message.Payload.ToArray();
                 queue.Add(new(topic, payload.Value) { IsRetained = message.Retain });
             }
         }

@@ -10,7 +10,7 @@ cd "$(dirname "$0")/../.." || exit 1
 rows='
 canoe-kills         kills      check        Kills the sites, the directory and the broker of a Canoe job
 canoe-released      released   check        A released agent and a current one help each other in one live Canoe job
-cameras             learning   check        Pictures and clips at mosquitto: four gateways learn, time for a frame, a flood, damaged messages
+cameras             learning   check        Pictures and clips at mosquitto: learning, time for a frame, a flood, damaged messages
 certificates        fleet      check        A secured fleet whose certificates last two minutes runs for twenty
 cluster-faults      kills      check        Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
 config-released     released   check        An agent of each release accepts what fleet config posts

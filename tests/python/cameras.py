@@ -258,7 +258,7 @@ def speed() -> None:
             pillow += time.thread_time() - began
             time.sleep(0.015)
         own = fleet.processor_seconds("line") - before
-        print(f"a frame of {len(content)} bytes: {own / count * 1e3:.2f} ms, Pillow {pillow / count * 1e3:.2f} ms: {own / pillow:.2f} times")
+        print(f"{len(content)} bytes: {own / count * 1e3:.2f} ms, Pillow {pillow / count * 1e3:.2f} ms: {own / pillow:.2f} times")
         assert own <= 2 * pillow
 
 
@@ -307,7 +307,8 @@ def damaged() -> None:
     Image.new("RGB", (60, 1_000_000)).save(tall, "PNG")
     huge = io.BytesIO()
     Image.new("RGB", (8000, 6000)).save(huge, "JPEG", progressive=True)
-    bad = [tall.getvalue(), huge.getvalue(), good[:9000], large[2][:-900], good[:3] + bytes(19 << 20), good[:3] + bytes(30 << 20), b"{", b"7"]
+    bad = [tall.getvalue(), huge.getvalue(), good[:9000], large[2][:-900], b"{", b"7"]
+    bad += [good[:3] + bytes(19 << 20), good[:3] + bytes(30 << 20)]
     with started("damaged") as fleet:
         start_line(fleet)
         for _ in range(2):

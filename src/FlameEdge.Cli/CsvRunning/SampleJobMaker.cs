@@ -11,8 +11,6 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <param name="error">Gets a line for each path that is left out.</param>
 internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSettings settings, TextWriter error)
 {
-    
-
     // So many entries of a folder decide its format.
     private const int SurveyedEntries = 1000;
 
@@ -89,7 +87,8 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             PredictsInput = predictsInput,
             WindowSamples = !isSound
                 ? null
-                : request.Window ?? (request.Model?.Sample.DefaultIfEmpty().Max() is > 2 and var samples ? samples : SampleFormats.UsualWindow),
+                : request.Window
+                    ?? (request.Model?.Sample.DefaultIfEmpty().Max() is > 2 and var samples ? samples : SampleFormats.UsualWindow),
             HasRawWindows = request.Model is not null || model.Kind == "cnn",
             IsDeep = !model.IsTrees,
             EarlyStop = CsvJobMaker.EarlyStopOf(model),

@@ -61,8 +61,8 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
         if (fleet.Format is not null && !file.IsChanged)
         {
             await output.WriteLineAsync(
-                $"Each gateway sends up to {Math.Ceiling(fleet.BytesOfRun / 1e6)} MB in a run, once a day, and the aggregator receives all of that. "
-                    + "No picture and no sound is sent."
+                $"Each gateway sends up to {Math.Ceiling(fleet.BytesOfRun / 1e6)} MB in a run, once a day. "
+                    + "The aggregator receives all of that. No picture and no sound is sent."
             );
         }
 

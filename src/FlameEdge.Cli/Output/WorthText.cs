@@ -32,9 +32,11 @@ internal static class WorthText
     public static void Write(TextWriter output, ConfusionMatrix? matrix, IReadOnlyList<FeatureShare>? importance)
     {
         WriteRareClass(output, matrix);
-        
+
         // The features of a picture or a clip are always known.
-        var isOfMedia = importance is [{ Feature: var first }, ..] && (Texture.Names.Contains(first) || first.StartsWith("channel ", StringComparison.Ordinal));
+        var isOfMedia =
+            importance is [{ Feature: var first }, ..]
+            && (Texture.Names.Contains(first) || first.StartsWith("channel ", StringComparison.Ordinal));
         WriteImportance(output, importance, isOfMedia ? null : OnDevices);
     }
 

@@ -69,7 +69,10 @@ internal sealed class CollectedSensors(string prefix, IReadOnlyList<string> filt
         var settled = topics.FindAll(topic => isOfAll || topic.FirstSeconds <= now - SettlingSeconds);
         var existing = settings?["telemetry"] as JsonArray ?? [];
         var removed = (earlier ?? []).Where(item => !existing.Any(other => JsonNode.DeepEquals(item, other)));
-        List<TelemetrySettings> known = [.. existing.Concat(removed).SelectMany(static item => TelemetryReading.Read([(byte)'[', .. BytesOf(item), (byte)']']).Sources)];
+        List<TelemetrySettings> known =
+        [
+            .. existing.Concat(removed).SelectMany(static item => TelemetryReading.Read([(byte)'[', .. BytesOf(item), (byte)']']).Sources),
+        ];
         var found = new DatasetProposal(
             settled,
             new(filters, now)

@@ -22,6 +22,7 @@ internal static class PictureJobs
             .Where(static dataset => dataset.Value.Format == SampleFormats.Pictures)
             .Select(static dataset => dataset.Key)
             .ToHashSet(StringComparer.Ordinal);
-        return ofCameras.Count > 0 && job.Datasets.Values.Any(dataset => dataset.Source is null && ofCameras.Contains(dataset.NameOnDevice ?? dataset.Id.Value));
+        return ofCameras.Count > 0
+            && job.Datasets.Values.Any(dataset => dataset.Source is null && ofCameras.Contains(dataset.NameOnDevice ?? dataset.Id.Value));
     }
 }

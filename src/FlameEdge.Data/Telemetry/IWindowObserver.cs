@@ -58,6 +58,6 @@ internal interface IWindowObserver
     /// <param name="samples">[fields, samples]; empty without <c>features: samples</c>. The observer may keep the array.</param>
     void Take(string device, float[] features, double[] values, float[] samples) => Take(device, features, values);
 
-    /// <summary>Receives a picture or a clip. A model may take its time here. The observer may keep the rows, but not the message.</summary>
+    /// <summary>Receives a picture or a clip, and may take a model's time. The observer may keep only the rows.</summary>
     void Take(string device, MediaMessage media) => Take(device, media.Summary);
 }

@@ -35,7 +35,7 @@ internal static class MediaChecks
                 && settings.Columns.Distinct().Count() == settings.Columns.Count,
             $"name at most {TelemetryChecks.MaximumFields} different channels"
         );
-        
+
         foreach (var (key, isGiven) in Unused(settings).Concat(isPictures ? UnusedByPictures(settings) : []))
         {
             yield return (key, !isGiven, $"the format {settings.Format} does not use it; remove this key");

@@ -27,7 +27,10 @@ internal sealed record RowForm(string[] Values, string Sampling)
 
     /// <summary>The form of rows that these settings make.</summary>
     public static RowForm Of(TelemetrySettings settings) =>
-        new(WindowFeatures.ColumnsOf(settings), FormattableString.Invariant($"{settings.RateHz}|{WindowBuffer.LengthText(settings)}{settings.Media?.Key}"))
+        new(
+            WindowFeatures.ColumnsOf(settings),
+            FormattableString.Invariant($"{settings.RateHz}|{WindowBuffer.LengthText(settings)}{settings.Media?.Key}")
+        )
         {
             Samples = settings.RawSamples,
             Recipe = settings.IsRaw || settings.IsMedia ? null : WindowFeatures.RecipeOf(settings),

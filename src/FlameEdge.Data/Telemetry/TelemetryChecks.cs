@@ -52,7 +52,8 @@ internal static class TelemetryChecks
                 && settings.Fields.Distinct().Count() == settings.Fields.Count,
             $"name 1 to {MaximumFields} different fields"
         );
-        var hasColumns = settings.Format == "csv" ? settings.Columns.Count is > 0 and <= MaximumFields : settings.Columns.Count == 0 || settings.IsMedia;
+        var hasColumns =
+            settings.Format == "csv" ? settings.Columns.Count is > 0 and <= MaximumFields : settings.Columns.Count == 0 || settings.IsMedia;
         yield return (
             "columns",
             hasColumns,

@@ -54,7 +54,9 @@ internal static class TelemetryKeys
             QualityField = fields.Value("qualityField")?.Quoted(),
             Decode = DecodingKeys.Read(fields.Value("decode")),
             Window = WindowOf(fields.Given("window")),
-            Size = fields.Value("size") is { } size ? [.. OneOrList(size).Select(static side => side.Whole(1, MediaChecks.MaxSide) ?? 1)] : null,
+            Size = fields.Value("size") is { } size
+                ? [.. OneOrList(size).Select(static side => side.Whole(1, MediaChecks.MaxSide) ?? 1)]
+                : null,
             Bits = fields.Whole("bits", 8, 16),
             Bands =
             [

@@ -15,8 +15,6 @@ public sealed class TelemetrySettings
 
     private const int NamesOfDevice = 4;
 
-    
-
     /// <summary>Name of the dataset in jobs: 1 to 36 of <c>a-z</c>, <c>0-9</c> and dashes.</summary>
     public string Name { get; set; } = string.Empty;
 
@@ -72,7 +70,9 @@ public sealed class TelemetrySettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool OnlyChanges { get; set; }
 
-    /// <summary>All columns of a CSV line, in their order. With <c>wav</c>, the names of the channels; by default the first two are read.</summary>
+    /// <summary>
+    /// All columns of a CSV line, in their order. With <c>wav</c>, the names of the channels; by default the first two are read.
+    /// </summary>
     public List<string> Columns { get; set; } = [];
 
     /// <summary>
@@ -254,7 +254,12 @@ public sealed class TelemetrySettings
         {
             SampleFormats.Pictures => new PictureRows(Size is [var side] ? [side, side] : Size, Bits),
             SampleFormats.Sound => new ClipRows(
-                new() { Samples = Window.Samples ?? SampleFormats.UsualWindow, Step = (int?)Window.Step, Features = Features },
+                new()
+                {
+                    Samples = Window.Samples ?? SampleFormats.UsualWindow,
+                    Step = (int?)Window.Step,
+                    Features = Features,
+                },
                 Columns.Count > 0 ? Columns : [SoundWindows.NameOf(0), SoundWindows.NameOf(1)],
                 RateHz
             ),

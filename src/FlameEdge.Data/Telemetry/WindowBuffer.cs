@@ -31,9 +31,9 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
             ? FormattableString.Invariant($"{settings.Window.Seconds}s")
             : FormattableString.Invariant($"{LengthsOf(settings).Samples}");
 
-    /// <summary>The window for a data description; null for windows by time.</summary>
+    /// <summary>The window for a data description; null for windows by time, and for pictures.</summary>
     public static DescribedWindow? Described(TelemetrySettings settings) =>
-        IsByTime(settings)
+        IsByTime(settings) || settings.Media is PictureRows
             ? null
             : new(LengthsOf(settings).Samples, settings.RateHz) { Features = settings.IsRaw ? [WindowSpec.Raw] : null };
 

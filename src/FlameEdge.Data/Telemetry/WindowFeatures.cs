@@ -15,11 +15,13 @@ public static class WindowFeatures
     public static readonly IReadOnlyList<string> Known = WindowSpec.Statistics;
 
     /// <summary>Values per row.</summary>
-    public static int CountOf(TelemetrySettings settings) => settings.Media?.Names.Count() ?? settings.Fields.Count * RecipeOf(settings).Count;
+    public static int CountOf(TelemetrySettings settings) =>
+        settings.Media?.Names.Count() ?? settings.Fields.Count * RecipeOf(settings).Count;
 
     /// <summary>A row's columns in order, such as <c>vibration.x rms</c>, or <c>energy per hour mean</c> for a counter.</summary>
     public static IEnumerable<string> NamesOf(TelemetrySettings settings) =>
-        settings.Media?.Names ?? FieldsOf(settings)
+        settings.Media?.Names
+        ?? FieldsOf(settings)
             .SelectMany(field =>
                 settings.IsRaw
                     ? WindowNames.OfSamples(field, settings.RawSamples)

@@ -115,7 +115,10 @@ internal sealed class AnswerTargets(string level, AlarmPeriods periods, ChangeWa
     private GivenAnswer About(AlarmPeriod period, bool isUsual, DateTimeOffset utc)
     {
         var to = isUsual && periods.Present is not null ? utc : period.To;
-        var answer = new GivenAnswer(level, period.From, to, [.. _recent.Where(row => row.Time >= period.From && row.Time <= to)]) { IsAboutClass = period.IsOfClass };
+        var answer = new GivenAnswer(level, period.From, to, [.. _recent.Where(row => row.Time >= period.From && row.Time <= to)])
+        {
+            IsAboutClass = period.IsOfClass,
+        };
 
         // A model may detect a fault long after it began. The earlier part of the fault must not count as healthy time.
         return changes.Last is { } change && change.From < period.From && change.Overlaps(answer)

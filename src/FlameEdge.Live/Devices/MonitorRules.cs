@@ -167,13 +167,16 @@ internal sealed record MonitorRules
             When = [.. FixedRules.StatesOf(settings)],
             Described = new(settings, [.. dataset.ReadFields]),
             Limits = [.. (settings.Limits ?? []).Select(FieldLimit.Of)],
-            FirstSilentAfter = settings.FirstSilentAfter is { } first ? TimeOf(first) : dataset.IsMedia ? SilenceWatch.OfEvents : null,
+            FirstSilentAfter =
+                settings.FirstSilentAfter is { } first ? TimeOf(first)
+                : dataset.IsMedia ? SilenceWatch.OfEvents
+                : null,
             Model = settings.Model,
             QuestionsPerDay = dataset.Label.IsGiven ? 0 : settings.QuestionsPerDay,
             Classes = dataset.Classes,
             ChosenClasses = settings.Alarm.Classes,
             Features = [.. dataset.Features],
-            Sampling = dataset.IsMedia ? null : WindowBuffer.Described(dataset),
+            Sampling = WindowBuffer.Described(dataset),
             Window = new()
             {
                 Samples = dataset.Window.Samples,
@@ -190,7 +193,10 @@ internal sealed record MonitorRules
                 FalseAlarmsPerWeek = settings.Alarm.FalseAlarmsPerWeek,
                 RaiseAfter = raiseAfter,
                 ClearAfter = settings.Alarm.HasClearAfter ? TimeOf(settings.Alarm.ClearAfter) : null,
-                Checks = settings.Alarm.Checks is { } checks ? CheckSet.Of(checks) : watchesUsual ? CheckSet.All : default,
+                Checks =
+                    settings.Alarm.Checks is { } checks ? CheckSet.Of(checks)
+                    : watchesUsual ? CheckSet.All
+                    : default,
                 HasPeers = settings.Peers,
             },
         };

@@ -227,7 +227,9 @@ internal sealed class WatchedDevice
 
     /// <summary>True if the device's state shows the values of its last window, or its readings before the first window.</summary>
     public bool ShowsValues =>
-        _terms is { IsMetered: false, SendsHistory: true, WatchesUsual: true } && !IsSilent && (_targets.Newest is not null || _first.AreShown);
+        _terms is { IsMetered: false, SendsHistory: true, WatchesUsual: true }
+        && !IsSilent
+        && (_targets.Newest is not null || _first.AreShown);
 
     /// <summary>The values that the device's state shows; null if it shows none.</summary>
     public IReadOnlyDictionary<string, double>? Values =>
@@ -310,7 +312,12 @@ internal sealed class WatchedDevice
         _clock.NoteWindow(now);
         _classes.Take(named, model, named is null ? 0 : features.AsSpan().Count(float.NaN));
         var compared = _numbers.Take(features, samples ?? features, now);
-        if (!IsPaused && !_terms.IsMedia && _changes.Take(features, _usual.IsLearning, now, utc, States.ModeCount) is { } question && !_classes.ShowsFault)
+        if (
+            !IsPaused
+            && !_terms.IsMedia
+            && _changes.Take(features, _usual.IsLearning, now, utc, States.ModeCount) is { } question
+            && !_classes.ShowsFault
+        )
         {
             // A change that the model classifies as a fault gets an alarm, so it needs no question.
             Ask(new(question, features));
@@ -318,8 +325,14 @@ internal sealed class WatchedDevice
 
         _sources.Incident.Take(features, utc - _targets.Newest?.Time ?? default);
         var hasClass = Causes[CauseKind.Class] is not null && !Causes.IsResting(CauseKind.Class);
-        var isUnusual = (_terms.IsMedia ? _classes.ShowsFault : hasClass) || _usual.IsOn || _changes.ShowsFault || _sources.Incident.IsInDoubt;
-        var last = new HistoryRow(utc, features, isUnusual) { Samples = samples, Mode = States.ModeText, ShowsFault = _classes.ShowsFault };
+        var isUnusual =
+            (_terms.IsMedia ? _classes.ShowsFault : hasClass) || _usual.IsOn || _changes.ShowsFault || _sources.Incident.IsInDoubt;
+        var last = new HistoryRow(utc, features, isUnusual)
+        {
+            Samples = samples,
+            Mode = States.ModeText,
+            ShowsFault = _classes.ShowsFault,
+        };
         _targets.Add(last);
         if (_pausedUntil is not null)
         {
@@ -507,7 +520,8 @@ internal sealed class WatchedDevice
     }
 
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
-    public void Test(TimeSpan now) => _sources.Test.Until = now + (_terms.RaiseAfter > TimeSpan.Zero ? _terms.RaiseAfter : s_testWithoutDelay);
+    public void Test(TimeSpan now) =>
+        _sources.Test.Until = now + (_terms.RaiseAfter > TimeSpan.Zero ? _terms.RaiseAfter : s_testWithoutDelay);
 
     /// <summary>
     /// Advances the timers. Returns true if the device must be stored. A new class alone is no reason, because it can change every second.
@@ -569,7 +583,8 @@ internal sealed class WatchedDevice
             From = _classes.From,
             Unusual = _usual.OfLimit is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MaxShownScore), 2) : null,
             Numbers = IsSilent ? null : _numbers.Shown,
-            LearningUntil = _terms.WatchesUsual && _usual.IsLearning && !_silence.HasOnlyStates ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
+            LearningUntil =
+                _terms.WatchesUsual && _usual.IsLearning && !_silence.HasOnlyStates ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
             Heard = LastValueTime(now, utc),
             States = _terms is { IsMetered: false, SendsHistory: true } ? States.Values : null,
             Limits = Limits.Texts,
@@ -641,7 +656,11 @@ internal sealed class WatchedDevice
 
     // True if the last picture or clip got no class, and either the settings expect one or nothing else checks it.
     private bool LacksClass =>
-        _terms is { IsMedia: true } and ({ Model: not null } or { WatchesUsual: false }) && _targets.Last is not null && _classes.Named is null && !IsSilent && !IsPaused;
+        _terms is { IsMedia: true } and ({ Model: not null } or { WatchesUsual: false })
+        && _targets.Last is not null
+        && _classes.Named is null
+        && !IsSilent
+        && !IsPaused;
 
     // A change of any of these values is stored at once.
     private (bool, ulong, LiveAlarm?, bool, string?) Essence => (IsSilent, _silence.BlindFields, Alarm, IsPaused, _classes.Corrected);

@@ -128,6 +128,13 @@ public sealed class LiveMonitors : IAsyncDisposable
             _monitors = [.. kept, .. added.Select(terms => Start(terms, known, wholes.GetValueOrDefault(terms.Dataset)))];
             LiveMetrics.Watch(_host.Agent.Value, () => Figures?.Devices);
             _isBegun = true;
+
+            // Each picture or clip needs its class, also the first one.
+            foreach (var run in _monitors.Except(kept).Where(static run => run.Monitor.Terms.IsMedia))
+            {
+                await run.OpenModelAsync(cancellationToken);
+            }
+
             await _collector.ObserveAsync(Of, cancellationToken);
             await _removed.ClearAsync(known, wholes, wanted.Select(static terms => terms.Dataset), cancellationToken);
             if (_monitors.Length == 0)

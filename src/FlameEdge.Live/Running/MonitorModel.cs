@@ -90,9 +90,24 @@ internal sealed class MonitorModel
             return;
         }
 
+        await OpenAsync(cancellationToken);
+        _described = _described with { Classes = _described.Classes?.Select(terms.NameOf).OfType<string>().Distinct().ToList() };
+        var alarms = _described.Classes?.Intersect(terms.AlarmClasses).ToList();
+        var now = _watch.Describe(_described with { Alarms = alarms, DatasetClasses = terms.AllClasses }).Shortened();
+        var text = JsonSerializer.SerializeToUtf8Bytes(now, LiveJson.Default.LiveModel);
+        if (!text.AsSpan().SequenceEqual(_posted))
+        {
+            _posted = text;
+            await _host.TryPostAsync(Topic, LivePost.Of(now with { Time = _host.Time.GetUtcNow() }), cancellationToken);
+        }
+    }
+
+    /// <summary>Opens a new model, if there is one. It publishes nothing.</summary>
+    public async Task OpenAsync(CancellationToken cancellationToken)
+    {
         try
         {
-            await TakeAsync(_watch, cancellationToken);
+            await (_watch is null ? Task.CompletedTask : TakeAsync(_watch, cancellationToken));
         }
         catch (ModelMismatchException exception)
         {
@@ -102,16 +117,6 @@ internal sealed class MonitorModel
         catch (StateException exception)
         {
             _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot store its model: {exception.Message}");
-        }
-
-        _described = _described with { Classes = _described.Classes?.Select(terms.NameOf).OfType<string>().Distinct().ToList() };
-        var alarms = _described.Classes?.Intersect(terms.AlarmClasses).ToList();
-        var now = _watch.Describe(_described with { Alarms = alarms, DatasetClasses = terms.AllClasses }).Shortened();
-        var text = JsonSerializer.SerializeToUtf8Bytes(now, LiveJson.Default.LiveModel);
-        if (!text.AsSpan().SequenceEqual(_posted))
-        {
-            _posted = text;
-            await _host.TryPostAsync(Topic, LivePost.Of(now with { Time = _host.Time.GetUtcNow() }), cancellationToken);
         }
     }
 
@@ -145,7 +150,10 @@ internal sealed class MonitorModel
     private async Task AddClassesAsync(IReadOnlyList<string> known, CancellationToken cancellationToken)
     {
         // The classes of folders are sorted by name, so the healthy one need not be the first.
-        if (_monitor.Terms is not { Classes: [var healthy] named, Added: { } added } terms || !known.Take(terms.IsMedia ? known.Count : 1).Contains(healthy))
+        if (
+            _monitor.Terms is not { Classes: [var healthy] named, Added: { } added } terms
+            || !known.Take(terms.IsMedia ? known.Count : 1).Contains(healthy)
+        )
         {
             return;
         }
@@ -164,8 +172,9 @@ internal sealed class MonitorModel
     {
         if (_monitor.Terms is { IsMedia: true, ChosenClasses: null } terms && known.Except(terms.AllClasses).ToList() is [_, ..] others)
         {
+            var names = string.Join(", ", others.Take(MaxNamed).Select(static name => ReceivedText.Quote(name)));
             _host.Tell(
-                $"the monitor of '{terms.Dataset}' raises no alarm for {string.Join(", ", others.Take(MaxNamed).Select(static name => ReceivedText.Quote(name)))}, "
+                $"the monitor of '{terms.Dataset}' raises no alarm for {names}, "
                     + "which its model knows; list them in the dataset's 'classes', after the class of good parts"
             );
         }

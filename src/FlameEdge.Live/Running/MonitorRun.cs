@@ -69,6 +69,9 @@ internal sealed class MonitorRun
     /// <summary>The topic that describes the model in use.</summary>
     public LiveTopic ModelTopic => _model.Topic;
 
+    /// <summary>Opens the model before the first turn.</summary>
+    public Task OpenModelAsync(CancellationToken cancellationToken) => _model.OpenAsync(cancellationToken);
+
     /// <summary>Stores and publishes what is due, and lets a device learn.</summary>
     public async Task TurnAsync(CancellationToken cancellationToken)
     {

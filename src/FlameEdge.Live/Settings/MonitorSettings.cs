@@ -89,7 +89,7 @@ public sealed class AlarmSettings
     /// <summary>False alarms for unusual behaviour that you accept, for each device: 0.05 to 5 a week.</summary>
     public double FalseAlarmsPerWeek { get; set; } = 1;
 
-    /// <summary>How long a class or unusual behaviour must last before it raises an alarm. Until it is set, pictures and clips use 0.</summary>
+    /// <summary>How long a class or unusual behaviour must last for an alarm. Until it is set, pictures and clips use 0.</summary>
     [JsonIgnore]
     public string RaiseAfter
     {

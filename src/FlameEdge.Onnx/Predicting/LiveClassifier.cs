@@ -55,7 +55,9 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         {
             if (predictor.Description.Shape is not null)
             {
-                throw new ModelMismatchException($"{name} has learned from pictures or arrays; use a model of windows, or set 'format' to images");
+                throw new ModelMismatchException(
+                    $"{name} has learned from pictures or arrays; use a model of windows, or set 'format' to images"
+                );
             }
 
             if (predictor.Description.Measured is not null)
@@ -133,8 +135,7 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
     /// <summary>The classes of an autoencoder: the healthy one, and that of an error above its limit.</summary>
     /// <remarks>A dataset with only its healthy class takes the further classes of a model. Any other would raise no alarm.</remarks>
     internal static string[] ClassesOf(ModelOrigin autoencoder, string name, IReadOnlyList<string> classes) =>
-        autoencoder.Limit is null
-            ? throw new ModelMismatchException($"{name} has no limit for its error; learn it again with holdOut: 20%")
+        autoencoder.Limit is null ? throw new ModelMismatchException($"{name} has no limit for its error; learn it again with holdOut: 20%")
         : classes is [var healthy and not Anomaly, ..] && (classes.Count == 1 || classes.Contains(Anomaly)) ? [healthy, Anomaly]
         : throw new ModelMismatchException($"{name} is an autoencoder; write \"classes\": [\"ok\", \"{Anomaly}\"] in the dataset");
 }

@@ -34,7 +34,13 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
 
     /// <summary>Opens a predictor for a dataset of this format.</summary>
     /// <inheritdoc cref="OpenClassifier"/>
-    public static MediaClassifier Open(byte[] content, string name, string format, IReadOnlyList<string> values, IReadOnlyList<string> classes)
+    public static MediaClassifier Open(
+        byte[] content,
+        string name,
+        string format,
+        IReadOnlyList<string> values,
+        IReadOnlyList<string> classes
+    )
     {
         var file = PredictorFile.Parse(content, name);
         var fault = file.Description switch
@@ -101,7 +107,12 @@ internal sealed class MediaClassifier : IWindowClassifier, IMediaClassifier
             throw new InvalidDataException($"it has {clip.Channels} channels, and the model needs {learned.Columns.Count}");
         }
 
-        var window = new WindowSpec { Samples = learned.Samples, Step = learned.Step, Features = learned.Features! };
+        var window = new WindowSpec
+        {
+            Samples = learned.Samples,
+            Step = learned.Step,
+            Features = learned.Features!,
+        };
         return clip.WindowsAs(window, learned.Columns.Count);
     }
 

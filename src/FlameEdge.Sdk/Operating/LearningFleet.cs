@@ -30,10 +30,11 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
     public bool LacksClasses => ClassCount < 2;
 
     /// <summary><c>images</c> or <c>wav</c> if the gateways collect pictures or clips; otherwise null.</summary>
-    public string? Format => Gateways.Select(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Format).FirstOrDefault(static one => one is not null);
+    public string? Format =>
+        Gateways.Select(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Format).FirstOrDefault(static one => one is not null);
 
-    /// <summary>The most bytes that a gateway sends in a run of the job for pictures or clips. They do not depend on the features.</summary>
-    public long BytesOfRun 
+    /// <summary>The most bytes that a gateway sends in a run for pictures or clips. They do not depend on the features.</summary>
+    public long BytesOfRun
     {
         get
         {
@@ -42,7 +43,8 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
         }
     }
 
-    private int ClassCount => Gateways.SelectMany(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Rows.Keys ?? []).Distinct().Count();
+    private int ClassCount =>
+        Gateways.SelectMany(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Rows.Keys ?? []).Distinct().Count();
 
     /// <summary>The job that suits the gateways' dataset.</summary>
     /// <exception cref="TopologyException">Live Canoe cannot learn it.</exception>

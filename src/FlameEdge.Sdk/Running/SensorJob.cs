@@ -20,7 +20,9 @@ internal static class SensorJob
     /// <param name="format"><c>images</c> or <c>wav</c>.</param>
     public static string OfMedia(string dataset, string format) =>
         $$"""
-            # All gateways grow trees from the features of their labelled {{(format == SampleFormats.Sound ? "clips" : "pictures")}}, again every day.
+            # All gateways grow trees from the features of their labelled {{(
+                format == SampleFormats.Sound ? "clips" : "pictures"
+            )}}, again every day.
             job: "{{dataset}}"
             topology:
               roles:

@@ -82,7 +82,13 @@ public sealed class LearnVerbTests
         var file = new LearnFile(folder["flame-edge"], dataset);
 
         Assert.Equal(dataset, file.Prepare(isShared: false, isShared => SensorJob.Yaml(dataset, isShared)).Job.Value);
-        Assert.Equal("1h", file.Prepare(isShared: true, isShared => SensorJob.Yaml(dataset, isShared)).Text.GetProperty("fleet").GetProperty("repeat").GetString());
+        Assert.Equal(
+            "1h",
+            file.Prepare(isShared: true, isShared => SensorJob.Yaml(dataset, isShared))
+                .Text.GetProperty("fleet")
+                .GetProperty("repeat")
+                .GetString()
+        );
         Assert.False(file.IsChanged);
     }
 

@@ -38,9 +38,16 @@ public sealed class LearningFleetTests
 
         var job = JobParcel.OfText(fleet.JobOf(isShared: true), "cnc.yaml").Text;
 
-        Assert.Equal(("trees", "24h"), ($"{job.GetProperty("model").GetProperty("kind")}", $"{job.GetProperty("fleet").GetProperty("repeat")}"));
+        Assert.Equal(
+            ("trees", "24h"),
+            ($"{job.GetProperty("model").GetProperty("kind")}", $"{job.GetProperty("fleet").GetProperty("repeat")}")
+        );
         Assert.Equal(stopsEarly, job.TryGetProperty("rounds", out _));
-        Assert.EndsWith("learn cnc --shared", Assert.Throws<TopologyException>(() => fleet.JobOf(isShared: false)).Message, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "learn cnc --shared",
+            Assert.Throws<TopologyException>(() => fleet.JobOf(isShared: false)).Message,
+            StringComparison.Ordinal
+        );
 
         // The manual gives 36 kB for an update of two classes, and a run has 200 rounds.
         Assert.Equal(200 * 36e3, fleet.BytesOfRun, tolerance: 200 * 500);

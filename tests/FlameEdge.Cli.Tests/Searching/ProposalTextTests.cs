@@ -21,7 +21,9 @@ public sealed class ProposalTextTests
 
         var first = _heard.Propose(null);
         var dataset = Assert.Single(first.Notes);
-        var second = _heard.Propose(new JsonObject { ["telemetry"] = new JsonArray(JsonNode.Parse(dataset[dataset.IndexOf('{', StringComparison.Ordinal)..])) });
+        var second = _heard.Propose(
+            new JsonObject { ["telemetry"] = new JsonArray(JsonNode.Parse(dataset[dataset.IndexOf('{', StringComparison.Ordinal)..])) }
+        );
 
         Assert.Equal([("frigate/bay/person/snapshot", "pictures")], first.LeftOut);
         Assert.Equal(0, first.Datasets.Count + second.Datasets.Count + second.Notes.Count + second.LeftOut.Count);

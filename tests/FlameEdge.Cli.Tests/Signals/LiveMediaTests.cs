@@ -33,7 +33,10 @@ public sealed class LiveMediaTests : IDisposable
         var folder = isSound ? _sites.Recordings("new", 6, 2048) : _sites.Pictures("new", 6);
 
         // This picture has other proportions than the model's.
-        _sites.Write("new/ok/wide.png", PictureBytes.Grey([.. _sites.Stripes(isWorn: false).Select(static line => (byte[])[.. line, .. line])]));
+        _sites.Write(
+            "new/ok/wide.png",
+            PictureBytes.Grey([.. _sites.Stripes(isWorn: false).Select(static line => (byte[])[.. line, .. line])])
+        );
         var lines = (await _sites.PredictAsync(folder)).Output.Split('\n')[1..^1].Select(static line => line.Split(','));
         using var model = Open(format, "ok", "worn");
 
@@ -42,7 +45,11 @@ public sealed class LiveMediaTests : IDisposable
             var message = FormOf(format).Read(await File.ReadAllBytesAsync(cells[0], TestContext.Current.CancellationToken));
             var (name, confidence) = Assert.NotNull(((IMediaClassifier)model).Classify(message));
             Assert.Equal(isSound ? cells[^1] : cells[1], name);
-            Assert.Equal(isSound ? confidence : double.Parse(cells[2], System.Globalization.CultureInfo.InvariantCulture), confidence, 0.001);
+            Assert.Equal(
+                isSound ? confidence : double.Parse(cells[2], System.Globalization.CultureInfo.InvariantCulture),
+                confidence,
+                0.001
+            );
             Assert.Equal(takesRows, model.Classify(message.Rows[0]) is not null);
         }
     }

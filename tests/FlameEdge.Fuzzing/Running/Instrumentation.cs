@@ -74,7 +74,9 @@ internal static unsafe class Instrumentation
     // The reader of ONNX's protobuf is generated, and uses edges that our checks need.
     private static bool IsOurs(string type) =>
         type.StartsWith(Decoders, StringComparison.Ordinal)
-        || (type.StartsWith("FlameEdge.", StringComparison.Ordinal) && !type.StartsWith("FlameEdge.Onnx.Format.", StringComparison.Ordinal));
+        || (
+            type.StartsWith("FlameEdge.", StringComparison.Ordinal) && !type.StartsWith("FlameEdge.Onnx.Format.", StringComparison.Ordinal)
+        );
 
     private static bool EndsCounting(Instruction instruction) =>
         instruction.OpCode == OpCodes.Stsfld && instruction.Operand is IField field && field.Name == nameof(Trace.PrevLocation);

@@ -17,13 +17,18 @@ internal static class MediaParsers
 
     private static readonly byte[] s_clip = new WavBytes().Of(Enumerable.Range(0, 64).Select(static at => Math.Sin(at)));
 
+    private static readonly byte[][] s_blocks =
+    [
+        [10, 200],
+    ];
+
     public static Parser[] All() =>
         [
-            Of("JPEG message", "images", () => [.. Made("*.jpg"), PictureBytes.Jpeg([[10, 200]], orientation: 6, beforeRestarts: new byte[12])]) with { Share = 4 },
-            Of("PNG message", "images", () => [.. Made("*.png"), PictureBytes.Grey([1, 2], [3, 4])], WithChecksums) with { Share = 2 },
-            Of("BMP and TIFF message", "images", () => [.. Made("*.bmp"), .. Made("*.tif"), PictureBytes.Tiff([1, 2])]) with { Share = 2 },
-            Of("WAV message", "wav", () => [s_clip, new WavBytes(24, 2) { IsExtensible = true }.Of(new double[128])]),
-            Of("base64 message", "wav", () => [.. Texts(Convert.ToBase64String(s_clip)).Select(Encoding.UTF8.GetBytes)]),
+            Of("JPEG message", "images", share: 4, () => [.. Made("*.jpg"), PictureBytes.Jpeg(s_blocks, 6, new byte[12])]),
+            Of("PNG message", "images", share: 2, () => [.. Made("*.png"), PictureBytes.Grey([1, 2], [3, 4])], WithChecksums),
+            Of("BMP and TIFF message", "images", share: 2, () => [.. Made("*.bmp"), .. Made("*.tif"), PictureBytes.Tiff([1, 2])]),
+            Of("WAV message", "wav", share: 1, () => [s_clip, new WavBytes(24, 2) { IsExtensible = true }.Of(new double[128])]),
+            Of("base64 message", "wav", share: 1, () => [.. Texts(Convert.ToBase64String(s_clip)).Select(Encoding.UTF8.GetBytes)]),
         ];
 
     private static string[] Texts(string base64) =>
@@ -32,11 +37,11 @@ internal static class MediaParsers
     // make.py in that folder has written them. The fuzzer runs in the top folder of the repository.
     private static IEnumerable<byte[]> Made(string pattern) =>
         Directory
-            .EnumerateFiles(Path.Combine( "tests", "FlameEdge.Fuzzing", "Pictures"), pattern)
+            .EnumerateFiles(Path.Combine("tests", "FlameEdge.Fuzzing", "Pictures"), pattern)
             .Order(StringComparer.Ordinal)
             .Select(File.ReadAllBytes);
 
-    private static Parser Of(string name, string format, Func<IEnumerable<byte[]>> seeds, Func<byte[], byte[]>? mend = null)
+    private static Parser Of(string name, string format, double share, Func<IEnumerable<byte[]>> seeds, Func<byte[], byte[]>? mend = null)
     {
         var settings = new TelemetrySettings
         {
@@ -49,10 +54,7 @@ internal static class MediaParsers
         {
             MediaSigns.FormatOf(input);
             new MediaPayload(settings, settings.Media!).Read("line", mend?.Invoke(input) ?? input, new()); // Both formats have a form.
-        })
-        {
-            SpareBytes = SpareBytes,
-        };
+        }) { SpareBytes = SpareBytes };
     }
 
     // A wrong checksum would reject almost every changed chunk.

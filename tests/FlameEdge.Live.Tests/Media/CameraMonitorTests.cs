@@ -62,9 +62,13 @@ public sealed class CameraMonitorTests
     {
         var agent = Start(hasModel: false);
 
-        await agent.PlayAsync(TimeSpan.FromHours(3), TimeSpan.FromMinutes(2), () => agent.Send(Topic, agent.Time.Elapsed.Hours < 2 ? s_good : s_bad));
+        await agent.PlayAsync(TimeSpan.FromHours(3), TimeSpan.FromMinutes(2), () =>
+            agent.Send(Topic, agent.Time.Elapsed.Hours < 2 ? s_good : s_bad)
+        );
 
-        Assert.All(ClassesOf(agent), static one => Assert.Equal((null, "it has no model yet; the topic 'model' has the reason"), (one.Class, one.Why)));
+        Assert.All(ClassesOf(agent), static one =>
+            Assert.Equal((null, "it has no model yet; the topic 'model' has the reason"), (one.Class, one.Why))
+        );
         Assert.Equal(90, ClassesOf(agent).Count);
         Assert.Equal(["picture"], agent.Shown("north")?.Unchecked);
         Assert.True(agent.Shown("north") is { LearningUntil: null, Unusual: null, Values: null });
@@ -75,7 +79,9 @@ public sealed class CameraMonitorTests
     public async Task An_answer_to_the_alarm_labels_only_the_frames_that_raised_it()
     {
         var agent = Start();
-        await agent.PlayAsync(TimeSpan.FromSeconds(9), s_second, () => agent.Send(Topic, agent.Time.Elapsed.Seconds % 4 == 0 ? s_bad : s_good));
+        await agent.PlayAsync(TimeSpan.FromSeconds(9), s_second, () =>
+            agent.Send(Topic, agent.Time.Elapsed.Seconds % 4 == 0 ? s_bad : s_good)
+        );
 
         Assert.Null(agent.Monitor.Requests.Answer("north", "scratched"));
         await agent.TurnAsync();
@@ -87,9 +93,13 @@ public sealed class CameraMonitorTests
     public async Task A_label_for_a_time_keeps_each_window_of_its_clips()
     {
         var agent = Start(format: "wav");
-        await agent.PlayAsync(3 * s_second, s_second, () => agent.Send(Topic, new WavBytes().Of(Enumerable.Range(0, 4096).Select(static at => at / 1e4))));
+        await agent.PlayAsync(3 * s_second, s_second, () =>
+            agent.Send(Topic, new WavBytes().Of(Enumerable.Range(0, 4096).Select(static at => at / 1e4)))
+        );
 
-        Assert.Null(agent.Monitor.Requests.Answer("north", """{"class":"scratched","from":"2026-03-02T00:00:02Z","to":"2026-03-02T00:00:03Z"}"""));
+        Assert.Null(
+            agent.Monitor.Requests.Answer("north", """{"class":"scratched","from":"2026-03-02T00:00:02Z","to":"2026-03-02T00:00:03Z"}""")
+        );
         await agent.TurnAsync();
 
         Assert.Equal([4, 4], (await LabelledAsync(agent)).CountBy(static row => row.Time).Select(static clip => clip.Value));
@@ -120,8 +130,20 @@ public sealed class CameraMonitorTests
 
     private static PlayedAgent Start(AlarmSettings? alarm = null, bool hasModel = true, string format = "images") =>
         new(
-            new TelemetrySettings { Name = "parts", Filter = "cameras/+", DeviceLevel = 1, Format = format, Classes = ["ok", "scratched"] },
-            new() { Dataset = "parts", Model = "parts.onnx", Alarm = alarm ?? new() },
+            new TelemetrySettings
+            {
+                Name = "parts",
+                Filter = "cameras/+",
+                DeviceLevel = 1,
+                Format = format,
+                Classes = ["ok", "scratched"],
+            },
+            new()
+            {
+                Dataset = "parts",
+                Model = "parts.onnx",
+                Alarm = alarm ?? new(),
+            },
             hasModel ? static () => new Brightness() : null
         );
 

@@ -37,7 +37,10 @@ internal sealed class Placer
     public RoleNeeds NeedsOf(RoleName role) =>
         _needs.TryGetValue(role, out var needs)
             ? needs
-            : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role), ModelFile) { HasCameras = PictureJobs.HasCameras(Job, _offers.Select(static offer => offer.Birth)) };
+            : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role), ModelFile)
+            {
+                HasCameras = PictureJobs.HasCameras(Job, _offers.Select(static offer => offer.Birth)),
+            };
 
     /// <summary>Updates the offer of an agent whose load has grown. The load must not fall.</summary>
     public void Load(string agent, Func<PlacementOffer, PlacementOffer> change)

@@ -84,7 +84,7 @@ internal static class PictureFile
         var pixels = (long)info.Height * info.Width;
         var decoded = pixels / (PictureCodecs.ShrinksEarly(content) ? (long)Math.Pow(Math.Min(denominator, 8), 2) : 1);
         var kept = pixels / denominator / denominator;
-        
+
         ReadingBudget.Current.Hold(path, "picture", content.Length + (decoded * BytesOfPixel(info)) + (kept * sizeof(float)));
         ReadingBudget.Current.Release(path, "picture");
         var options = new DecodeOptions
@@ -140,7 +140,8 @@ internal static class PictureFile
     }
 
     private static ImageInfo InfoOf(ReadOnlySpan<byte> content) =>
-        PictureCodecs.InfoOf(content) ?? throw new InvalidDataException("it is no PNG, JPEG, BMP or TIFF picture, or its header is damaged");
+        PictureCodecs.InfoOf(content)
+        ?? throw new InvalidDataException("it is no PNG, JPEG, BMP or TIFF picture, or its header is damaged");
 
     private static int BytesOfPixel(ImageInfo info) => info.Channels * (info.SampleFormat == SampleFormat.UInt8 ? 1 : 2);
 
@@ -156,7 +157,10 @@ internal static class PictureFile
         {
             var levels = plane.AsSpan(0, image.Width * image.Height);
             int? colour = shape[0] == 1 ? null : channel;
-            if (image is { SampleFormat: SampleFormat.UInt8, Channels: 1 } or { SampleFormat: SampleFormat.UInt8, Channels: 3 } && image.Channels <= shape[0])
+            if (
+                image is { SampleFormat: SampleFormat.UInt8, Channels: 1 } or { SampleFormat: SampleFormat.UInt8, Channels: 3 }
+                && image.Channels <= shape[0]
+            )
             {
                 CopyPlane(image.Pixels[(channel % image.Channels)..], image.Channels, levels);
             }

@@ -90,7 +90,8 @@ internal sealed class AnswerTelemetry(IStateStore state, TelemetrySettings setti
     private static IEnumerable<TelemetryRow> RowsOf(IReadOnlyList<LabelledRow> rows, IReadOnlyList<string> classes)
     {
         var labelOf = LabelsOf(classes);
-        return rows.Select(row => labelOf(row.Class) is { } label ? new TelemetryRow(row.Values, label) { Recording = row.Time } : null).OfType<TelemetryRow>();
+        return rows.Select(row => labelOf(row.Class) is { } label ? new TelemetryRow(row.Values, label) { Recording = row.Time } : null)
+            .OfType<TelemetryRow>();
     }
 
     private static Func<string, int?> LabelsOf(IReadOnlyList<string> classes)

@@ -44,6 +44,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     /// </summary>
     internal Func<IReadOnlyList<TopicMessage>>? Found { get; init; }
 
+    /// <summary>True if monitors are attached after each change. New datasets of pictures or clips then wait for them too.</summary>
+    internal bool HasMonitors { get; init; }
+
     /// <summary>
     /// Applies new settings. Unchanged datasets continue without interruption. Removed datasets stop, and their rows stay on disk.
     /// </summary>
@@ -78,12 +81,13 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                     await source.FollowAsync(learner, withPast: false, cancellationToken);
                 }
 
-                if (Found is null)
+                var isWaiting = Found is not null || (added.IsMedia && HasMonitors);
+                if (!isWaiting)
                 {
                     source.Start(feed, _rebirths);
                 }
 
-                kept.Add(new(text, source) { IsWaiting = Found is not null });
+                kept.Add(new(text, source) { IsWaiting = isWaiting });
             }
 
             _running = [.. kept];

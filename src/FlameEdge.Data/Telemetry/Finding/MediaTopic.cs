@@ -15,7 +15,9 @@ internal sealed record MediaTopic(string Topic, string Format)
     /// <summary>The sentence that shows how to read the topic.</summary>
     public string Advice =>
         $"To read {Content}, add this to 'telemetry' in agent.json: "
-        + $$"""{ "name": "{{(Format == SampleFormats.Sound ? "microphones" : "cameras")}}", "filter": "{{Filter}}", "format": "{{Format}}" }""";
+        + $$"""{ "name": "{{Dataset}}", "filter": "{{Filter}}", "format": "{{Format}}" }""";
+
+    private string Dataset => Format == SampleFormats.Sound ? "microphones" : "cameras";
 
     private JsonEncodedText Filter => JsonEncodedText.Encode(Topic, JavaScriptEncoder.UnsafeRelaxedJsonEscaping);
 

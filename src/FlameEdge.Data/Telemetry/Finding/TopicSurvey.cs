@@ -144,7 +144,8 @@ internal sealed class TopicSurvey(string prefix)
             select new TopicMessage(topic.Name, message.Payload) { IsRetained = message.IsRetained },
         ];
 
-    private static bool IsNameable(string topic) => topic.Length <= TopicFilter.MaxLength && TopicFilter.IsTopic(topic) && !topic.Any(char.IsControl);
+    private static bool IsNameable(string topic) =>
+        topic.Length <= TopicFilter.MaxLength && TopicFilter.IsTopic(topic) && !topic.Any(char.IsControl);
 
     private string? WhySkipped(TopicMessage message, MediaTopic? media)
     {
@@ -154,7 +155,7 @@ internal sealed class TopicSurvey(string prefix)
         }
 
         var largest = SparkplugTopic.Of(message.Topic) is null ? PayloadReader.LargestBytes : SparkplugMessage.LargestBytes;
-        
+
         // A small JSON message may have measurements beside its file.
         if (media is not null && (message.Payload.Length > largest || message.Payload.Span.TrimStart(" \t\r\n"u8)[0] != (byte)'{'))
         {

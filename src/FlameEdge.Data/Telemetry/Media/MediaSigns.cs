@@ -37,7 +37,10 @@ internal static class MediaSigns
         {
             // PHP writes \/ for a slash, and .NET writes \u002B for a plus.
             var isPlus = rest.StartsWith(@"\u002B"u8);
-            var length = isPlus ? @"\u002B".Length : rest.StartsWith(@"\/"u8) ? 2 : 1;
+            var length =
+                isPlus ? @"\u002B".Length
+                : rest.StartsWith(@"\/"u8) ? 2
+                : 1;
             head[count++] = isPlus ? (byte)'+' : rest[length - 1];
             rest = rest[length..];
         }

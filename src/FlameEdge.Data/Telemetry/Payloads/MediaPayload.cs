@@ -126,7 +126,10 @@ internal sealed class MediaPayload(TelemetrySettings settings, MediaForm form)
     private JsonElement? FirstFileIn(JsonElement element) =>
         element.ValueKind switch
         {
-            JsonValueKind.Object => element.EnumerateObject().Select(one => FirstFileIn(one.Value)).FirstOrDefault(static one => one.HasValue),
+            JsonValueKind.Object => element
+                .EnumerateObject()
+                .Select(one => FirstFileIn(one.Value))
+                .FirstOrDefault(static one => one.HasValue),
             JsonValueKind.Array => element.EnumerateArray().Select(FirstFileIn).FirstOrDefault(static one => one.HasValue),
             _ => FormatOf(element) == settings.Format ? element : null,
         };

@@ -45,7 +45,17 @@ internal sealed class AlarmSources
                 (States.Faults, null),
                 (Limits.Faults, () => Incident.Limit.Acknowledged),
                 (new SilenceCause(shown, _silence), null),
-                (new ClassCause(shown, _classes, usual, Incident.Class, StartOfNamed, terms.IsMedia && terms.RaiseAfter == TimeSpan.Zero), NamedAt),
+                (
+                    new ClassCause(
+                        shown,
+                        _classes,
+                        usual,
+                        Incident.Class,
+                        StartOfNamed,
+                        terms.IsMedia && terms.RaiseAfter == TimeSpan.Zero
+                    ),
+                    NamedAt
+                ),
                 (new BehaviourCause(shown, usual, _classes, Acceptance, Incident.Behaviour), AcknowledgementOfClass),
                 (Test, null),
             ],

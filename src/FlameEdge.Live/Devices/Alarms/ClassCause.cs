@@ -7,8 +7,14 @@ namespace FlameEdge.Live.Devices.Alarms;
 /// <param name="mode">The mode in which the cause began.</param>
 /// <param name="startOfNamed">Gives the start of the alarm that people have named with the present class; otherwise null.</param>
 /// <param name="isAtOnce">True if one picture or clip raises the alarm. Its text then names no duration.</param>
-internal sealed class ClassCause(ShownName shown, ClassWatch classes, UsualWatch usual, AlarmMode mode, Func<DateTimeOffset?> startOfNamed, bool isAtOnce = false)
-    : ICauseSource
+internal sealed class ClassCause(
+    ShownName shown,
+    ClassWatch classes,
+    UsualWatch usual,
+    AlarmMode mode,
+    Func<DateTimeOffset?> startOfNamed,
+    bool isAtOnce = false
+) : ICauseSource
 {
     private IReadOnlyList<string> _named = classes.OfCause;
 

@@ -65,7 +65,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
         _notifier = notifier;
         Models = new(state);
         _reporter = new(time);
-        _collector = new TelemetryCollector(session.Feed, state, time, log) { Found = found };
+        _collector = new TelemetryCollector(session.Feed, state, time, log) { Found = found, HasMonitors = true };
         var events = BulletinTopic.OfFleet(session.Agent, BulletinKind.Event);
         _monitors = new LiveMonitors(
             _collector,

@@ -36,7 +36,12 @@ public sealed class MediaDatasetTests : IAsyncDisposable
         var isSound = format == "wav";
         var files = Enumerable
             .Range(0, 10)
-            .Select(at => (Class: at < 5 ? "ok" : "worn", Content: isSound ? PlayedMedia.Clip((ulong)at, channels: channels) : PlayedMedia.Picture((ulong)at, 30, 120)))
+            .Select(at =>
+                (
+                    Class: at < 5 ? "ok" : "worn",
+                    Content: isSound ? PlayedMedia.Clip((ulong)at, channels: channels) : PlayedMedia.Picture((ulong)at, 30, 120)
+                )
+            )
             .ToList();
         foreach (var (at, (name, content)) in files.Index())
         {
@@ -75,7 +80,10 @@ public sealed class MediaDatasetTests : IAsyncDisposable
     [Fact]
     public async Task Clips_of_a_rarer_rate_are_left_out_with_a_warning()
     {
-        var datasets = await CollectAsync("wav", [("ok", PlayedMedia.Clip(1, rateHz: 16_000)), ("ok", PlayedMedia.Clip(2)), ("worn", PlayedMedia.Clip(3))]);
+        var datasets = await CollectAsync(
+            "wav",
+            [("ok", PlayedMedia.Clip(1, rateHz: 16_000)), ("ok", PlayedMedia.Clip(2)), ("worn", PlayedMedia.Clip(3))]
+        );
 
         var report = await datasets.SurveyAsync(s_onBoard with { HoldOut = 0 }, Token);
 

@@ -61,7 +61,11 @@ public sealed class MediaPayloadTests
         Assert.Empty(played.Send(header));
 
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1 << 20);
-        Assert.Contains($"it has {width} x {height} pixels, and at most 9000000 are read", Assert.Single(played.Log), StringComparison.Ordinal);
+        Assert.Contains(
+            $"it has {width} x {height} pixels, and at most 9000000 are read",
+            Assert.Single(played.Log),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -87,7 +91,13 @@ public sealed class MediaPayloadTests
             "cut base64" => Encoding.UTF8.GetBytes(base64[..101]),
             "cut JSON" => Encoding.UTF8.GetBytes($"{{\"a\":\"{base64}"),
             "large" => [.. PlayedMedia.Picture(1), .. new byte[18 << 20]],
-            "scans" => [.. PictureBytes.Jpeg([[10]]), .. Enumerable.Repeat<byte[]>([0xFF, 0xDA], 64).SelectMany(static marker => marker)],
+            "scans" =>
+            [
+                .. PictureBytes.Jpeg([
+                    [10],
+                ]),
+                .. Enumerable.Repeat<byte[]>([0xFF, 0xDA], 64).SelectMany(static marker => marker),
+            ],
             "short" => PlayedMedia.Clip(1, frames: 1000),
             "cut clip" => PlayedMedia.Clip(1)[..5000],
             _ => PlayedMedia.Clip(1, rateHz: 16_000),
@@ -106,11 +116,22 @@ public sealed class MediaPayloadTests
     [InlineData("wav")]
     public void Changed_bytes_give_rows_or_a_counted_refusal(string format)
     {
-        var played = new PlayedMedia(format, (format == "wav" ? "'window':{'samples':32}," : "") + "'label':{'topic':'l','otherwise':'ok'}");
+        var played = new PlayedMedia(
+            format,
+            (format == "wav" ? "'window':{'samples':32}," : "") + "'label':{'topic':'l','otherwise':'ok'}"
+        );
         byte[][] files =
             format == "wav"
                 ? [PlayedMedia.Clip(1, frames: 40)]
-                : [PlayedMedia.Picture(1, 2, 2), PictureBytes.Jpeg([[10, 200]]), PictureBytes.Bmp(1, 2), PictureBytes.Tiff([1, 2])];
+                :
+                [
+                    PlayedMedia.Picture(1, 2, 2),
+                    PictureBytes.Jpeg([
+                        [10, 200],
+                    ]),
+                    PictureBytes.Bmp(1, 2),
+                    PictureBytes.Tiff([1, 2]),
+                ];
         byte[][] seeds = [.. files, Encoding.UTF8.GetBytes($$"""{"a":["{{Convert.ToBase64String(files[0])}}"]}""")];
         var random = new PortableRandom(85);
         var read = 0;
@@ -145,7 +166,12 @@ public sealed class MediaPayloadTests
     [InlineData("wav")]
     public void Settings_from_code_survive_their_JSON(string format)
     {
-        var settings = new FlameEdge.Models.Telemetry.TelemetrySettings { Name = "parts", Filter = "line", Format = format };
+        var settings = new FlameEdge.Models.Telemetry.TelemetrySettings
+        {
+            Name = "parts",
+            Filter = "line",
+            Format = format,
+        };
         var json = JsonSerializer.Serialize(settings, FlameEdge.Models.Telemetry.TelemetryJson.Default.TelemetrySettings);
 
         var read = FlameEdge.Models.Telemetry.TelemetryReading.Read(Encoding.UTF8.GetBytes($"[{json}]"));
@@ -180,7 +206,11 @@ public sealed class MediaPayloadTests
 
         Assert.Equal("hall/state", Assert.Single(topics).Name);
         Assert.Equal([new("frigate/bay/person/snapshot", "pictures"), new LeftOut("hall/clip", "sound")], skipped);
-        Assert.EndsWith("""{ "name": "microphones", "filter": "hall/clip", "format": "wav" }""", survey.Media[1].Advice, StringComparison.Ordinal);
+        Assert.EndsWith(
+            """{ "name": "microphones", "filter": "hall/clip", "format": "wav" }""",
+            survey.Media[1].Advice,
+            StringComparison.Ordinal
+        );
     }
 
     private static byte[] FileOf(string format) => format == "wav" ? PlayedMedia.Clip(1) : PlayedMedia.Picture(1);

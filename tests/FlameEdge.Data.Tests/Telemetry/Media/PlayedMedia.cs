@@ -33,7 +33,10 @@ internal sealed class PlayedMedia
     {
         var random = new PortableRandom(seed);
         var contrast = 20 + random.Below(230);
-        byte[][] lines = [.. Enumerable.Range(0, height).Select(_ => Enumerable.Range(0, 3 * width).Select(_ => (byte)random.Below(contrast)).ToArray())];
+        byte[][] lines =
+        [
+            .. Enumerable.Range(0, height).Select(_ => Enumerable.Range(0, 3 * width).Select(_ => (byte)random.Below(contrast)).ToArray()),
+        ];
         return PictureBytes.Png(width, colourType: 2, bits: 8, lines);
     }
 
