@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using FlameEdge.Files;
 using FlameEdge.Mqtt.Connecting;
 using FlameEdge.Waiting;
 using MQTTnet;
@@ -185,13 +186,17 @@ internal sealed class WireAdapter(
     // Null for a packet that is beyond the limit, or for which no memory is left. It must not end the connection.
     private static byte[]? TryRent(int bytes)
     {
+        if (bytes is <= LargestPooledBytes or > LargestPacketBytes)
+        {
+            return bytes > LargestPacketBytes ? null : ArrayPool<byte>.Shared.Rent(bytes);
+        }
+
         try
         {
-            return bytes > LargestPacketBytes ? null
-                : bytes > LargestPooledBytes ? GC.AllocateUninitializedArray<byte>(bytes)
-                : ArrayPool<byte>.Shared.Rent(bytes);
+            HeapRoom.MakeFor(bytes);
+            return GC.AllocateUninitializedArray<byte>(bytes);
         }
-        catch (OutOfMemoryException) when (bytes > LargestPooledBytes)
+        catch (OutOfMemoryException)
         {
             return null;
         }

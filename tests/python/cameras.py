@@ -101,7 +101,8 @@ class Fleet:
         settings = {"name": name, "state": "state", "data": str(data or self.folder), "telemetry": telemetry, "monitors": monitors}
         path = self.folder / f"{name}.json"
         path.write_text(json.dumps(settings | ({"limits": {"memoryBytes": LIMIT}} if is_small else {})))
-        heap = {"DOTNET_GCHeapHardLimit": hex(LIMIT // 2)} if is_small else {}
+        # A native program ignores a limit that begins with 0x.
+        heap = {"DOTNET_GCHeapHardLimit": f"{LIMIT // 2:x}"} if is_small else {}
         self.start(name, AGENT, "serve", "--config", str(path), *self.broker, **heap)
         until(lambda: self.get(f"fleet/{name}/birth").get("telemetry"), f"the birth of {name}", 60)
         time.sleep(1)
@@ -311,7 +312,7 @@ def damaged() -> None:
     bad += [good[:3] + bytes(19 << 20), good[:3] + bytes(30 << 20)]
     with started("damaged") as fleet:
         start_line(fleet)
-        for _ in range(2):
+        for _ in range(6):
             for content in large:
                 assert " " not in fleet.classify("cameras/a/snapshot", [content])[0]
                 print(f"a 4K frame of {len(content)} bytes: peak {fleet.megabytes('line'):.0f} MB")
@@ -324,7 +325,7 @@ def damaged() -> None:
             time.sleep(4)
             print(f"a minute of stereo: peak {fleet.megabytes('line'):.0f} MB")
         print(fleet.log("line"))
-        assert fleet.megabytes("line") * 1e6 < LIMIT and "'sounds'" not in fleet.log("line")
+        assert fleet.megabytes("line") * 1e6 < LIMIT and "'sounds'" not in fleet.log("line") and "memory" not in fleet.log("line")
 
 
 PARTS = {part.__name__: part for part in [learn, speed, flood, damaged, canoe]}

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Numerics.Tensors;
 using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using Sdcb.SimdCodecs.Abstractions;
 
 namespace FlameEdge.Data.Samples;
@@ -87,6 +88,9 @@ internal static class PictureFile
 
         ReadingBudget.Current.Hold(path, "picture", content.Length + (decoded * BytesOfPixel(info)) + (kept * sizeof(float)));
         ReadingBudget.Current.Release(path, "picture");
+
+        // A progressive JPEG holds all its coefficients, however much it is shrunk.
+        HeapRoom.MakeFor(pixels * BytesOfPixel(info));
         var options = new DecodeOptions
         {
             ScaleDenominator = denominator,
