@@ -28,6 +28,8 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     private UpdateWriter? _writer;
     private UpdateSender? _sender;
     private LocalRound? _round;
+    private ParameterSet? _change;
+    private bool _waitsOften;
 
     /// <summary>The context this worker runs in.</summary>
     protected RoleContext Context { get; } = context;
@@ -35,7 +37,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     /// <summary>
     /// The change that this round's training made to the model, before it is sent. A step of your own after <c>train</c> may alter it.
     /// </summary>
-    protected ParameterSet? Change { get; private set; }
+    protected ParameterSet? Change => _local is null ? null : _change ??= new ParameterSet(_local.Update);
 
     /// <inheritdoc/>
     public virtual Step Compose() =>
@@ -77,7 +79,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         }
 
         _carried = new CarriedVectors([.. _local.Step.State, .. _parts.SelectMany(part => part.Carried)]);
-        Change = new ParameterSet(_local.Update);
+
         _feed = new ModelFeed(
             channel,
             Context.Time,
@@ -87,8 +89,8 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         );
         _reader = new ModelReader(Context.DownCodecOf(channel));
         var state = StateOfUpdates(Context.UpCodecOf(channel).KeepsError || !_carried.IsEmpty);
-        _outbox = new LastUpdateStore(state, Context.Worker.Id);
-        _writer = new UpdateWriter(Context.UpCodecOf(channel), state, Context.Worker.Id);
+        UseStore(state);
+        _waitsOften = state != Context.State && Context.SpecOf(channel).Selector.Kind != SelectorSpec.All;
         _sender = new UpdateSender(Context, channel);
         await _aggregator.JoinAsync(new PeerCard(_local.Weight), cancellationToken);
     }
@@ -99,8 +101,29 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
             ? Context.State
             : new MemoryStateStore();
 
+    private void UseStore(IStateStore state)
+    {
+        _outbox = new LastUpdateStore(state, Context.Worker.Id);
+        _writer = new UpdateWriter(Context.UpCodecOf(Context.ChannelOf(FunctionTags.Fetch)), state, Context.Worker.Id);
+    }
+
+    // A simulation may have thousands of trainers, of which a round chooses a few. A repeated request trains the same update again.
+    private void FreeRound()
+    {
+        _round = null;
+        _change = null;
+        _reader!.Free();
+        (_local!.Trainer as BorrowingTrainer)?.Forget();
+        UseStore(new MemoryStateStore());
+    }
+
     private async Task<Flow> FetchAsync(CancellationToken cancellationToken)
     {
+        if (_waitsOften)
+        {
+            FreeRound();
+        }
+
         var rounds = Context.Job.Rounds;
         _aggregator!.Rest();
         var request = await _feed!.NextAsync(rounds.Patience, (rounds.Deadline * 2) + rounds.Patience, cancellationToken);
@@ -274,7 +297,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         }
 
         // A piece of the update may still be in transit, so the next change needs a new buffer.
-        Change = new ParameterSet(Change!.Layout);
+        _change = null;
         _writer!.Abandon();
     }
 

@@ -16,7 +16,7 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
         IGradientCorrection,
         IModelExporter
 {
-    private readonly float[] _parameters = new float[sample.Layout.Length];
+    private float[]? _values;
     private ITrainer? _own;
     private double? _rateFactor;
 
@@ -27,6 +27,8 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
     public string Extension { get; } = ((IModelExporter)sample).Extension;
 
     public IReadOnlyList<TapPoint> TapPoints => ((IGradientSource)Own).TapPoints;
+
+    private float[] Parameters => _values ??= new float[Layout.Length];
 
     private ITrainer Own => _own ??= Loaded(open());
 
@@ -40,15 +42,15 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
     public void Load(ReadOnlySpan<float> parameters)
     {
         Layout.RequireLength(parameters);
-        parameters.CopyTo(_parameters);
+        parameters.CopyTo(Parameters);
         _own?.Load(parameters);
     }
 
     public void Save(Span<float> parameters)
     {
         Layout.RequireLength(parameters);
-        _own?.Save(_parameters);
-        _parameters.CopyTo(parameters);
+        _own?.Save(Parameters);
+        Parameters.CopyTo(parameters);
     }
 
     public void ScaleLearningRate(double factor)
@@ -69,11 +71,14 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
 
     public void Export(string path) => ((IModelExporter)Own).Export(path);
 
+    /// <summary>Frees the parameters. The next use must load others first.</summary>
+    public void Forget() => _values = null;
+
     public void Dispose() => _own?.Dispose();
 
     private ITrainer Loaded(ITrainer model)
     {
-        model.Load(_parameters);
+        model.Load(Parameters);
         if (_rateFactor is { } factor)
         {
             model.ScaleLearningRate(factor);
@@ -93,7 +98,7 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
         try
         {
             var result = work(Loaded(model));
-            model.Save(_parameters);
+            model.Save(Parameters);
             return result;
         }
         finally

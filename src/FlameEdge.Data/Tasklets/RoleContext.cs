@@ -146,5 +146,5 @@ public sealed record RoleContext
     public IReadOnlyList<WorkerPlan> CohortOf(IChannel channel) =>
         (LatestPlan?.Invoke() ?? Plan).Members(channel.Endpoint.Channel, channel.Endpoint.Group, channel.Endpoint.OtherRole);
 
-    private ChannelSpec SpecOf(IChannel channel) => Job.Graph.Channels.First(spec => spec.Name == channel.Endpoint.Channel);
+    internal ChannelSpec SpecOf(IChannel channel) => Job.Graph.Channels.First(spec => spec.Name == channel.Endpoint.Channel);
 }

@@ -56,6 +56,9 @@ internal sealed class ModelReader(UpdateCodec codec)
         return Hold(head, changed);
     }
 
+    /// <summary>Frees the last model, unless the next one may arrive as its change.</summary>
+    public void Free() => _room = _held;
+
     private ParameterSet Decode(UpdateCodec from, ReadOnlySequence<byte> body, ParameterLayout layout)
     {
         _held = null;
