@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Declared;
@@ -140,7 +141,11 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     }
 
     /// <inheritdoc/>
-    public void Export(string path) => File.WriteAllBytes(path, Export());
+    public void Export(string path)
+    {
+        using var file = File.Create(path);
+        Exported().WriteTo(file);
+    }
 
     /// <summary>The forward model with its present parameters, as a file's content.</summary>
     internal byte[] Export() => Exported().ToByteArray();
@@ -157,14 +162,17 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
             throw new ModelMismatchException($"{_model.Graph.Name} has {Layout.Length} parameters in ONNX, not {given.Length}");
         }
 
-        float[] parameters = [.. given];
-        Layout.KeepVariancesPositive(parameters);
+        var parameters = MemoryMarshal.AsBytes(given).ToArray();
+        Layout.KeepVariancesPositive(MemoryMarshal.Cast<byte, float>(parameters.AsSpan()));
         var model = EvaluationForm.Of(_model.Graph).Model.Clone();
         var stored = model.Graph.Initializer.Index().ToDictionary(pair => pair.Item.Name, pair => pair.Index);
         foreach (var entry in Layout.Entries)
         {
-            var values = parameters.AsSpan(entry.Offset, entry.Length);
-            model.Graph.Initializer[stored[entry.Name]] = Tensors.Of(entry.Name, entry.Shape.Select(size => (long)size), values);
+            var tensor = Tensors.Of(entry.Name, entry.Shape.Select(size => (long)size), ReadOnlySpan<float>.Empty);
+            tensor.RawData = UnsafeByteOperations.UnsafeWrap(
+                parameters.AsMemory(entry.Offset * sizeof(float), entry.Length * sizeof(float))
+            );
+            model.Graph.Initializer[stored[entry.Name]] = tensor;
         }
 
         return model;

@@ -161,7 +161,7 @@ public class OlderOpsetTests
         var output = model.Graph.Output[0].Name;
         var graph = new BackwardGraph(forward, ["tensor"], new ProjectionLoss([(output, "weight")]));
         var names = (graph.Writer.Output(graph.Loss, "loss"), graph.Writer.Output(graph.GradientOf("tensor")!.Value, "gradient"));
-        using var session = Sessions.Open(graph.Model.ToByteArray(), "older", GraphOptimizationLevel.ORT_ENABLE_ALL);
+        using var session = Sessions.OpenBuilt(graph.Model, "older");
         long[] shape = [.. forward.Types.Of(output)!.Dimensions.Select(size => (long)size)];
         Dictionary<string, long[]> extra = new() { ["tensor"] = [3, 4], ["weight"] = shape };
         return (Run(session, names.Item1, extra)[0], Run(session, names.Item2, extra));

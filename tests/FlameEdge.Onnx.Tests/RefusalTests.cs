@@ -15,10 +15,10 @@ public class RefusalTests
         var model = ModelBytes.Of(["N", 4], (writer, x) =>
         {
             var z = writer.Op("Gemm", x, ModelBytes.Weight(writer, 4, 3));
-            return writer.Op("Det", writer.Op("Bernoulli", z)) + writer.Op("Det", z);
+            return writer.Op("Det", writer.Op("Shrink", z)) + writer.Op("Det", z);
         });
 
-        AssertRefused(model, "no gradient rule for Bernoulli 'Bernoulli', Det 'Det', Det 'Det_1'");
+        AssertRefused(model, "no gradient rule for Shrink 'Shrink', Det 'Det', Det 'Det_1'");
     }
 
     [Fact]

@@ -2,9 +2,6 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
-using FlameEdge.Onnx.Losses;
-using FlameEdge.Onnx.Optimizers;
-using FlameEdge.Onnx.Training;
 using FlameEdge.Parameters;
 using FlameEdge.Testing.Models;
 using FlameEdge.Topology;
@@ -25,11 +22,8 @@ public class TrainingFormTests
 
         var form = TrainingForm.Of(forward);
 
-        var mask = Assert.Single(form.Masks);
-        Assert.Equal([5], mask.SampleShape);
-        Assert.Equal(0.25f, mask.Ratio);
+        Assert.Equal(0.25f, Assert.Single(form.Draws).First);
         Assert.Equal(["tensor", "tensor_1"], form.Buffers.Select(buffer => buffer.Name));
-        Assert.Contains(form.Graph.Graph.Input, input => input.Name == mask.Input);
         Assert.Equal(before, forward.Model);
     }
 
@@ -103,39 +97,6 @@ public class TrainingFormTests
             Assert.Equal(runs[0], runs[1]);
             Assert.NotEqual(runs[0], runs[2]);
         });
-
-    [Fact]
-    public void A_mask_is_new_at_every_step_and_keeps_the_mean()
-    {
-        const int Rows = 10_000;
-        var model = ModelBytes.Of(["N", 4], (writer, x) =>
-            writer.Op("MatMul", writer.Op("Dropout", x, writer.Scalar(0.25f), True(writer)), ModelBytes.Weight(writer, 4, 1))
-        );
-        var graph = new TrainingGraph(
-            new ForwardGraph(model, "dropout"),
-            ["tensor"],
-            new ProjectionLoss([("MatMul", "weight")]),
-            StepRule.Of(new TrainingSpec { LearningRate = 1e-9 })
-        );
-        using var state = new StateBuffers(graph.ToLayout(), graph.Rule);
-        using var session = new StepSession(graph, state, "dropout", 1);
-        state.Parameters.Fill(1);
-        using var samples = OrtValue.CreateTensorValueFromMemory(Enumerable.Repeat(1f, Rows * 4).ToArray(), [Rows, 4]);
-        using var weights = OrtValue.CreateTensorValueFromMemory(Enumerable.Repeat(1f / (Rows * 4), Rows).ToArray(), [Rows, 1]);
-        session.Bind("x", samples);
-        session.Bind("weight", weights);
-        using var masks = new MaskFeed(session, graph.Masks);
-        masks.Start(1);
-
-        masks.Next(Rows);
-        var first = session.Step();
-        masks.Next(Rows);
-        var second = session.Step();
-
-        // The mean of 40 000 values of variance 1/3: five deviations are 0.0144.
-        Assert.Equal(1, first, 0.0144);
-        Assert.NotEqual(first, second);
-    }
 
     [Fact]
     public void A_mode_that_is_not_a_constant_is_refused()

@@ -11,7 +11,7 @@ internal static class Starts
         {
             foreach (var entry in layout.Entries)
             {
-                Tensors.Floats(graph.Initializers[entry.Name]).CopyTo(parameters[entry.Offset..]);
+                Tensors.View(graph.Initializers[entry.Name]).CopyTo(parameters[entry.Offset..]);
             }
         };
 }

@@ -1,4 +1,6 @@
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Kernels;
+using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace FlameEdge.Onnx.Gradients;
 
@@ -16,7 +18,10 @@ internal static class Broadcasting
         var leading = output.Dimensions.Count - targetType.Dimensions.Count;
         if (axes.Count == leading)
         {
-            return leading == 0 ? gradient : gradient.Sum([.. axes], keep: false);
+            return leading == 0 ? gradient
+                : leading > 1 && targetType is { Type: TensorElementType.Float, Dimensions: [> 0] }
+                    ? RowGradients.OfBias.Append([gradient])[0]
+                : gradient.Sum([.. axes], keep: false);
         }
 
         var sum = gradient.Sum([.. axes], keep: true);

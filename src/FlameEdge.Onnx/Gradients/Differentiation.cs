@@ -9,7 +9,7 @@ namespace FlameEdge.Onnx.Gradients;
 /// <summary>Reverse-mode differentiation: walks the path backwards and appends the nodes that compute gradients.</summary>
 internal sealed class Differentiation(GradientPath path, ValueTypes types, GraphWriter writer)
 {
-    private readonly Dictionary<string, List<Value>> _shares = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<Share>> _shares = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Value> _sums = new(StringComparer.Ordinal);
 
     /// <summary>Types and shapes of the forward values.</summary>
@@ -42,7 +42,7 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
     /// <summary>
     /// Adds a share to the gradient of <paramref name="value"/>; shares of values that lead to nothing trainable are dropped.
     /// </summary>
-    public void Give(string value, Value gradient)
+    public void Give(string value, Value gradient, AxisPart? part = null)
     {
         if (!IsActive(value))
         {
@@ -54,7 +54,7 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
             _shares.Add(value, shares = []);
         }
 
-        shares.Add(gradient);
+        shares.Add(new(gradient, part));
     }
 
     /// <summary>
@@ -65,7 +65,7 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
     {
         if (!_sums.TryGetValue(value, out var sum) && _shares.TryGetValue(value, out var shares))
         {
-            sum = shares.Aggregate((left, right) => left + right);
+            sum = Share.Sum(shares);
             _sums.Add(value, sum);
         }
 

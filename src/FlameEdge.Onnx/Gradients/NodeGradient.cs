@@ -56,6 +56,9 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
     /// <summary>Adds <paramref name="gradient"/> to the gradient of input <paramref name="index"/>; its shape is the input's.</summary>
     public void Give(int index, Value gradient) => differentiation.Give(node.Input[index], gradient);
 
+    /// <summary>Adds <paramref name="gradient"/> to a part of the gradient of the first input.</summary>
+    public void Give(AxisPart part, Value gradient) => differentiation.Give(node.Input[0], gradient, part);
+
     /// <summary>
     /// Adds a gradient of the output's shape to an input that was broadcast. The gradient is summed over the repeated axes.
     /// </summary>

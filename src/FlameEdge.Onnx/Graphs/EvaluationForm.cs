@@ -1,8 +1,12 @@
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs.Chance;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>The model as it is scored and served: Dropout keeps everything, BatchNormalization uses its stored statistics.</summary>
+/// <summary>
+/// The model as it is scored and served. Dropout keeps everything, a random mask is its mean, and BatchNormalization uses its stored
+/// statistics.
+/// </summary>
 internal static class EvaluationForm
 {
     /// <summary>
@@ -10,7 +14,8 @@ internal static class EvaluationForm
     /// </summary>
     public static ForwardGraph Of(ForwardGraph forward)
     {
-        if (!forward.Graph.Node.Any(node => TrainingModes.IsOn(node, forward)))
+        var isRandom = forward.Graph.Node.Any(RandomNodes.Is);
+        if (!isRandom && !forward.Graph.Node.Any(node => TrainingModes.IsOn(node, forward)))
         {
             return forward;
         }
@@ -28,6 +33,12 @@ internal static class EvaluationForm
             }
         }
 
+        if (isRandom)
+        {
+            MaskMeans.Apply(model.Graph, new ValueTypes(forward));
+        }
+
+        Rewriting.DropUnread(model.Graph);
         return new ForwardGraph(model, forward.Name);
     }
 

@@ -137,28 +137,10 @@ internal sealed class ForwardGraph
         SizeLimits.Check(this, types);
         if (Graph.Node.Count < nodes)
         {
-            DropUnreadSizes();
+            Rewriting.DropUnread(Graph);
         }
 
         return types;
-    }
-
-    // The runtime of a program that opens the exported model would warn of each of them.
-    private void DropUnreadSizes()
-    {
-        var read = Graph
-            .Node.SelectMany(static node => node.Input)
-            .Concat(Graph.Output.Select(static output => output.Name))
-            .ToHashSet(StringComparer.Ordinal);
-        List<TensorProto> tensors =
-        [
-            .. Graph.Initializer.Where(tensor => read.Contains(tensor.Name) || tensor.DataType == (int)TensorProto.Types.DataType.Float),
-        ];
-        List<NodeProto> nodes = [.. Graph.Node.Where(node => node.OpType != "Constant" || read.Contains(node.Output[0]))];
-        Graph.Initializer.Clear();
-        Graph.Initializer.AddRange(tensors);
-        Graph.Node.Clear();
-        Graph.Node.AddRange(nodes);
     }
 
     private static Dictionary<string, TensorProto> Index(GraphProto graph, string name)

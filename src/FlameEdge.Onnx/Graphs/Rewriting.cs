@@ -1,4 +1,5 @@
 using FlameEdge.Onnx.Format;
+using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace FlameEdge.Onnx.Graphs;
 
@@ -26,4 +27,33 @@ internal static class Rewriting
             last.Output[last.Output.IndexOf(value.Name)] = node.Output[0];
         }
     }
+
+    /// <summary>Removes unread constants, except stored float32 tensors. A program that opens the model would warn of each.</summary>
+    public static void DropUnread(GraphProto graph)
+    {
+        var read = graph
+            .Node.SelectMany(static node => node.Input)
+            .Concat(graph.Output.Select(static output => output.Name))
+            .ToHashSet(StringComparer.Ordinal);
+        List<TensorProto> tensors =
+        [
+            .. graph.Initializer.Where(tensor => read.Contains(tensor.Name) || tensor.DataType == (int)TensorProto.Types.DataType.Float),
+        ];
+        List<NodeProto> nodes = [.. graph.Node.Where(node => node.OpType != "Constant" || read.Contains(node.Output[0]))];
+        graph.Initializer.Clear();
+        graph.Initializer.AddRange(tensors);
+        graph.Node.Clear();
+        graph.Node.AddRange(nodes);
+    }
+
+    /// <summary>A node that makes the value called <paramref name="name"/> from another value, in place of its former node.</summary>
+    public static NodeProto Cast(Value value, TensorElementType type, string name) =>
+        new()
+        {
+            OpType = "Cast",
+            Name = value.Graph.Fresh($"{name}.cast"),
+            Input = { value.Name },
+            Output = { name },
+            Attribute = { Attributes.Of("to", (long)type) },
+        };
 }

@@ -79,8 +79,11 @@ internal static class Tensors
             );
 
     /// <summary>The values of a float32 tensor.</summary>
-    public static float[] Floats(TensorProto tensor) =>
-        tensor.HasRawData ? [.. MemoryMarshal.Cast<byte, float>(tensor.RawData.Span)] : [.. tensor.FloatData];
+    public static float[] Floats(TensorProto tensor) => [.. View(tensor)];
+
+    /// <summary>The values of a float32 tensor. Raw bytes are not copied.</summary>
+    public static ReadOnlySpan<float> View(TensorProto tensor) =>
+        tensor.HasRawData ? MemoryMarshal.Cast<byte, float>(tensor.RawData.Span) : tensor.FloatData.ToArray();
 
     /// <summary>The values of a float32 or double tensor as float32, or null if the tensor has another type.</summary>
     public static float[]? TryFloats(TensorProto tensor) =>

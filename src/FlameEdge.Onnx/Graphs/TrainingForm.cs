@@ -1,27 +1,27 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs.Chance;
 using Microsoft.ML.OnnxRuntime.Tensors;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>The model in the form that is trained. Random masks and state are passed in, so that a step is a pure function.</summary>
+/// <summary>The model in the form that is trained. Its draws and its state are listed, so that a step can be a pure function.</summary>
 /// <remarks>
-/// A Dropout in training mode becomes a product with a mask that is a graph input. A BatchNormalization in training mode keeps its running
-/// statistics in buffers, whose next values are outputs of the node. Nodes in evaluation mode stay as they are.
+/// A Dropout in training mode becomes a product with a drawn mask. A BatchNormalization in training mode keeps its running statistics in
+/// buffers, whose next values are outputs of the node. Nodes in evaluation mode stay as they are.
 /// </remarks>
 internal sealed class TrainingForm
 {
-    private readonly List<DropoutMask> _masks = [];
     private readonly List<StateBuffer> _buffers = [];
 
     private TrainingForm(ForwardGraph graph) => Graph = graph;
 
-    /// <summary>The model, with the masks as inputs and the buffers still as initializers.</summary>
+    /// <summary>The model, with the buffers still as initializers.</summary>
     public ForwardGraph Graph { get; private set; }
 
-    /// <summary>The masks that must be drawn again for every step.</summary>
-    public IReadOnlyList<DropoutMask> Masks => _masks;
+    /// <summary>The values that must be drawn again for every step.</summary>
+    public IReadOnlyList<Draw> Draws { get; private set; } = [];
 
     /// <summary>
     /// Stored tensors that every step replaces. They must not be constants, or the runtime folds a Conv and the following
@@ -36,7 +36,7 @@ internal sealed class TrainingForm
     public static TrainingForm Of(ForwardGraph forward)
     {
         var form = new TrainingForm(forward);
-        if (!forward.Graph.Node.Any(node => TrainingModes.IsOn(node, forward)))
+        if (!forward.Graph.Node.Any(node => TrainingModes.IsOn(node, forward) || RandomNodes.Is(node)))
         {
             return form;
         }
@@ -45,58 +45,65 @@ internal sealed class TrainingForm
         _ = forward.Types;
         var model = forward.Model.Clone();
         var writer = new GraphWriter(model.Graph);
-        foreach (var node in model.Graph.Node.Where(node => TrainingModes.IsOn(node, forward)).ToList())
+        var random = new RandomNodes(writer);
+        var nodes = model.Graph.Node.ToList();
+        var read = nodes.SelectMany(static node => node.Input).Concat(model.Graph.Output.Select(static output => output.Name)).ToHashSet();
+        var dropouts = nodes.FindAll(node => node.OpType == "Dropout" && TrainingModes.IsOn(node, forward));
+
+        // Beside other dropouts, one that drops nothing still draws. So each mask keeps its place in the seed's numbers.
+        var isDropping = dropouts.Exists(node => TrainingModes.RatioOf(node, forward) > 0);
+        model.Graph.Node.Clear();
+        foreach (var node in nodes)
         {
-            if (node.OpType == "Dropout")
-            {
-                form.Mask(node, forward, model.Graph, writer);
-            }
-            else
-            {
-                form.AddBuffers(node, forward, writer);
-            }
+            model.Graph.Node.AddRange(Replaced(node));
         }
 
+        form.Draws = random.Draws;
         form.Graph = new ForwardGraph(model, forward.Name);
         return form;
+
+        NodeProto[] Replaced(NodeProto node)
+        {
+            switch (node.OpType)
+            {
+                case var _ when RandomNodes.Is(node):
+                    return [Rewriting.Cast(random.Replace(node), forward.Types.ElementsOf(node.Output[0]), node.Output[0])];
+                case "Dropout" when isDropping && TrainingModes.IsOn(node, forward):
+                    return Masked(node, forward, random.Mask(writer.Existing(node.Input[0]), TrainingModes.RatioOf(node, forward)));
+                case "Dropout" when TrainingModes.IsOn(node, forward):
+                    node.Input[2] = "";
+
+                    // The runtime removes the node only if it has no second output.
+                    if (node.Output is [_, var kept] && !read.Contains(kept))
+                    {
+                        node.Output.RemoveAt(1);
+                    }
+
+                    break;
+                case "BatchNormalization" when TrainingModes.IsOn(node, forward):
+                    form.AddBuffers(node, forward, writer);
+                    break;
+            }
+
+            return [node];
+        }
     }
 
-    private void Mask(NodeProto node, ForwardGraph forward, GraphProto graph, GraphWriter writer)
+    private static NodeProto[] Masked(NodeProto node, ForwardGraph forward, Value mask)
     {
-        var ratio = TrainingModes.RatioOf(node, forward);
-        if (forward.Types.Of(node.Input[0]) is not { Type: TensorElementType.Float } type || type.Dimensions.Skip(1).Any(size => size < 0))
+        if (forward.Types.ElementsOf(node.Input[0]) != TensorElementType.Float)
         {
-            throw TrainingModes.Refusal(node, forward, "its mask needs float32 values of a known size per sample");
+            throw TrainingModes.Refusal(node, forward, "its mask needs float32 values; export the model as float32");
         }
 
-        object batch =
-            type.Dimensions[0] >= 0 ? type.Dimensions[0]
-            : type.Symbols[0].Length > 0 ? type.Symbols[0]
-            : "N";
-        var mask = writer.Input($"{node.Output[0]}.mask", DataType.Float, [batch, .. type.Dimensions.Skip(1).Cast<object>()]);
-        _masks.Add(new DropoutMask(mask.Name, [.. type.Dimensions.Skip(1)], ratio));
-
-        if (node.Output.Count > 1 && node.Output[1].Length > 0)
+        var product = new NodeProto
         {
-            var kept = new NodeProto
-            {
-                OpType = "Cast",
-                Name = writer.Fresh($"{node.Output[1]}.kept"),
-                Input = { mask.Name },
-                Output = { node.Output[1] },
-            };
-            kept.Attribute.Add(Attributes.Of("to", (long)DataType.Bool));
-            graph.Node.Insert(graph.Node.IndexOf(node) + 1, kept);
-        }
-
-        var x = node.Input[0];
-        var y = node.Output[0];
-        node.OpType = "Mul";
-        node.Input.Clear();
-        node.Input.Add([x, mask.Name]);
-        node.Output.Clear();
-        node.Output.Add(y);
-        node.Attribute.Clear();
+            OpType = "Mul",
+            Name = node.Name,
+            Input = { node.Input[0], mask.Name },
+            Output = { node.Output[0] },
+        };
+        return node.Output is [_, { Length: > 0 } kept] ? [product, Rewriting.Cast(mask, TensorElementType.Bool, kept)] : [product];
     }
 
     private void AddBuffers(NodeProto node, ForwardGraph forward, GraphWriter writer)
@@ -128,14 +135,6 @@ internal sealed class TrainingForm
         }
     }
 }
-
-/// <summary>
-/// A float32 graph input that holds the mask of a Dropout: 0 with probability <paramref name="Ratio"/>, otherwise 1 / (1 - ratio).
-/// </summary>
-/// <param name="Input">The name of the input.</param>
-/// <param name="SampleShape">Its dimensions after the batch.</param>
-/// <param name="Ratio">Share of values that are dropped, in [0, 1).</param>
-internal sealed record DropoutMask(string Input, IReadOnlyList<int> SampleShape, float Ratio);
 
 /// <summary>A stored tensor that the forward pass updates, such as a running mean.</summary>
 /// <param name="Name">The initializer with its first value.</param>

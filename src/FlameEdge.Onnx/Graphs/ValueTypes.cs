@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Graphs.Sizes;
 using FlameEdge.Onnx.Training;
 using Google.Protobuf;
 using Microsoft.ML.OnnxRuntime;
@@ -66,9 +67,13 @@ internal sealed class ValueTypes
     /// <summary>The numbers of <paramref name="value"/>, or null if it is not a constant of floating-point numbers.</summary>
     public float[]? FloatsOf(string value) => _forward.ConstantOf(value) is { } tensor ? Tensors.TryFloats(tensor) : null;
 
+    private static bool IsWeight(TensorProto tensor) =>
+        tensor.DataType == (int)TensorElementType.Float && Tensors.BytesClaimed(tensor, tensor.Name) > SizeTable.MaxCount * sizeof(float);
+
     private static byte[] WithAllValuesAsOutputs(ForwardGraph forward)
     {
-        var open = forward.Model.Clone();
+        // No size depends on the values of weights, and the runtime would copy them twice.
+        var open = forward.WithInputs(forward.Initializers.Values.Where(IsWeight).Select(static tensor => tensor.Name).ToHashSet());
         var outputs = open.Graph.Output.Select(output => output.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var value in open.Graph.Node.SelectMany(node => node.Output).Where(value => value.Length > 0 && outputs.Add(value)))
         {

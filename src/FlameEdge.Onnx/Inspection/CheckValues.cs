@@ -35,11 +35,14 @@ internal sealed class CheckValues(
         return model.Graph.Input.Where(input => !except.Contains(input.Name)).Select(input => (input.Name, ValueOf(input)));
     }
 
-    /// <summary>Makes all later random float values 1 or greater.</summary>
+    /// <summary>Makes the random float values of the model's own inputs 1 or greater.</summary>
     public void MakePositive()
     {
         _isPositive = true;
-        _drawn.Clear();
+        foreach (var input in graph.Graph.Input)
+        {
+            _drawn.Remove(input.Name);
+        }
     }
 
     /// <summary>Copies the current random values into the inputs of <paramref name="run"/>.</summary>

@@ -15,4 +15,44 @@ internal static class Lanes
         var half = lanes.GetLower() + lanes.GetUpper();
         return (half[0] + half[1]) + (half[2] + half[3]);
     }
+
+    /// <summary>The sum of the values.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static float Sum(ReadOnlySpan<float> values)
+    {
+        var lanes = Vector256<float>.Zero;
+        var i = 0;
+        for (; i <= values.Length - Count; i += Count)
+        {
+            lanes += Vector256.Create(values[i..]);
+        }
+
+        var sum = Total(lanes);
+        for (; i < values.Length; i++)
+        {
+            sum += values[i];
+        }
+
+        return sum;
+    }
+
+    /// <summary>The sum of the products.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static float Dot(ReadOnlySpan<float> left, ReadOnlySpan<float> right)
+    {
+        var lanes = Vector256<float>.Zero;
+        var i = 0;
+        for (; i <= left.Length - Count; i += Count)
+        {
+            lanes += Vector256.Create(left[i..]) * Vector256.Create(right[i..]);
+        }
+
+        var sum = Total(lanes);
+        for (; i < left.Length; i++)
+        {
+            sum += left[i] * right[i];
+        }
+
+        return sum;
+    }
 }

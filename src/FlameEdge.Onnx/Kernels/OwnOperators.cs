@@ -23,6 +23,13 @@ internal static unsafe class OwnOperators
         Depthwise.Forward,
         Depthwise.OfInput,
         Depthwise.OfWeights,
+        WindowColumns.Unfold,
+        WindowColumns.Fold,
+        GeluGradient.Operator,
+        RowGradients.OfBias,
+        RowGradients.OfLayerNorm,
+        RowGradients.OfSoftmax,
+        SeededDraw.Operator,
     ];
 
     private static readonly Lazy<nint> s_domain = new(static () =>

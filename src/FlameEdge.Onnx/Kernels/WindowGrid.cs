@@ -7,8 +7,6 @@ internal sealed class WindowGrid
 
     private readonly int[] _rows;
     private readonly int _rowLength;
-    private readonly int _outputRowLength;
-    private readonly int _lastStride;
 
     /// <param name="sizes">
     /// Groups, input channels and output channels. Then one list each, by spatial axis: input, output, kernel, strides, dilations, and
@@ -27,8 +25,7 @@ internal sealed class WindowGrid
         Taps = Offsets(padded, Kernel, (axis, index) => index * lists[4][axis]);
         _rows = Offsets(padded, [.. Input[..^1], 1], (axis, index) => index + lists[5][axis]);
         _rowLength = (int)Input[^1];
-        _outputRowLength = (int)Output[^1];
-        _lastStride = (int)lists[3][^1];
+        Run = lists[3][^1] == 1 ? (int)Output[^1] : 1;
     }
 
     public int Groups { get; }
@@ -54,6 +51,12 @@ internal sealed class WindowGrid
 
     /// <summary>The start of each window in the plane, ascending.</summary>
     public int[] Places { get; }
+
+    /// <summary>The number of windows in a row whose starts are neighbours in the plane.</summary>
+    public int Run { get; }
+
+    /// <summary>The place of each value of a channel in the plane.</summary>
+    public int[] Cells => field ??= [.. _rows.SelectMany(start => Enumerable.Range(start, _rowLength))];
 
     /// <summary>The distance of each tap from the start of its window, ascending.</summary>
     public int[] Taps { get; }
@@ -84,16 +87,15 @@ internal sealed class WindowGrid
     /// <summary>Copies a channel of the output to the starts of its windows. The other values of the plane are not written.</summary>
     public void Spread(ReadOnlySpan<float> channel, Span<float> plane)
     {
-        var run = _lastStride == 1 ? _outputRowLength : 1;
-        for (var place = 0; place < Places.Length; place += run)
+        for (var place = 0; place < Places.Length; place += Run)
         {
-            if (run == 1)
+            if (Run == 1)
             {
                 plane[Places[place]] = channel[place];
             }
             else
             {
-                channel.Slice(place, run).CopyTo(plane[Places[place]..]);
+                channel.Slice(place, Run).CopyTo(plane[Places[place]..]);
             }
         }
     }
@@ -101,16 +103,15 @@ internal sealed class WindowGrid
     /// <summary>Copies the values at the starts of the windows.</summary>
     public void Collect(ReadOnlySpan<float> plane, Span<float> channel)
     {
-        var run = _lastStride == 1 ? _outputRowLength : 1;
-        for (var place = 0; place < Places.Length; place += run)
+        for (var place = 0; place < Places.Length; place += Run)
         {
-            if (run == 1)
+            if (Run == 1)
             {
                 channel[place] = plane[Places[place]];
             }
             else
             {
-                plane.Slice(Places[place], run).CopyTo(channel[place..]);
+                plane.Slice(Places[place], Run).CopyTo(channel[place..]);
             }
         }
     }

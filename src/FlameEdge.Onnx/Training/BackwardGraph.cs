@@ -2,6 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Gradients;
 using FlameEdge.Onnx.Graphs;
+using FlameEdge.Onnx.Kernels;
 using FlameEdge.Onnx.Losses;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
@@ -39,7 +40,6 @@ internal sealed class BackwardGraph
         }
 
         Form = TrainingForm.Of(forward);
-        Masks = isEvaluation ? [] : Form.Masks;
         Buffers = isEvaluation ? [.. Form.Buffers.Select(buffer => buffer with { Next = buffer.Name })] : Form.Buffers;
         var graph = isEvaluation ? EvaluationForm.Of(forward) : Form.Graph;
         Model = graph.WithInputs([.. trainables, .. Buffers.Select(buffer => buffer.Name)]);
@@ -52,6 +52,7 @@ internal sealed class BackwardGraph
         Loss = terms.Loss;
         _gradients = new Differentiation(path, graph.Types, Writer);
         _gradients.Sweep(terms.Seeds.Select(seed => (seed.Value, scale * seed.Gradient)), forward.Name);
+        Generator = isEvaluation || Form.Draws.Count == 0 ? null : SeededDraw.Chain(Model.Graph, Writer, Form.Draws, graph.Types);
     }
 
     /// <summary>The model. It has no outputs until the caller adds them with <see cref="GraphWriter.Output"/>.</summary>
@@ -60,8 +61,8 @@ internal sealed class BackwardGraph
     /// <summary>The forward model as it is trained.</summary>
     public TrainingForm Form { get; }
 
-    /// <summary>The model's inputs for the Dropout masks.</summary>
-    public IReadOnlyList<DropoutMask> Masks { get; }
+    /// <summary>The input for the state of the random generator, and its state after all draws. Null if nothing is drawn.</summary>
+    public (Value First, Value Last)? Generator { get; }
 
     /// <summary>The model's inputs for running statistics. The forward pass updates them, except in the evaluation form.</summary>
     public IReadOnlyList<StateBuffer> Buffers { get; }

@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>Trains on a dataset by feeding batches and masks to the optimizer steps. Reuses its buffers in every round.</summary>
+/// <summary>Trains on a dataset by feeding batches to the optimizer steps. Reuses its buffers in every round.</summary>
 internal sealed class LocalTraining : IDisposable
 {
     private readonly ClassifierModel _model;
@@ -12,7 +12,6 @@ internal sealed class LocalTraining : IDisposable
     private readonly string _labels;
     private readonly StateBuffers _state;
     private readonly StepSession _session;
-    private readonly MaskFeed _masks;
     private BatchFeed? _feed;
 
     /// <summary>Opens <paramref name="graph"/>, which reads the model's samples and their classes.</summary>
@@ -23,7 +22,6 @@ internal sealed class LocalTraining : IDisposable
         _state = state;
         _labels = graph.Data.Single(name => name != model.Input);
         _session = new StepSession(graph, state, model.Graph.Name, training.Threads);
-        _masks = new MaskFeed(_session, graph.Masks);
     }
 
     /// <summary>Runs the steps of one round. <paramref name="data"/> must not be empty.</summary>
@@ -32,14 +30,13 @@ internal sealed class LocalTraining : IDisposable
         _state.ResetOptimizer();
         var feed = FeedOf(data);
         feed.Start(seed);
-        _masks.Start(seed);
+        _session.Seed(seed);
         var stepCount = _training.Steps ?? checked(_training.Epochs * feed.BatchesPerEpoch);
         var loss = 0.0;
         for (var step = 0; step < stepCount; step++)
         {
             cancellationToken.ThrowIfCancellationRequested();
             feed.Next();
-            _masks.Next(feed.Rows);
             loss += _session.Step();
         }
 
@@ -49,7 +46,6 @@ internal sealed class LocalTraining : IDisposable
     public void Dispose()
     {
         _feed?.Dispose();
-        _masks.Dispose();
         _session.Dispose();
     }
 

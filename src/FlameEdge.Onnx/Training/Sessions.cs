@@ -26,6 +26,9 @@ internal static class Sessions
     public static InferenceSession OpenBuilt(ModelProto model, string name, int threads = 1)
     {
         using var options = new SessionOptions();
+
+        // The first run fills the runtime's arena. A memory pattern would allocate the same room again for the later runs.
+        options.EnableMemoryPattern = false;
         var isLarge = model.Graph.Node.Count > MostOptimizedNodes;
         var hasUnclearShapes = isLarge && model.Graph.Node.Count(static node => node.OpType == "Shape") > MostComputedShapes;
         var bytes = (hasUnclearShapes ? WithoutShapes(model) : model).ToByteArray();
@@ -53,6 +56,7 @@ internal static class Sessions
     private static ModelProto WithoutShapes(ModelProto model)
     {
         var copy = model.Clone();
+        copy.Graph.ValueInfo.Clear();
         foreach (var input in copy.Graph.Input)
         {
             input.Type?.TensorType?.Shape = null;

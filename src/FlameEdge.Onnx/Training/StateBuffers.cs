@@ -8,16 +8,14 @@ namespace FlameEdge.Onnx.Training;
 /// A trainer's parameters, buffers and optimizer state, in memory that sessions read and write in place. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// There are two sets. Each step reads one and writes the other, so no value is copied. With one set, the runtime could write the next
-/// weights before the backward pass has read the current ones.
+/// There are two sets of parameters. Each step reads one and writes the other, so no value is copied. With one set, the runtime could write
+/// the next weights before the backward pass has read the current ones. Only a tensor's own step reads its optimizer state, so that has one
+/// set. Each set is allocated when it is first used.
 /// </remarks>
 internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDisposable
 {
-    private readonly StepState[] _sides =
-    [
-        new StepState(layout, rule.Optimizer.Slots.Count),
-        new StepState(layout, rule.Optimizer.Slots.Count),
-    ];
+    private readonly TensorSet?[] _sides = [null, null];
+    private TensorSet[]? _slots;
 
     /// <summary>Names, shapes and offsets within <see cref="Parameters"/>.</summary>
     public ParameterLayout Layout => layout;
@@ -32,7 +30,7 @@ internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDis
     public double RateFactor { get; set; } = 1;
 
     /// <summary>The current parameters and buffers, in the order of the layout. Valid until the next step.</summary>
-    public Span<float> Parameters => _sides[Current].Parameters;
+    public Span<float> Parameters => Side(Current).Values;
 
     /// <summary>The parameters that the proximal term pulls towards; null if the rule has no such term.</summary>
     public TensorSet? Anchor { get; } = rule.Proximal > 0 ? new TensorSet(layout) : null;
@@ -40,8 +38,11 @@ internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDis
     /// <summary>The vector that is added to every gradient, multiplied by the optimizer's gradient scale. Null until it is set.</summary>
     public TensorSet? Correction { get; private set; }
 
-    /// <summary>Returns the set of parameters and optimizer state with index 0 or 1.</summary>
-    public StepState Side(int index) => _sides[index];
+    /// <summary>The optimizer's state, in the order of its slots.</summary>
+    public IReadOnlyList<TensorSet> Slots => _slots ??= [.. rule.Optimizer.Slots.Select(_ => new TensorSet(layout))];
+
+    /// <summary>Returns the set of parameters with index 0 or 1.</summary>
+    public TensorSet Side(int index) => _sides[index] ??= new TensorSet(layout);
 
     /// <summary>Resets the optimizer and makes the current <see cref="Parameters"/> the anchor.</summary>
     public void Received()
@@ -57,7 +58,10 @@ internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDis
     public void ResetOptimizer()
     {
         StepCount = 0;
-        _sides[Current].ClearSlots();
+        foreach (var slot in _slots ?? [])
+        {
+            slot.Values.Clear();
+        }
     }
 
     /// <summary>Switches to the other set after a step.</summary>
@@ -76,12 +80,9 @@ internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDis
 
     public void Dispose()
     {
-        foreach (var side in _sides)
+        foreach (var set in _sides.Concat(_slots ?? []).Append(Anchor).Append(Correction))
         {
-            side.Dispose();
+            set?.Dispose();
         }
-
-        Anchor?.Dispose();
-        Correction?.Dispose();
     }
 }

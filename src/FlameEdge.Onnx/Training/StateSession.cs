@@ -13,6 +13,7 @@ internal sealed class StateSession : IDisposable
     private readonly Dictionary<string, TypeProto.Types.Tensor> _inputs;
     private readonly RunOptions _options = new();
     private readonly OrtIoBinding[] _bindings;
+    private readonly bool[] _hasParameters = [false, false];
 
     /// <summary>Opens <paramref name="model"/>, whose inputs have the names of the layout.</summary>
     /// <exception cref="ModelMismatchException">The runtime does not take the graph.</exception>
@@ -22,10 +23,6 @@ internal sealed class StateSession : IDisposable
         _session = Sessions.OpenBuilt(model, name, threads);
         _inputs = model.Graph.Input.ToDictionary(static input => input.Name, static input => input.Type.TensorType, StringComparer.Ordinal);
         _bindings = [_session.CreateIoBinding(), _session.CreateIoBinding()];
-        for (var side = 0; side < 2; side++)
-        {
-            state.Side(side).BindParameters(_bindings[side]);
-        }
     }
 
     /// <summary>The input and output bindings of a run that reads set <paramref name="side"/>.</summary>
@@ -48,7 +45,21 @@ internal sealed class StateSession : IDisposable
     }
 
     /// <summary>Runs the model with the current parameters.</summary>
-    public void Run() => _session.RunWithBinding(_options, _bindings[_state.Current]);
+    public void Run()
+    {
+        var side = _state.Current;
+        if (!_hasParameters[side])
+        {
+            foreach (var (entry, tensor) in _state.Layout.Entries.Zip(_state.Side(side).Tensors))
+            {
+                _bindings[side].BindInput(entry.Name, tensor);
+            }
+
+            _hasParameters[side] = true;
+        }
+
+        _session.RunWithBinding(_options, _bindings[side]);
+    }
 
     /// <inheritdoc/>
     public void Dispose()

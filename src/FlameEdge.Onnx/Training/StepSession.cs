@@ -1,4 +1,6 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Models;
+using FlameEdge.Onnx.Kernels;
 using FlameEdge.Onnx.Optimizers;
 using Microsoft.ML.OnnxRuntime;
 
@@ -12,7 +14,10 @@ internal sealed class StepSession : IDisposable
     private readonly IOptimizer _optimizer;
     private readonly float[] _loss = GC.AllocateArray<float>(1, pinned: true);
     private readonly float[] _scalars;
+    private readonly float[] _generator = GC.AllocateArray<float>(SeededDraw.StateLength, pinned: true);
     private readonly List<OrtValue> _values = [];
+    private readonly IReadOnlyList<TrainedTensor> _tensors;
+    private bool _hasState;
 
     /// <summary>
     /// Opens <paramref name="graph"/> on <paramref name="state"/>. The state must have the graph's layout, and the caller still owns it.
@@ -24,12 +29,15 @@ internal sealed class StepSession : IDisposable
         _optimizer = graph.Rule.Optimizer;
         _session = new StateSession(graph.Model, state, name, threads);
         _scalars = GC.AllocateArray<float>(graph.Scalars.Count, pinned: true);
-        for (var side = 0; side < 2; side++)
+        _tensors = graph.State;
+        if (graph.Generator is var (first, next))
         {
-            state.Side(side).BindSlots(_session.Binding(side), graph.State);
-            state.Side(1 - side).BindOutputs(_session.Binding(side), graph.State);
+            _values.Add(OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, _generator.AsMemory(), [_generator.Length]));
+            _session.BindInput(first, _values[^1]);
+            _session.BindOutput(next, _values[^1]);
         }
 
+        Seed(0);
         BindConstants(graph);
         _session.BindOutput(graph.Loss, Scalar(_loss, 0));
         for (var index = 0; index < _scalars.Length; index++)
@@ -44,9 +52,17 @@ internal sealed class StepSession : IDisposable
     /// <exception cref="DatasetException">The model has no such input, or it takes values of another type or shape.</exception>
     public void Bind(string input, OrtValue value) => _session.BindInput(input, value);
 
+    /// <summary>Restarts the draws of later steps. They depend only on <paramref name="seed"/>, not on the order of rows.</summary>
+    public void Seed(ulong seed) => SeededDraw.Save(new PortableRandom(seed, 1), _generator);
+
     /// <summary>Makes one step and returns the loss before it.</summary>
     public float Step()
     {
+        if (!_hasState)
+        {
+            BindState();
+        }
+
         _optimizer.Write(_state.StepCount + 1, _state.RateFactor, _scalars);
         _session.Run();
         _state.Advance();
@@ -58,6 +74,23 @@ internal sealed class StepSession : IDisposable
     {
         _session.Dispose();
         _values.ForEach(value => value.Dispose());
+    }
+
+    // Only the first step allocates this memory, because an aggregator opens the model too, and makes no step.
+    private void BindState()
+    {
+        foreach (var (index, tensor) in _tensors.Index())
+        {
+            _session.Binding(0).BindOutput(tensor.Next, _state.Side(1).Tensors[index]);
+            _session.Binding(1).BindOutput(tensor.Next, _state.Side(0).Tensors[index]);
+            foreach (var ((name, next), slot) in tensor.Slots.Zip(_state.Slots))
+            {
+                _session.BindInput(name, slot.Tensors[index]);
+                _session.BindOutput(next, slot.Tensors[index]);
+            }
+        }
+
+        _hasState = true;
     }
 
     private void BindConstants(TrainingGraph graph)

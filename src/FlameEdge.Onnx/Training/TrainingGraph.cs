@@ -27,13 +27,14 @@ internal sealed class TrainingGraph
     {
         Rule = rule;
         _backward = new BackwardGraph(forward, trainables, loss, scale: rule.Optimizer.GradientScale, isEvaluation: isEvaluation);
+        Generator = _backward.Generator is var (first, last) ? (first.Name, Writer.Output(last, "generator.next")) : null;
         Data =
         [
             .. Model
                 .Graph.Input.Select(input => input.Name)
                 .Except(trainables)
                 .Except(_backward.Buffers.Select(buffer => buffer.Name))
-                .Except(Masks.Select(mask => mask.Input)),
+                .Where(name => name != Generator?.Name),
         ];
         Loss = Writer.Output(_backward.Loss, "loss");
         Value[] scalars = [.. rule.Optimizer.Scalars.Select(name => Writer.Input(name, DataType.Float, []))];
@@ -50,11 +51,11 @@ internal sealed class TrainingGraph
     /// <summary>How a gradient becomes a step.</summary>
     public StepRule Rule { get; }
 
-    /// <summary>The names of the data inputs, such as samples and labels. Excludes parameters, state, masks and scalars.</summary>
+    /// <summary>The names of the data inputs, such as samples and labels. Excludes parameters, state and scalars.</summary>
     public IReadOnlyList<string> Data { get; }
 
-    /// <summary>The Dropout masks, which must be drawn again for every step.</summary>
-    public IReadOnlyList<DropoutMask> Masks => _backward.Masks;
+    /// <summary>The input and the output with the state of the random generator; null if nothing is drawn.</summary>
+    public (string Name, string Next)? Generator { get; }
 
     /// <summary>Names of the optimizer's scalar inputs, in its order.</summary>
     public IReadOnlyList<string> Scalars { get; }

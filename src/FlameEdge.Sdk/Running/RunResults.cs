@@ -202,9 +202,8 @@ internal sealed class RunResults(
             return;
         }
 
-        var encoded = new ArrayBufferWriter<byte>();
-        UpdateCodec.Plain.Encode(model.Layout, model.Values, encoded);
-        Write($"{name}.parameters", encoded.WrittenMemory, files);
+        var encoded = ModelWriter.Encode(UpdateCodec.Plain, model);
+        Write($"{name}.parameters", encoded, files);
         var network = exporter is null ? null : Exported($"{name}{exporter.Extension}", exporter.Export);
         if (network is not null && exporter!.Extension != ".onnx") // The exporter made the network, so it is not null.
         {
@@ -212,7 +211,7 @@ internal sealed class RunResults(
             network = null;
         }
 
-        var made = ModelFiles.Of(plan.Job, description, network, encoded.WrittenMemory, origin);
+        var made = ModelFiles.Of(plan.Job, description, network, network is null ? encoded.ToArray() : default, origin);
         WriteOrRemove($"{name}.onnx", made.Network, files);
         WriteOrRemove($"{predictor}.onnx", made.Predictor, files);
         Notes = [.. Notes, .. made.Notes.Except(Notes)];
@@ -264,9 +263,12 @@ internal sealed class RunResults(
         }
     }
 
-    private void Write(string name, ReadOnlyMemory<byte> content, List<string> files)
+    private void Write(string name, ReadOnlyMemory<byte> content, List<string> files) =>
+        Write(name, new ReadOnlySequence<byte>(content), files);
+
+    private void Write(string name, ReadOnlySequence<byte> content, List<string> files)
     {
-        DurableFile.Write(Path.Combine(folder, name), new ReadOnlySequence<byte>(content));
+        DurableFile.Write(Path.Combine(folder, name), content);
         files.Add(name);
     }
 }

@@ -56,6 +56,12 @@ internal static class GradientCheck
             .ToArray();
         inputs.Add("weight", (weight, shape));
 
+        // A rule may replace its node, so the result is compared with that of the runtime's own operators.
+        using var plain = Sessions.OpenBuilt(forward.Model, "check");
+        var expected = Run(plain, new() { ["x"] = inputs["x"] }, output);
+        var tolerance = 1e-5 * expected.Max(Math.Abs);
+        Xunit.Assert.Equal(expected, Run(session, inputs, shown), (left, right) => Math.Abs(left - right) <= tolerance);
+
         foreach (var (name, gradient) in trainables.Zip(gradients))
         {
             AssertSlopes(session, inputs, name, Run(session, inputs, gradient), shown, weight);

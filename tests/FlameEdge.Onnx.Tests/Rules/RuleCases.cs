@@ -1,3 +1,4 @@
+using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Graphs;
 using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
@@ -21,6 +22,8 @@ internal static class RuleCases
             .Concat(Windows())
             .Concat(Normalizations())
             .Concat(Products())
+            .Concat(WideConvolutions())
+            .Concat(Parts())
             .ToDictionary(pair => pair.Name, pair => pair.Case, StringComparer.Ordinal);
 
     private static IEnumerable<(string Name, RuleCase Case)> Activations()
@@ -188,6 +191,42 @@ internal static class RuleCases
         yield return (
             "Slice-21",
             new([3, 6], (w, z) => w.Op("Slice", z, w.Integers(-1), w.Integers(0), w.Integers(2), w.Integers(-2)), 21)
+        );
+    }
+
+    // These have enough weights to become matrix products.
+    private static IEnumerable<(string Name, RuleCase Case)> WideConvolutions()
+    {
+        yield return ("Conv-wide-padded", Wide([8, 3, 4], [1024, 8, 3, 3], Attributes.Of("pads", [1L, 1, 1, 1])));
+        yield return (
+            "Conv-wide-strides",
+            Wide([8, 5, 6], [1024, 8, 3, 3], Attributes.Of("strides", [2L, 2]), Attributes.Of("pads", [0L, 1, 2, 0]))
+        );
+        yield return ("Conv-wide-1d-dilation", Wide([16, 7], [2048, 16, 2], Attributes.Of("dilations", [3L])));
+        yield return ("Conv-wide-one-tap", Wide([32, 2, 1], [2048, 32, 1, 1]));
+
+        // The usual weights are sines, which cancel in such long sums.
+        static RuleCase Wide(long[] sample, long[] shape, params AttributeProto[] attributes)
+        {
+            var random = new PortableRandom(1);
+            float[] weights = [.. ModelBytes.Values(shape).Select(_ => (float)random.Uniform(-0.1, 0.1))];
+            return new(sample, (w, z) =>
+                w.Op("Conv", [w.Op("Tanh", z), w.Tensor(shape, weights), ModelBytes.Weight(w, shape[0])], attributes)
+            );
+        }
+    }
+
+    private static IEnumerable<(string Name, RuleCase Case)> Parts()
+    {
+        yield return ("Gather-all-parts", new([3, 4], static (_, z) => (z.At(1, -1) * z.At(1, 0)) + z.At(1, 1)));
+        yield return ("Gather-one-part-twice", new([2, 4], static (_, z) => (z.At(1, 0) * z.At(1, 0)) + z.At(-2, 1)));
+        yield return ("Slice-all-parts", new([3, 4], static (_, z) => z.Slice(-1, -2, long.MaxValue) * z.Slice(2, 0, 2)));
+        yield return ("Slice-parts-of-two-axes", new([4, 4], static (_, z) => z.Slice(1, 0, 2) * z.Slice(2, 2, 4).Transpose(0, 2, 1)));
+        yield return ("Slice-beside-the-whole", new([3, 4], static (_, z) => z.Slice(1, 1, 2) * z));
+        yield return ("Softmax-long-rows", new([2, 19], static (w, z) => w.Op("Softmax", z)));
+        yield return (
+            "LayerNormalization-long-rows",
+            new([2, 19], static (w, z) => w.Op("LayerNormalization", z, ModelBytes.Weight(w, 19), ModelBytes.Weight(w, 19)))
         );
     }
 

@@ -98,6 +98,12 @@ internal static class ActivationRules
             return;
         }
 
+        if (node.ElementsOf(x) == TensorElementType.Float)
+        {
+            node.Give(0, GeluGradient.Operator.Append([node.Gradient, x])[0]);
+            return;
+        }
+
         var probability = 0.5f * (node.Graph.Op("Erf", (float)Math.Sqrt(0.5) * x) + 1);
         var density = (float)(1 / Math.Sqrt(2 * Math.PI)) * (-0.5f * (x * x)).Exp();
         node.Give(0, node.Gradient * (probability + (x * density)));
@@ -129,8 +135,18 @@ internal static class ActivationRules
     // dX = Y (dY - sum(dY Y)).
     private static void Softmax(NodeGradient node)
     {
+        var axis = node.Node.Int("axis", -1);
+        if (
+            node.TypeOf(node.Output()) is { Type: TensorElementType.Float, Dimensions.Count: > 2 and var rank }
+            && (axis == -1 || axis == rank - 1)
+        )
+        {
+            node.Give(0, RowGradients.OfSoftmax.Append([node.Gradient, node.Output()])[0]);
+            return;
+        }
+
         var weighted = node.Gradient * node.Output();
-        node.Give(0, weighted - (node.Output() * weighted.Sum([node.Node.Int("axis", -1)], keep: true)));
+        node.Give(0, weighted - (node.Output() * weighted.Sum([axis], keep: true)));
     }
 
     // dX = dY - softmax(X) sum(dY).

@@ -37,6 +37,12 @@ internal static class ConvolutionRules
             return;
         }
 
+        if (group == 1 && ConvolutionProducts.Suit(weight, output))
+        {
+            ConvolutionProducts.Apply(node, GridOf(node, windows, group, input, output), weight, output);
+            return;
+        }
+
         if (node.Wants(0))
         {
             node.Give(

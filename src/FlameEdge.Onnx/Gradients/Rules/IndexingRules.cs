@@ -10,8 +10,8 @@ internal static class IndexingRules
     [
         new("Concat", Concat, [.. Enumerable.Range(0, 16)]),
         new("Split", Split) { HasSeveralOutputs = true },
-        new("Gather", node => GiveScattered(node, PlacesBySameNode(node)), 0),
-        new("Slice", node => GiveScattered(node, PlacesBySameNode(node))),
+        new("Gather", Gather, 0),
+        new("Slice", Slice),
         new("Pad", Pad),
         new("Tile", node => GiveScattered(node, PlacesBySameNode(node))),
         new("GatherElements", node => GiveScattered(node, PlacesBySameNode(node)), 0),
@@ -38,6 +38,51 @@ internal static class IndexingRules
             Attributes.Of("axis", 0),
             Attributes.Of("reduction", "add")
         );
+
+    private static void Gather(NodeGradient node)
+    {
+        if (
+            node.ConstantAt(1) is [var index]
+            && node.TypeOf(node.Output())?.Dimensions.Count + 1 == node.TypeOf(node.Input(0))?.Dimensions.Count
+            && PartOf(node, node.Node.Int("axis", 0), index, index == -1 ? long.MaxValue : index + 1) is { } part
+        )
+        {
+            node.Give(part, node.Gradient.Unsqueeze(part.Axis));
+            return;
+        }
+
+        GiveScattered(node, PlacesBySameNode(node));
+    }
+
+    private static void Slice(NodeGradient node)
+    {
+        if (
+            (node.ConstantAt(1), node.ConstantAt(2), node.Has(3) ? node.ConstantAt(3) : [0]) is ([var start], [var end], [var axis])
+            && (!node.Has(4) || node.ConstantAt(4) is [1])
+            && PartOf(node, axis, start, end) is { } part
+        )
+        {
+            node.Give(part, node.Gradient);
+            return;
+        }
+
+        GiveScattered(node, PlacesBySameNode(node));
+    }
+
+    // Null if the size of the axis is open, or the part is empty. Negative numbers count from the end.
+    private static AxisPart? PartOf(NodeGradient node, long statedAxis, long start, long end)
+    {
+        var sizes = node.TypeOf(node.Input(0))?.Dimensions ?? [];
+        var axis = statedAxis < 0 ? statedAxis + sizes.Count : statedAxis;
+        if (axis < 0 || axis >= sizes.Count || sizes[(int)axis] is not (> 0 and var size))
+        {
+            return null;
+        }
+
+        var from = Math.Clamp(start < 0 ? start + size : start, 0, size);
+        var to = Math.Clamp(end < 0 ? end + size : end, 0, size);
+        return from < to ? new(sizes, (int)axis, from, to) : null;
+    }
 
     private static void Concat(NodeGradient node)
     {

@@ -51,9 +51,9 @@ internal static class LinearRules
         if (node.Wants(0))
         {
             var product =
-                right.Dimensions.Count == 2 && left.Dimensions.Count == 2
-                    ? Product(dY, b, false, true)
-                    : node.Graph.Op("MatMul", dY, Swapped(b, right.Dimensions.Count));
+                right.Dimensions.Count > 2 ? node.Graph.Op("MatMul", dY, Swapped(b, right.Dimensions.Count))
+                : left.Dimensions.Count > 2 ? Product(Rows(dY, left, right.Dimensions[1]), b, false, true).Reshape(a.Shape())
+                : Product(dY, b, false, true);
             node.Give(0, Broadcasting.Undo(product, Stacked(left, node), a, left));
         }
 

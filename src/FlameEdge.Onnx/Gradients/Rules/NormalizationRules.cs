@@ -25,9 +25,25 @@ internal static class NormalizationRules
             throw node.Refusal($"there is no axis {stated}");
         }
 
+        if (first == rank - 1 && IsRow(1) && (!node.Has(2) || IsRow(2)))
+        {
+            var epsilon = Attributes.OfFloats("epsilon", [node.Node.Float("epsilon", 1e-5f)]);
+            var gradients = RowGradients.OfLayerNorm.Append([node.Gradient, node.Input(0), node.Input(1)], epsilon);
+            foreach (var input in Enumerable.Range(0, 3).Where(node.Wants))
+            {
+                node.Give(input, gradients[input]);
+            }
+
+            return;
+        }
+
         var (normalized, deviation, axes) = Normalize(node, Axes(first, rank));
         node.Give(0, ThroughStatistics(node.Gradient * node.Input(1), normalized, deviation, axes));
         GiveScaleAndBias(node, normalized, node.GiveBroadcast);
+
+        bool IsRow(int input) =>
+            node.TypeOf(node.Input(input)) is { Type: TensorElementType.Float, Dimensions: [> 0 and var width] }
+            && node.TypeOf(node.Input(0))?.Dimensions[^1] == width;
     }
 
     // Normalizes over the spatial axes of every channel of every sample. Scale and bias are [channels].

@@ -1,6 +1,6 @@
 namespace FlameEdge.Onnx.Gradients.Rules;
 
-/// <summary>Operators that pass no gradient. Their outputs are integers, truth values, or piecewise constant.</summary>
+/// <summary>Operators that pass no gradient. Their outputs are integers, truth values, random, or piecewise constant.</summary>
 internal static class OpaqueRules
 {
     public static IReadOnlyList<GradientRule> All { get; } =
@@ -10,6 +10,7 @@ internal static class OpaqueRules
             "And",
             "ArgMax",
             "ArgMin",
+            "Bernoulli",
             "Ceil",
             "Constant",
             "ConstantOfShape",
@@ -23,10 +24,13 @@ internal static class OpaqueRules
             "IsNaN",
             "Less",
             "LessOrEqual",
+            "Multinomial",
             "NonZero",
             "Not",
             "OneHot",
             "Or",
+            "RandomNormalLike",
+            "RandomUniformLike",
             "Range",
             "Round",
             "Shape",
