@@ -2,6 +2,7 @@ using System.CommandLine;
 using FlameEdge.Agent;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
+using FlameEdge.Cli.Checking;
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
 using FlameEdge.Cli.Reading;
@@ -67,11 +68,14 @@ internal static class JobPlanVerb
                     );
                 }
 
-                (asking.IsJson(parsed) ? (Action<TextWriter, JobPlan, FleetPlan>)WriteJson : WriteTable)(
-                    parsed.InvocationConfiguration.Output,
-                    plan,
-                    planned
-                );
+                var memory = new PlannedMemory(plan.Job);
+                foreach (var warning in memory.Warnings(planned, offers))
+                {
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync($"warning: {warning}");
+                }
+
+                Action<TextWriter, JobPlan, FleetPlan, PlannedMemory> write = asking.IsJson(parsed) ? WriteJson : WriteTable;
+                write(parsed.InvocationConfiguration.Output, plan, planned, memory);
                 return planned.Workers.All(worker => worker.Agent is not null) ? ExitCode.Ok : ExitCode.BadJob;
             }
         );
@@ -101,7 +105,7 @@ internal static class JobPlanVerb
         );
     }
 
-    private static void WriteTable(TextWriter output, JobPlan plan, FleetPlan planned)
+    private static void WriteTable(TextWriter output, JobPlan plan, FleetPlan planned, PlannedMemory memory)
     {
         var table = Terminal.Table("worker", "dataset", "agent", "groups", "why not");
         foreach (var (worker, agent, why) in planned.Workers)
@@ -131,6 +135,11 @@ internal static class JobPlanVerb
                 ? $"bytes over the broker in a round: {bytes:N0}"
                 : $"bytes in a round: known only with the data{Missing(plan.Job)}"
         );
+        foreach (var line in memory.Lines())
+        {
+            output.WriteLine(line);
+        }
+
         var misfits = planned.Workers.Count(worker => worker.Agent is null);
         output.WriteLine(
             misfits == 0
@@ -146,7 +155,7 @@ internal static class JobPlanVerb
         : job.Training.PredictsNumbers ? ""
         : "; write model.input and model.classes to see them here";
 
-    private static void WriteJson(TextWriter output, JobPlan plan, FleetPlan planned)
+    private static void WriteJson(TextWriter output, JobPlan plan, FleetPlan planned, PlannedMemory memory)
     {
         using var text = new JsonText(output);
         var json = text.Json;
@@ -161,6 +170,11 @@ internal static class JobPlanVerb
             json.WriteString("dataset", worker.Dataset?.Value);
             json.WriteString("agent", agent);
             json.WriteString("why", why);
+            if (memory.Of(worker.Role) is { } estimated)
+            {
+                json.WriteNumber("memoryBytes", estimated);
+            }
+
             json.WriteEndObject();
             text.Drain();
         }
