@@ -37,10 +37,14 @@ internal static class MediaLimits
             );
         }
 
-        return PictureCodecs.ShrinksEarly(content) && content.Count([(byte)0xFF, (byte)0xDA]) > MaxScans
+        return ScansOf(content) > MaxScans
             ? throw new InvalidDataException($"it has more than {MaxScans} scans; send baseline JPEG")
             : shape;
     }
+
+    /// <summary>At least the number of a JPEG's scans; 0 for other pictures.</summary>
+    public static int ScansOf(ReadOnlySpan<byte> content) =>
+        PictureCodecs.ShrinksEarly(content) ? content.Count([(byte)0xFF, (byte)0xDA]) : 0;
 
     /// <summary>Checks that a clip has at least one window, and not too many.</summary>
     /// <exception cref="InvalidDataException">It has none, or too many.</exception>

@@ -17,7 +17,7 @@ internal sealed class Picture : MediaMessage
         _content = content;
         _ownShape = MediaLimits.ShapeOf(content.Span);
         _form = new(rows.Size is [var height, var width] ? [_ownShape[0], height, width] : UsualShape, rows.Bits);
-        _pixels = PictureFile.Read(content.Span, _form);
+        _pixels = Decode(_form);
         Summary = [.. TextureFeatures.Of(_pixels, _form.Shape), .. _form.Shape];
     }
 
@@ -32,10 +32,25 @@ internal sealed class Picture : MediaMessage
 
     /// <summary>The pixels as a model takes them: [channels, height, width]. Another form than that of the row is decoded anew.</summary>
     /// <exception cref="InvalidDataException">The file is damaged.</exception>
-    public byte[] PixelsAs(PictureForm form) => form.Key == _form.Key ? _pixels : PictureFile.Read(_content.Span, form);
+    public byte[] PixelsAs(PictureForm form) => form.Key == _form.Key ? _pixels : Decode(form);
 
     /// <summary>The <see cref="Texture"/> of the pixels of this form.</summary>
     /// <inheritdoc cref="PixelsAs" path="/exception"/>
     public float[] TextureAs(PictureForm form) =>
         form.Key == _form.Key ? Summary[..Texture.Count] : TextureFeatures.Of(PixelsAs(form), form.Shape);
+
+    private byte[] Decode(PictureForm form)
+    {
+        try
+        {
+            return PictureFile.Read(_content.Span, form);
+        }
+        finally
+        {
+            if (MediaLimits.ScansOf(_content.Span) > 1)
+            {
+                DecoderPool.Empty(_ownShape);
+            }
+        }
+    }
 }
