@@ -29,7 +29,9 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     private UpdateSender? _sender;
     private LocalRound? _round;
     private ParameterSet? _change;
-    private bool _waitsOften;
+
+    // Not null in a simulation whose rounds choose some trainers. A repeated request then trains the same update again.
+    private SpareValues? _spare;
 
     /// <summary>The context this worker runs in.</summary>
     protected RoleContext Context { get; } = context;
@@ -37,7 +39,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     /// <summary>
     /// The change that this round's training made to the model, before it is sent. A step of your own after <c>train</c> may alter it.
     /// </summary>
-    protected ParameterSet? Change => _local is null ? null : _change ??= new ParameterSet(_local.Update);
+    protected ParameterSet? Change => _local is null ? null : _change ??= _spare?.Take(_local.Update) ?? new(_local.Update);
 
     /// <inheritdoc/>
     public virtual Step Compose() =>
@@ -87,10 +89,13 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
             message => _parts.ForEach(part => part.OnMessage(message)),
             _aggregator.Review
         );
-        _reader = new ModelReader(Context.DownCodecOf(channel));
+
         var state = StateOfUpdates(Context.UpCodecOf(channel).KeepsError || !_carried.IsEmpty);
-        UseStore(state);
-        _waitsOften = state != Context.State && Context.SpecOf(channel).Selector.Kind != SelectorSpec.All;
+        var choosesSome = Context.SpecOf(channel).Selector.Kind != SelectorSpec.All;
+        _spare = choosesSome && state != Context.State ? Context.Simulation?.Spare : null;
+        _reader = new ModelReader(Context.DownCodecOf(channel), _spare);
+        _outbox = new LastUpdateStore(state, Context.Worker.Id);
+        _writer = new UpdateWriter(Context.UpCodecOf(channel), state, Context.Worker.Id);
         _sender = new UpdateSender(Context, channel);
         await _aggregator.JoinAsync(new PeerCard(_local.Weight), cancellationToken);
     }
@@ -101,27 +106,21 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
             ? Context.State
             : new MemoryStateStore();
 
-    private void UseStore(IStateStore state)
+    private void FreeRound(SpareValues spare)
     {
-        _outbox = new LastUpdateStore(state, Context.Worker.Id);
-        _writer = new UpdateWriter(Context.UpCodecOf(Context.ChannelOf(FunctionTags.Fetch)), state, Context.Worker.Id);
-    }
-
-    // A simulation may have thousands of trainers, of which a round chooses a few. A repeated request trains the same update again.
-    private void FreeRound()
-    {
-        _round = null;
+        spare.Give(_change);
         _change = null;
+        _round = null;
         _reader!.Free();
+        _writer!.Abandon();
         (_local!.Trainer as BorrowingTrainer)?.Forget();
-        UseStore(new MemoryStateStore());
     }
 
     private async Task<Flow> FetchAsync(CancellationToken cancellationToken)
     {
-        if (_waitsOften)
+        if (_spare is not null)
         {
-            FreeRound();
+            FreeRound(_spare);
         }
 
         var rounds = Context.Job.Rounds;
@@ -257,6 +256,12 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         }
 
         (_round.Receiver, var bound) = _aggregator!.Bind(_round.Terms.Run, _round.Number, _round.Request.From);
+        if (_spare is not null)
+        {
+            _round.Body = _writer!.Encode(_round.Change);
+            return Flow.Next;
+        }
+
         (_round.Body, var kept) = await _writer!.WriteAsync(
             _round.Number,
             _round.Head,

@@ -45,6 +45,19 @@ public sealed class SimulateTests : IDisposable
         Assert.Equal(ModelIn("whole"), ModelIn("resumed"));
     }
 
+    [Theory]
+    [InlineData("float32")]
+    [InlineData("int8, down: delta + int8")]
+    public async Task Trainers_that_wait_share_their_buffers_and_give_the_same_bits(string codec)
+    {
+        var job = Job(trainers: 6, codec: codec, selector: "{ kind: random, count: 3 }");
+
+        await RunAsync(job, "broker", "--set", "rounds.count=6");
+        await RunAsync(job, "simulated", "--simulate", "--set", "rounds.count=6");
+
+        Assert.Equal(ModelIn("broker"), ModelIn("simulated"));
+    }
+
     [Fact]
     public async Task Privacy_ledgers_are_stored()
     {
@@ -67,7 +80,7 @@ public sealed class SimulateTests : IDisposable
             option
         );
 
-    private string Job(int trainers, string more = "", string codec = "float32")
+    private string Job(int trainers, string more = "", string codec = "float32", string selector = "all")
     {
         File.WriteAllText(_folder["rows.csv"], Corners.Csv("rows", [0, 1, 2], after: 0));
         File.WriteAllText(
@@ -77,7 +90,7 @@ public sealed class SimulateTests : IDisposable
             seed: 3
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
-              channels: [{ name: param, pair: [trainer, aggregator], codec: { up: {{codec}} } }]
+              channels: [{ name: param, pair: [trainer, aggregator], codec: { up: {{codec}} }, selector: {{selector}} }]
             datasets: [{ name: rows, path: rows.csv, label: label, partition: { kind: iid, parts: {{trainers}} } }]
             model: { kind: mlp, hidden: [8] }
             training: { learningRate: 0.1, batchSize: 16 }

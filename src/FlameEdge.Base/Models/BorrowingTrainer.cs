@@ -10,13 +10,14 @@ namespace FlameEdge.Models;
 /// <param name="sample">An opened model, which supplies the layout.</param>
 /// <param name="idle">The models that are not in use.</param>
 /// <param name="open">Opens another model.</param>
-internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer> idle, Func<ITrainer> open)
+/// <param name="spare">Supplies the buffer of the parameters.</param>
+internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer> idle, Func<ITrainer> open, SpareValues spare)
     : ITrainer,
         IGradientSource,
         IGradientCorrection,
         IModelExporter
 {
-    private float[]? _values;
+    private ParameterSet? _values;
     private ITrainer? _own;
     private double? _rateFactor;
 
@@ -28,7 +29,7 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
 
     public IReadOnlyList<TapPoint> TapPoints => ((IGradientSource)Own).TapPoints;
 
-    private float[] Parameters => _values ??= new float[Layout.Length];
+    private Span<float> Parameters => (_values ??= spare.Take(Layout)).Values;
 
     private ITrainer Own => _own ??= Loaded(open());
 
@@ -72,7 +73,11 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
     public void Export(string path) => ((IModelExporter)Own).Export(path);
 
     /// <summary>Frees the parameters. The next use must load others first.</summary>
-    public void Forget() => _values = null;
+    public void Forget()
+    {
+        spare.Give(_values);
+        _values = null;
+    }
 
     public void Dispose() => _own?.Dispose();
 

@@ -11,6 +11,9 @@ internal sealed class SharedModels : IDisposable
 {
     private readonly ConcurrentDictionary<(ModelSpec, TrainingSpec, string Shape, int Outputs), ConcurrentStack<ITrainer>> _idle = new();
 
+    /// <summary>The buffers of trainers that wait.</summary>
+    public SpareValues Spare { get; } = new();
+
     /// <summary>Returns a trainer that borrows a model for each use. If models cannot be shared, the trainer gets its own model.</summary>
     /// <param name="open">Opens such a model. Between two uses it must remember nothing but its parameters.</param>
     public ITrainer Open(ModelSpec model, Dataset rows, TrainingSpec training, Func<ITrainer> open)
@@ -24,7 +27,7 @@ internal sealed class SharedModels : IDisposable
             return sample;
         }
 
-        var borrower = new BorrowingTrainer(sample, idle, open);
+        var borrower = new BorrowingTrainer(sample, idle, open, Spare);
         idle.Push(sample);
         return borrower;
     }

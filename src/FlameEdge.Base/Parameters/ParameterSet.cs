@@ -31,6 +31,9 @@ public sealed class ParameterSet
     /// <summary>The values, for code that cannot hold a span.</summary>
     internal Memory<float> Memory => _values;
 
+    /// <summary>The array of the values, for a later set of the same length.</summary>
+    internal float[] Buffer => _values;
+
     /// <summary>The values of one tensor, row-major.</summary>
     public Span<float> this[ParameterEntry entry] => _values.AsSpan(entry.Offset, entry.Length);
 

@@ -1,12 +1,13 @@
 using System.Buffers;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 
 namespace FlameEdge.Federated.Exchange;
 
 /// <summary>Decodes the models that <see cref="ModelWriter"/> wrote, with exactly the same bits.</summary>
-internal sealed class ModelReader(UpdateCodec codec)
+internal sealed class ModelReader(UpdateCodec codec, SpareValues? spare = null)
 {
     private string _heldHash = string.Empty;
     private ParameterSet? _held;
@@ -57,14 +58,21 @@ internal sealed class ModelReader(UpdateCodec codec)
     }
 
     /// <summary>Frees the last model, unless the next one may arrive as its change.</summary>
-    public void Free() => _room = _held;
+    public void Free()
+    {
+        if (_held is null)
+        {
+            spare?.Give(_room);
+            _room = null;
+        }
+    }
 
     private ParameterSet Decode(UpdateCodec from, ReadOnlySequence<byte> body, ParameterLayout layout)
     {
         _held = null;
         if (_room?.Layout.Signature != layout.Signature)
         {
-            _room = new ParameterSet(layout);
+            _room = spare?.Take(layout) ?? new ParameterSet(layout);
         }
 
         from.Decode(body, layout, _room.Values);

@@ -76,9 +76,7 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
     {
         if (!codec.KeepsError)
         {
-            var body = codec.IsExact
-                ? ModelWriter.Encode(codec, change)
-                : Write(change, output => codec.Encode(change.Layout, change.Values, output));
+            var body = Encode(change);
             return (
                 body,
                 Task.Run(
@@ -120,7 +118,11 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
                 );
     }
 
-    /// <summary>Gives up the buffer of the last body, because a part of it may still be in transfer.</summary>
+    /// <summary>Encodes a change without storing it. Not for a codec that keeps an error.</summary>
+    public ReadOnlySequence<byte> Encode(ParameterSet change) =>
+        codec.IsExact ? ModelWriter.Encode(codec, change) : Write(change, output => codec.Encode(change.Layout, change.Values, output));
+
+    /// <summary>Gives up the buffer of the last body. A part of it may still be in transfer.</summary>
     public void Abandon() => _output = null;
 
     // The last update belongs to the previous round, or to this round if it is repeated.
