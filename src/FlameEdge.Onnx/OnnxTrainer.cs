@@ -144,11 +144,11 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     public void Export(string path)
     {
         using var file = File.Create(path);
-        Exported().WriteTo(file);
+        SlicedCopies.Join(Exported()).WriteTo(file);
     }
 
     /// <summary>The forward model with its present parameters, as a file's content.</summary>
-    internal byte[] Export() => Exported().ToByteArray();
+    internal byte[] Export() => SlicedCopies.Join(Exported()).ToByteArray();
 
     /// <summary>The forward model with its present parameters.</summary>
     internal ModelProto Exported() => Exported(_state.Parameters);

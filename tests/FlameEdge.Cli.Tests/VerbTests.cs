@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using FlameEdge.Testing;
 
@@ -21,6 +22,27 @@ public class VerbTests : Tool
         Assert.Equal((ExitCode.Ok, string.Empty), (exit, error));
         Assert.Contains("raspberry-pi-5", output, StringComparison.Ordinal);
         Assert.DoesNotContain("esp32", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_plan_warns_of_a_batch_that_needs_too_much_memory_and_names_one_that_fits()
+    {
+        var profile = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles", "constrained-gateway", "profile.json");
+        File.Copy(profile, Path.Combine(Directory.CreateDirectory(Path.Combine(Folder, "profiles")).FullName, "profile.json"));
+        var job = SoundJob.Replace("parts: 3", "parts: 1", StringComparison.Ordinal);
+        Write("job.yaml", $"{job}\nmodel: {{ kind: cnn, input: [3, 512, 512], classes: 4 }}");
+
+        var (exit, output, error) = await PlanAsync(32);
+        var fitting = int.Parse(error.Split("training.batchSize: ")[1].Split(' ')[0], CultureInfo.InvariantCulture);
+
+        Assert.Equal(ExitCode.Ok, exit);
+        Assert.Contains("memory of an agent with one trainer: about ", output, StringComparison.Ordinal);
+        Assert.Contains("but constrained-gateway has 268 MB", error, StringComparison.Ordinal);
+        Assert.Empty((await PlanAsync(fitting)).Error);
+        Assert.NotEmpty((await PlanAsync(fitting + 1)).Error);
+
+        async Task<(int Exit, string Output, string Error)> PlanAsync(int rows) =>
+            await RunAsync("job", "plan", Folder, "--profiles", Path.Combine(Folder, "profiles"), "--set", $"training.batchSize={rows}");
     }
 
     [Fact]

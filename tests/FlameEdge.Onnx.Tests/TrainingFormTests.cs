@@ -99,6 +99,33 @@ public class TrainingFormTests
         });
 
     [Fact]
+    public void A_bias_that_two_layers_read_in_slices_is_exported_as_one_tensor()
+    {
+        var model = ModelBytes.Of(["N", 4], (writer, x) =>
+        {
+            var bias = writer.Add(Tensors.Of("bias", [8], new float[8]));
+            var hidden = writer.Op("Tanh", x.MatMul(ModelBytes.Weight(writer, 4, 5)) + bias.Slice(0, 0, 5));
+            return hidden.MatMul(ModelBytes.Weight(writer, 5, 3)) + bias.Slice(0, 5, 8);
+        });
+
+        ModelBytes.WithFile(model, path =>
+        {
+            using var trainer = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path }, s_data);
+            trainer.Initialize(0);
+            trainer.Train(s_data, 1, TestContext.Current.CancellationToken);
+            trainer.Export(path);
+
+            Assert.Contains(trainer.Layout.Entries, entry => entry.Name == "bias_1");
+            var bias = Assert.Single(ModelFile.Read(path).Graph.Initializer, tensor => tensor.Name.StartsWith('b'));
+            Assert.DoesNotContain(0, Tensors.Floats(bias));
+            using var again = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path }, s_data);
+            again.Initialize(0);
+            var token = TestContext.Current.CancellationToken;
+            Assert.Equal(trainer.Evaluate(s_data, token), again.Evaluate(s_data, token));
+        });
+    }
+
+    [Fact]
     public void A_mode_that_is_not_a_constant_is_refused()
     {
         var model = ModelBytes.Of(["N", 4], (writer, x) =>

@@ -298,3 +298,15 @@ own_loops() {
   # shellcheck disable=SC2086 # Each part is an argument.
   "$python" tests/python/own_loops.py "$root/${tool_dll%.dll}" "$program" "$work" $parts
 }
+
+# ./test long stock-networks [--parts 'swin_t resnet18']
+# Needs the PyTorch that ./test setup release installs.
+# Fails unless each network learns, gives the same bits twice, and its exported model gives the logits of PyTorch's eval().
+stock_networks() {
+  local parts='' python=$root/artifacts/pytorch/bin/python
+  read_options '--parts' '' "$@"
+  require "$python"
+  build src/FlameEdge.Cli
+  # shellcheck disable=SC2086 # Each part is an argument.
+  "$python" tests/python/stock_networks.py "$root/${tool_dll%.dll}" "$work" $parts
+}

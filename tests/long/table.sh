@@ -46,6 +46,7 @@ service-week        service    check        Writes of 100 devices on each of nin
 sites-released      released   check        Stored Canoe sites of each release go on, lend to a current site and borrow from it
 steady-busy         steady     check        The tests with sockets and processes, beside two busy loops
 steady-pauses       steady     check        The tests with sockets and processes, with random pauses of up to 3 s
+stock-networks      learning   check        Ten networks of torchvision and torch.nn learn, repeat their bits, and predict as in PyTorch
 storage-figures     fleet      check        How often a small update waits for the disk
 takeovers           kills      check        Kills the active controller and the aggregator, and lets a standby take over
 workbook-memory     learning   check        Memory and time for 500 000 rows as .xlsx and as CSV

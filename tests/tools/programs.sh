@@ -92,7 +92,7 @@ install_packages
 [[ $(missing) != *eslint* ]] || install_eslint
 install_from_conda ntfy
 install_from_conda ruff
-install_from_conda pytorch 'pytorch=2.10=cpu*' keras pillow scikit-learn safetensors
+install_from_conda pytorch 'pytorch=2.10=cpu*' keras onnx onnxruntime pillow scikit-learn safetensors torchvision
 case $(missing | sed -E 's/^(ntfy|ruff|pytorch)$/optional/' | sort -u | xargs) in
   '') echo "All programs for ./test $group are installed." ;;
   optional)

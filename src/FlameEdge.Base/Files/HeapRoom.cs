@@ -13,7 +13,10 @@ internal static class HeapRoom
     {
         if (bytes > GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / LargeShare)
         {
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+            GiveBack();
         }
     }
+
+    /// <summary>Gives all unused memory back. It pauses the process for some milliseconds.</summary>
+    public static void GiveBack() => GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
 }

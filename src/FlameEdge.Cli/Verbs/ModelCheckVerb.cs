@@ -1,7 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using FlameEdge.Agent;
+using FlameEdge.Cli.Live;
 using FlameEdge.Cli.Output;
+using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Inspection;
 using FlameEdge.Writing;
 using Spectre.Console;
@@ -43,6 +45,11 @@ internal static class ModelCheckVerb
                 parsed.InvocationConfiguration.Output,
                 slopes
             );
+            if (ExportDoubts.OfRandomNodes(TrainableFile.Read(arguments.Path(parsed))) is { } doubt)
+            {
+                parsed.InvocationConfiguration.Error.WriteLine($"warning: {PlainText.Of(doubt)}");
+            }
+
             return slopes.All(slope => slope.IsRight) ? ExitCode.Ok : ExitCode.BadData;
         });
         return verb;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 
 namespace FlameEdge.Data;
 
@@ -83,7 +84,7 @@ internal sealed class ReadingBudget
     {
         if (LimitBytes is not null && bytes > RoomBytes / LargeShare)
         {
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+            HeapRoom.GiveBack();
         }
     }
 

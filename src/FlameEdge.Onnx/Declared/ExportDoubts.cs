@@ -22,8 +22,33 @@ internal static class ExportDoubts
     /// <param name="spec">The job's model; null without a job.</param>
     public static string? Of(TrainableFile file, ModelSpec? spec)
     {
-        string?[] doubts = [Optimized(file), MissedByFreeze(file, spec), FixedStatistics(file, spec), Untrained(file, spec), Random(file)];
+        string?[] doubts =
+        [
+            Optimized(file),
+            MissedByFreeze(file, spec),
+            FixedStatistics(file, spec),
+            Untrained(file, spec),
+            OfRandomNodes(file),
+        ];
         return doubts.OfType<string>().ToList() is { Count: > 0 } found ? $"{file.Graph.Name}: {string.Join(". ", found)}" : null;
+    }
+
+    /// <summary>The doubt about nodes that stay random in scores and exported models; null if there is none.</summary>
+    public static string? OfRandomNodes(TrainableFile file)
+    {
+        try
+        {
+            var nodes = file.Graph.Graph.Node.Any(RandomNodes.Is) ? EvaluationForm.Of(file.Graph).Graph.Node : [];
+            List<string> names = [.. nodes.Where(RandomNodes.Is).Select(static node => node.Name.Length > 0 ? node.Name : node.Output[0])];
+            return names.Count == 0
+                ? null
+                : $"its scores and predictions are random, because what {List(names)} draws is no mask; export it without such nodes";
+        }
+        catch (ModelMismatchException)
+        {
+            // The fault is reported when the model is opened for training.
+            return null;
+        }
     }
 
     private static string? Optimized(TrainableFile file)
@@ -103,23 +128,6 @@ internal static class ExportDoubts
         return $"{string.Join(", ", layers.Select(static node => $"{node.OpType} '{node.Name}'"))} cannot be trained"
             + (isOlder ? " in a run that an older version began or controls" : "")
             + $" and {(layers.Count == 1 ? "keeps its" : "keep their")} stored weights; only the other layers learn";
-    }
-
-    private static string? Random(TrainableFile file)
-    {
-        try
-        {
-            var nodes = file.Graph.Graph.Node.Any(RandomNodes.Is) ? EvaluationForm.Of(file.Graph).Graph.Node : [];
-            List<string> names = [.. nodes.Where(RandomNodes.Is).Select(static node => node.Name.Length > 0 ? node.Name : node.Output[0])];
-            return names.Count == 0
-                ? null
-                : $"its scores and predictions are random, because what {List(names)} draws is no mask; export it without such nodes";
-        }
-        catch (ModelMismatchException)
-        {
-            // The fault is reported when the model is opened for training.
-            return null;
-        }
     }
 
     private static bool IsWeightOf(NodeProto node, TensorProto? tensor) =>

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Files;
 using FlameEdge.Models;
 using FlameEdge.Onnx.Format;
 using FlameEdge.Onnx.Gradients;
@@ -15,6 +16,8 @@ namespace FlameEdge.Onnx.Declared;
 /// </summary>
 internal static class FileModel
 {
+    private const int LargeBytes = 16 << 20;
+
     /// <summary>Opens the file that <paramref name="spec"/> names.</summary>
     /// <exception cref="ModelMismatchException">
     /// The file cannot be understood, or is not a classifier for such samples. The message gives the reason.
@@ -58,6 +61,12 @@ internal static class FileModel
         }
 
         StateOutputs(graph);
+        if (graph.Model.CalculateSize() > LargeBytes)
+        {
+            // Reading has left copies of the file, whose memory the larger buffers of training cannot use.
+            HeapRoom.GiveBack();
+        }
+
         return new ClassifierModel(graph, input.Name, layout.Shape, logits, trainables, Starts.Stored(graph))
         {
             Notice = doubts,

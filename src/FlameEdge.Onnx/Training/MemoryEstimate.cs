@@ -13,19 +13,19 @@ namespace FlameEdge.Onnx.Training;
 internal sealed record MemoryEstimate(long Trainer, long PerRow, long Aggregator)
 {
     // An agent with the runtime, a connection and a small job.
-    private const long AgentBytes = 75_000_000;
+    private const long AgentBytes = 95_000_000;
 
-    // The file as it was read, and its stored tensors.
+    // The stored tensors, and the file while it is read.
     private const int StoredCopies = 2;
 
     // The received model, the parameters before and after a step, the gradients, and the change.
     private const int TrainerCopies = 5;
 
-    // Two models, the engine's parameters, a sum of twice the width, and an update.
-    private const int AggregatorCopies = 6;
+    // Two models, the engine's parameters, a sum of twice the width, and an update with its message.
+    private const int AggregatorCopies = 7;
 
-    // Values of the forward pass wait for their gradients, which need room too.
-    private const double ValueCopies = 1.5;
+    // Values of the forward pass wait for their gradients, but fused and reused ones need no room. The share was measured.
+    private const double ValueCopies = 0.8;
 
     // With one row, an axis of the batch could not be told from one that is broadcast.
     private const int Rows = 2;

@@ -48,13 +48,14 @@ internal static class LinearRules
             return;
         }
 
-        if (node.Wants(0))
+        if (node.Wants(0) && right.Dimensions.Count == 2)
         {
-            var product =
-                right.Dimensions.Count > 2 ? node.Graph.Op("MatMul", dY, Swapped(b, right.Dimensions.Count))
-                : left.Dimensions.Count > 2 ? Product(Rows(dY, left, right.Dimensions[1]), b, false, true).Reshape(a.Shape())
-                : Product(dY, b, false, true);
-            node.Give(0, Broadcasting.Undo(product, Stacked(left, node), a, left));
+            var product = Product(Rows(dY, left, right.Dimensions[1]), b, false, true);
+            node.Give(0, left.Dimensions.Count == 2 ? product : product.Reshape(a.Shape()));
+        }
+        else if (node.Wants(0))
+        {
+            node.Give(0, Broadcasting.Undo(dY.MatMul(Swapped(b, right.Dimensions.Count)), Stacked(left, node), a, left));
         }
 
         if (!node.Wants(1))
