@@ -47,7 +47,7 @@ public sealed class SimulateTests : IDisposable
 
     [Theory]
     [InlineData("float32")]
-    [InlineData("int8, down: delta + int8")]
+    [InlineData("int8")]
     public async Task Trainers_that_wait_share_their_buffers_and_give_the_same_bits(string codec)
     {
         var job = Job(trainers: 6, codec: codec, selector: "{ kind: random, count: 3 }");

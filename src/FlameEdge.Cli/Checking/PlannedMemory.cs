@@ -60,9 +60,9 @@ internal sealed class PlannedMemory
             .Concat(Unknown is null ? [] : [$"memory is not estimated: {Unknown}"]);
 
     /// <summary>One warning for each role and agent where the estimate exceeds the agent's memory.</summary>
-    public IEnumerable<string> Warnings(FleetPlan planned, IReadOnlyList<PlacementOffer> offers)
+    /// <param name="memory">The bytes of each agent, by its name.</param>
+    public IEnumerable<string> Warnings(FleetPlan planned, ILookup<string, long> memory)
     {
-        var memory = offers.ToLookup(static offer => offer.Birth.Agent, static offer => Fitness.MemoryOf(offer.Birth));
         foreach (var (worker, agent, _) in planned.Workers.DistinctBy(static one => (one.Worker.Role, one.Agent)))
         {
             if (agent is not null && memory[agent].FirstOrDefault() is > 0 and var available && Of(worker.Role) > available)

@@ -69,7 +69,11 @@ internal static class JobPlanVerb
                 }
 
                 var memory = new PlannedMemory(plan.Job);
-                foreach (var warning in memory.Warnings(planned, offers))
+                var available =
+                    folder is null || asking.HasBroker(parsed)
+                        ? offers.ToLookup(static offer => offer.Birth.Agent, static offer => Fitness.MemoryOf(offer.Birth))
+                        : FleetReading.MemoryOfProfiles(folder);
+                foreach (var warning in memory.Warnings(planned, available))
                 {
                     await parsed.InvocationConfiguration.Error.WriteLineAsync($"warning: {warning}");
                 }

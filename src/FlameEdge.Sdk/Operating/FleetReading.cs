@@ -170,6 +170,10 @@ internal static class FleetReading
                 .Select(name => new PlacementOffer(Imagined(name, plan.Job))),
         ];
 
+    /// <summary>The memory that the agent of each profile may use, by the profile's name. It may be less than the gateway has.</summary>
+    public static ILookup<string, long> MemoryOfProfiles(string folder) =>
+        ProfilesIn(folder).ToLookup(static profile => profile.Name, static profile => profile.MemoryLimitBytes ?? profile.MemoryBytes);
+
     private static AgentBirth Imagined(string name, JobSpec job) =>
         new()
         {

@@ -18,11 +18,11 @@ internal static class SensorJob
 
     /// <summary>The job for pictures or clips. It has the model that <c>run</c> gives their folders.</summary>
     /// <param name="format"><c>images</c> or <c>wav</c>.</param>
-    public static string OfMedia(string dataset, string format) =>
-        $$"""
-            # All gateways grow trees from the features of their labelled {{(
-                format == SampleFormats.Sound ? "clips" : "pictures"
-            )}}, again every day.
+    public static string OfMedia(string dataset, string format)
+    {
+        var (files, rounds) = format == SampleFormats.Sound ? ("clips", "rounds: { earlyStop: 20 }\n") : ("pictures", "");
+        var job = $$"""
+            # All gateways grow trees from the features of their labelled {{files}}, again every day.
             job: "{{dataset}}"
             topology:
               roles:
@@ -33,9 +33,11 @@ internal static class SensorJob
             datasets:
               - { name: "{{dataset}}", onBoard: "{{dataset}}", holdOut: 20% }
             model: { kind: trees }
-            {{(format == SampleFormats.Sound ? "rounds: { earlyStop: 20 }\n" : "")}}fleet: { repeat: 24h }
+            {{rounds}}fleet: { repeat: 24h }
 
-            """.ReplaceLineEndings("\n");
+            """;
+        return job.ReplaceLineEndings("\n");
+    }
 
     /// <summary>The shared job as earlier releases wrote it.</summary>
     public static string FormerShared(string dataset) => Yaml(dataset, isShared: true).Replace(EarlyStop, "", StringComparison.Ordinal);
