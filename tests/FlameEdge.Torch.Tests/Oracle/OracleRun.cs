@@ -19,7 +19,8 @@ internal sealed record OracleResult(List<float[]> Outputs, Dictionary<string, fl
 internal static class OracleRun
 {
     private const string Rows = "rows";
-    private const string MaskSuffix = ".mask";
+    private const string Generator = "generator";
+    private const ulong MaskSeed = 4;
 
     public static OracleResult Onnx(OracleCase oracle, bool openBatch)
     {
@@ -85,7 +86,7 @@ internal static class OracleRun
     /// <summary>What a Dropout of a case keeps: a quarter is dropped.</summary>
     public static float[] Mask(long count)
     {
-        var generator = new PortableRandom(4);
+        var generator = new PortableRandom(MaskSeed);
         return [.. Enumerable.Range(0, (int)count).Select(_ => generator.NextDouble() < 0.25 ? 0f : 1 / 0.75f)];
     }
 
@@ -151,9 +152,11 @@ internal static class OracleRun
             return OrtValue.CreateTensorValueFromMemory(Tensors.Floats(stored), [.. stored.Dims]);
         }
 
-        if (input.Name.EndsWith(MaskSuffix, StringComparison.Ordinal))
+        if (input.Name == Generator)
         {
-            return OrtValue.CreateTensorValueFromMemory(Mask(count), shape);
+            var state = new float[count];
+            SeededDraw.Save(new PortableRandom(MaskSeed), state);
+            return OrtValue.CreateTensorValueFromMemory(state, shape);
         }
 
         // The weight of an output: its sizes may be open, and then torch's own result tells them.
