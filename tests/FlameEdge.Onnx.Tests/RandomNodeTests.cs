@@ -71,8 +71,9 @@ public class RandomNodeTests
     {
         var losses = Losses(LayerOf(name), rows: 40_000);
 
-        // The largest variance of a row is 1.25, so five deviations of the mean are 0.028.
-        Assert.All(losses, loss => Assert.Equal(1, loss, 0.028));
+        // Five deviations of the mean. A row's variance is at most 1/3, or 1.25 for the drawn class.
+        var tolerance = name == "Multinomial" ? 0.028 : 0.0144;
+        Assert.All(losses, loss => Assert.Equal(1, loss, tolerance));
         Assert.NotEqual(losses[0], losses[1]);
     }
 
