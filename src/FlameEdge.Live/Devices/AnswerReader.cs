@@ -78,7 +78,7 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorRules terms)
         if (written.Id is { } id)
         {
             return (
-                [.. meant.Select(device => device.Asked(id, isUsual, utc)).OfType<GivenAnswer>()],
+                [.. meant.Select(device => device.Targets.Asked(id, isUsual, utc)).OfType<GivenAnswer>()],
                 $"no question {ReceivedText.Quote(id)} is open, and the last alarm has another id; name a time with 'from' and 'to'"
             );
         }
@@ -96,7 +96,7 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorRules terms)
         // An answer for all devices applies only to those that have an alarm.
         var answered = meant.Where(device => device.Level == level || device.HasBehaviourAlarm);
         return (
-            [.. answered.Select(device => written.At is null ? device.Present(isUsual, utc) : Earlier(device, isUsual, utc))],
+            [.. answered.Select(device => written.At is null ? device.Targets.Present(isUsual, utc) : Earlier(device, isUsual, utc))],
             "no device has an alarm for its behaviour; answer under one device, or name a time with 'from' and 'to'"
         );
     }
@@ -106,7 +106,7 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorRules terms)
     {
         var asked = (device.Causes[CauseKind.Class] ?? device.Causes[CauseKind.Behaviour])?.Time ?? device.Question?.Text.Time;
         return asked <= given
-            ? device.Present(isUsual, given)
+            ? device.Targets.Present(isUsual, given)
             : new(device.Level, given - LiveHistory.Remembered, given, []) { IsAboutLast = true };
     }
 }

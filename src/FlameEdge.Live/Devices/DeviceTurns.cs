@@ -167,7 +167,7 @@ internal sealed class DeviceTurns(
                 causes.Add((device.Level, from, utc));
             }
 
-            if (device.TakeAcceptance(now, utc) is { } acceptance)
+            if (device.Lessons.TakeAcceptance(now, utc) is { } acceptance)
             {
                 answers.TryAdd(acceptance);
             }

@@ -83,7 +83,7 @@ internal sealed class OperatorRequests(
                     device.Journal.Answer(name, answer.From, answer.To);
                 }
 
-                device.Judge(answer, windows, isFitDue, utc);
+                device.Lessons.Judge(answer, windows, isFitDue, utc);
                 device.Answer = new(name, rows, utc)
                 {
                     From = answer.From,
@@ -122,7 +122,7 @@ internal sealed class OperatorRequests(
                 devices.Mark(device, from, to, isUnusual: true);
             }
 
-            device.Undo(answer, windows);
+            device.Lessons.Undo(answer, windows);
             device.Journal.Undo(WordOf(answer), answer.From, answer.To);
             device.Answer = new(WordOf(answer), 0, utc)
             {
@@ -144,12 +144,12 @@ internal sealed class OperatorRequests(
         }
     }
 
-    /// <inheritdoc cref="WatchedDevice.TryAccept"/>
+    /// <inheritdoc cref="DeviceLessons.TryAccept"/>
     public bool TryAccept(string level, IReadOnlyList<HistoryRow> rows)
     {
         lock (gate)
         {
-            return devices.At(level)?.TryAccept(rows, clock().Utc) == true;
+            return devices.At(level)?.Lessons.TryAccept(rows, clock().Utc) == true;
         }
     }
 

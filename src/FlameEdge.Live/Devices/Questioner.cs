@@ -55,7 +55,7 @@ internal sealed class Questioner(MonitorRules terms, WatchedDevices devices)
 
         var level = Math.Min(_hours.Level, _chosen?.Sure ?? 1);
         _hours.Note(guess.Confidence, utc);
-        if (guess.Confidence <= level && IsTime(utc) && device.CanBeAsked(utc) && IsNew(device, window))
+        if (guess.Confidence <= level && IsTime(utc) && device.Targets.CanBeAsked(utc) && IsNew(device, window))
         {
             var text = new LiveQuestion(string.Empty, utc, name, Math.Round(sure, 2), classes, device.Reasons);
             _chosen = (device.Level, new(text, window), _chosen?.Since ?? utc, guess.Confidence);
@@ -71,7 +71,7 @@ internal sealed class Questioner(MonitorRules terms, WatchedDevices devices)
         }
 
         _chosen = null;
-        if (devices.At(found.Level) is not { IsPaused: false } device || !device.CanBeAsked(utc))
+        if (devices.At(found.Level) is not { IsPaused: false } device || !device.Targets.CanBeAsked(utc))
         {
             return null;
         }
@@ -84,7 +84,7 @@ internal sealed class Questioner(MonitorRules terms, WatchedDevices devices)
             Windows = [.. _memory.Windows.TakeLast(MaxWindows - 1), found.Question.Window],
         };
         _isChanged = true;
-        device.Ask(found.Question with { Text = found.Question.Text with { Id = $"w{_memory.Number}" } });
+        device.Targets.Question = found.Question with { Text = found.Question.Text with { Id = $"w{_memory.Number}" } };
         devices.Note(device);
         return (found.Level, new(found.Question.Text.Time, found.Question.Window, false));
     }

@@ -14,7 +14,7 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
         lock (gate)
         {
             var now = clock();
-            return devices.All.FirstOrDefault(device => device.IsFitDue(now))?.Level;
+            return devices.All.FirstOrDefault(device => device.Lessons.IsFitDue(now))?.Level;
         }
     }
 
@@ -23,7 +23,7 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
     {
         lock (gate)
         {
-            devices.At(level)?.HurryFit();
+            devices.At(level)?.Lessons.Fits.Hurry();
         }
     }
 
@@ -32,7 +32,7 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
     {
         lock (gate)
         {
-            if (devices.At(level) is { } device && device.Learn(rows, clock()))
+            if (devices.At(level) is { } device && device.Lessons.Learn(rows, clock()))
             {
                 devices.Note(device);
             }
@@ -53,16 +53,16 @@ internal sealed class UsualLessons(Lock gate, WatchedDevices devices, Func<TimeS
     {
         lock (gate)
         {
-            return [.. devices.All.SelectMany(device => device.OpenPeriods(utc))];
+            return [.. devices.All.SelectMany(device => device.Lessons.OpenPeriods(utc))];
         }
     }
 
-    /// <inheritdoc cref="WatchedDevice.Contradict"/>
+    /// <inheritdoc cref="DeviceLessons.Contradict"/>
     public string? Contradict(GivenAnswer answer)
     {
         lock (gate)
         {
-            return devices.At(answer.Level)?.Contradict(answer);
+            return devices.At(answer.Level)?.Lessons.Contradict(answer);
         }
     }
 }

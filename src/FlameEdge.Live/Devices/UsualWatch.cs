@@ -41,12 +41,12 @@ internal sealed class UsualWatch
         var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
         _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
         _pace = new(TimeSpan.FromSeconds(last.StepSeconds));
-        _detector = new(_settings, _usual, _alarms, _pace) { Levels = LevelsOf(memory?.Checks) };
+        _detector = new(_settings, _usual, _alarms, _pace) { Rule = { Levels = LevelsOf(memory?.Checks) } };
         _window = memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : _judged.Narrow(last.Window ?? []);
         _isJudged = _window.Length > 0;
         _isConfirmed = last.IsConfirmed;
         _restoredOfLimit = _isJudged ? last.OfLimit : null;
-        _detector.Review(_window);
+        _detector.Rule.Review(_window);
         if (last.IsSuspended)
         {
             _alarms.Suspend(now);
@@ -96,7 +96,7 @@ internal sealed class UsualWatch
     public CheckSet Begun { get; private set; }
 
     /// <summary>How unusual the last window was: 1 is the limit; null while that is not known.</summary>
-    public double? OfLimit => _restoredOfLimit ?? _detector.OfLimit;
+    public double? OfLimit => _restoredOfLimit ?? _detector.Rule.OfLimit;
 
     /// <inheritdoc cref="CheckAlarms.ChangingSince"/>
     public TimeSpan? ChangingSince => _alarms.ChangingSince;
@@ -105,7 +105,7 @@ internal sealed class UsualWatch
     public TimeSpan? ChangesAt => _alarms.ChangesAt;
 
     /// <summary>True while windows are above a settled limit, and during the alarm that follows.</summary>
-    public bool IsInDoubt => _usual.IsSettled && _detector.IsInDoubt;
+    public bool IsInDoubt => _usual.IsSettled && _detector.Rule.IsInDoubt;
 
     /// <summary>True if the daily checks should be stored: after a day, an answer, and a check that has gone on or off.</summary>
     public bool IsSaveDue => _detector.Levels is { } levels && (_isChanged || levels.IsSaveDue);
@@ -122,7 +122,7 @@ internal sealed class UsualWatch
     public TimeSpan LearnedAt => Step * (HistorySpan.FewestRows - 1) > LiveHistory.Remembered ? TimeSpan.Zero : _usual.ExpectedAt(Step);
 
     /// <summary>The names of the checks that can raise an alarm.</summary>
-    public IReadOnlyList<string> ReadyChecks => [.. CheckSet.All.Each().Where(_detector.IsReady).Select(CheckSet.NameOf).Distinct()];
+    public IReadOnlyList<string> ReadyChecks => [.. CheckSet.All.Each().Where(_detector.Rule.IsReady).Select(CheckSet.NameOf).Distinct()];
 
     private string[] Names => [.. _judged.Names, .. _differences];
 
@@ -135,7 +135,7 @@ internal sealed class UsualWatch
         {
             _usual.Change(_judged.Names.Count, _judged.Names.Count + names.Count, names.Except(_differences).Any() ? age : null);
             _differences = [.. names];
-            _detector.Levels = LevelsOf(_detector.Levels?.Save());
+            _detector.Rule.Levels = LevelsOf(_detector.Levels?.Save());
             _isChanged = true;
         }
     }
@@ -143,26 +143,17 @@ internal sealed class UsualWatch
     /// <summary>Judges a window.</summary>
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
     /// <param name="age">How long the device has been watched.</param>
-    /// <param name="isKnownFault">True for a class that raises an alarm: no check learns such a window.</param>
-    /// <param name="isResting">True while the alarm for unusual behaviour rests.</param>
-    public void Take(
-        float[] features,
-        ReadOnlySpan<float> peers,
-        TimeSpan age,
-        DateTimeOffset utc,
-        bool isKnownFault,
-        bool isResting = false
-    )
+    /// <param name="facts">What the device's alarms and classes say about the window.</param>
+    public void Take(float[] features, ReadOnlySpan<float> peers, TimeSpan age, DateTimeOffset utc, WindowFacts facts = default)
     {
         features = _judged.Narrow(features);
-        _detector.IsResting = isResting;
         _window = features;
         _hasNews = true;
         _isJudged = true;
         _restoredOfLimit = null;
-        _detector.Take(features, peers, age, utc, isLearned: !isKnownFault && !_isConfirmed);
+        _detector.Take(features, peers, age, utc, _isConfirmed ? facts | WindowFacts.KnownFault : facts);
         _sound =
-            _detector.IsCalm ? features
+            _detector.Rule.IsCalm ? features
             : _alarms.IsOn && Lasted(_tickedAt) > _settings.Hour ? []
             : _sound;
     }
@@ -189,7 +180,7 @@ internal sealed class UsualWatch
     {
         if (_alarms.IsSuspended && _isJudged)
         {
-            _alarms.Resume(_detector.Keeps, now);
+            _alarms.Resume(_detector.Rule.Keeps, now);
         }
 
         var before = _alarms.On;
@@ -210,7 +201,7 @@ internal sealed class UsualWatch
         _isChanged |= _alarms.On != before;
 
         // After a rest, a known fault may show for hours before a check goes on. The checks must not learn it meanwhile.
-        _isConfirmed &= _alarms.IsOn || _alarms.IsSuspended || _detector.IsBeyondRange;
+        _isConfirmed &= _alarms.IsOn || _alarms.IsSuspended || _detector.Rule.IsBeyondRange;
     }
 
     /// <summary>A value of the last window; null if it is missing.</summary>
@@ -218,14 +209,14 @@ internal sealed class UsualWatch
         Array.IndexOf(Names, name) is >= 0 and var at && at < _window.Length && !float.IsNaN(_window[at]) ? _window[at] : null;
 
     /// <summary>True if the value of a reason still exists, and its check has a limit.</summary>
-    public bool Watches(LiveReason reason) => Names.Contains(reason.Value) && ChecksOf(reason).Any(_detector.IsReady);
+    public bool Watches(LiveReason reason) => Names.Contains(reason.Value) && ChecksOf(reason).Any(_detector.Rule.IsReady);
 
     /// <summary>True if a present window was found normal, by the check and in the value of an alarm's first reason.</summary>
     public bool HasChecked(LiveReason? reason) =>
         _isJudged
         && !_alarms.IsSuspended
         && !_alarms.IsInDoubt
-        && (reason is null || !Watches(reason) || (ValueOf(reason.Value) is not null && ChecksOf(reason).Any(_detector.HasJudged)));
+        && (reason is null || !Watches(reason) || (ValueOf(reason.Value) is not null && ChecksOf(reason).Any(_detector.Rule.HasJudged)));
 
     /// <inheritdoc cref="UsualBehaviour.IsLike"/>
     public bool IsLike(float[] fault, float[] window) => _usual.IsLike(_judged.Narrow(fault), _judged.Narrow(window));
@@ -366,7 +357,7 @@ internal sealed class UsualWatch
     {
         _hasNews = true;
         _restoredOfLimit = null;
-        _detector.Review(_isJudged ? _window : []);
+        _detector.Rule.Review(_isJudged ? _window : []);
     }
 
     private HistoryRow ForFit(HistoryRow row)

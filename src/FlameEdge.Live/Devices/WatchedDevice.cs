@@ -22,14 +22,12 @@ internal sealed class WatchedDevice
     private readonly SilenceWatch _silence;
     private readonly AlarmSources _sources;
     private readonly UncheckedFields _unchecked;
-    private readonly AnswerTargets _targets;
     private readonly UsualWatch _usual;
     private readonly ClassWatch _classes;
     private readonly ChangeWatch _changes;
     private readonly FirstReadings _first;
     private readonly NumberWatch _numbers = new();
     private readonly DeviceClock _clock;
-    private readonly FitSchedule _fits;
     private readonly PendingAlarms _pending;
     private readonly MinuteChoice _minute;
     private readonly DateTimeOffset? _receivedBefore;
@@ -38,9 +36,7 @@ internal sealed class WatchedDevice
     private TimeSpan? _pausedUntil;
     private DateTimeOffset _since;
     private string? _shownClass;
-    private int _lessons;
     private int _savedVersion;
-    private bool _isFitForAnswer;
     private (bool IsSilent, ulong BlindFields, LiveAlarm? Alarm, bool IsPaused, string? Corrected) _ticked;
 
     /// <param name="name">The device's name; empty for the only device of a dataset.</param>
@@ -79,7 +75,7 @@ internal sealed class WatchedDevice
         var hasSameValues = memory?.Usual?.Values?.SequenceEqual(terms.Values) != false;
         _changes = new(terms, memory?.Change);
         _first = new(terms.Fields);
-        _targets = new(level, _sources.Periods, _changes, _sources.Acceptance)
+        Targets = new(level, _sources.Periods, _changes, _sources.Acceptance)
         {
             Question = terms.QuestionsPerDay > 0 && hasSameValues ? memory?.Question : null,
         };
@@ -87,12 +83,15 @@ internal sealed class WatchedDevice
         _receivedBefore = memory?.Heard ?? memory?.Unusual?.Time;
         if (hasSameValues && memory?.Unusual is { Window: { } window, Time: { } time } && window.Length >= terms.Values.Count)
         {
-            _targets.Restore(new(time, window[..terms.Values.Count], IsUnusual: false));
+            Targets.Restore(new(time, window[..terms.Values.Count], IsUnusual: false));
         }
 
         _pending = new(_usual, _classes, now);
-        _fits = new(memory?.FitSeconds, now);
-        _lessons = memory?.Lessons ?? 0;
+        Lessons = new(level, terms, _clock, _usual, _classes, _changes, _sources, Targets)
+        {
+            Fits = new(memory?.FitSeconds, now),
+            Count = memory?.Lessons ?? 0,
+        };
         _minute = new(level);
         _since = memory?.Since ?? utc;
         _pausedUntil = now + memory?.PauseLeft(utc);
@@ -123,6 +122,12 @@ internal sealed class WatchedDevice
 
     /// <summary>The classes that it shows.</summary>
     public ClassWatch Classes => _classes;
+
+    /// <summary>What it learns from its history and from answers.</summary>
+    public DeviceLessons Lessons { get; }
+
+    /// <summary>What an answer can refer to.</summary>
+    public AnswerTargets Targets { get; }
 
     /// <summary>Its states.</summary>
     public StateWatch States => _sources.States;
@@ -167,7 +172,7 @@ internal sealed class WatchedDevice
         : "normal";
 
     /// <summary>The open question; null for none.</summary>
-    public OpenQuestion? Question => _targets.Question;
+    public OpenQuestion? Question => Targets.Question;
 
     /// <summary>The number of windows without an alarm since the agent's start.</summary>
     public long QuietWindows { get; private set; }
@@ -205,7 +210,7 @@ internal sealed class WatchedDevice
             ? TimeSpan.Zero
             : new(Math.Min(_silence.Left(now).Ticks, _sources.Acceptance.UntilDue(now).Ticks));
         due = new(Math.Min(due.Ticks, _sources.Incident.UntilStanding(_clock.Seen(now)).Ticks));
-        if (_fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds)
+        if (Lessons.Fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds)
         {
             due = TimeSpan.FromSeconds(fit);
         }
@@ -229,12 +234,12 @@ internal sealed class WatchedDevice
     public bool ShowsValues =>
         _terms is { IsMetered: false, SendsHistory: true, WatchesUsual: true }
         && !IsSilent
-        && (_targets.Newest is not null || _first.AreShown);
+        && (Targets.Newest is not null || _first.AreShown);
 
     /// <summary>The values that the device's state shows; null if it shows none.</summary>
     public IReadOnlyDictionary<string, double>? Values =>
         !ShowsValues ? null
-        : _targets.Newest is { } last ? ShownValues.Of(_terms, last.Values, Usual, _changes.Changed)
+        : Targets.Newest is { } last ? ShownValues.Of(_terms, last.Values, Usual, _changes.Changed)
         : _first.Shown;
 
     /// <inheritdoc cref="Shown"/>
@@ -244,7 +249,7 @@ internal sealed class WatchedDevice
     public bool Preview(int field, double value, TimeSpan now)
     {
         _first.Take(field, value, now);
-        return _targets.Newest is null;
+        return Targets.Newest is null;
     }
 
     /// <inheritdoc cref="SilenceWatch.NoteMessage"/>
@@ -274,7 +279,7 @@ internal sealed class WatchedDevice
     /// <summary>Classifies the last window if it came before the model was open.</summary>
     public void NameLast(ModelInUse model)
     {
-        if (_terms is { Model: not null, IsMedia: false } && _classes.Named is null && _targets.Last is { } last && !IsBlind)
+        if (_terms is { Model: not null, IsMedia: false } && _classes.Named is null && Targets.Last is { } last && !IsBlind)
         {
             _classes.Take(model.ClassOf(last.Values, Level, last.Samples), model, last.Values.AsSpan().Count(float.NaN));
         }
@@ -291,7 +296,7 @@ internal sealed class WatchedDevice
             _usual.Compare(model.Differences, _clock.Age(now));
             if (model.Model is not null)
             {
-                _fits.Hurry();
+                Lessons.Fits.Hurry();
             }
         }
     }
@@ -320,39 +325,36 @@ internal sealed class WatchedDevice
         )
         {
             // A change that the model classifies as a fault gets an alarm, so it needs no question.
-            Ask(new(question, features));
+            Targets.Question = new(question, features);
         }
 
-        _sources.Incident.Take(features, utc - _targets.Newest?.Time ?? default);
-        var hasClass = Causes[CauseKind.Class] is not null && !Causes.IsResting(CauseKind.Class);
-        var isUnusual =
-            (_terms.IsMedia ? _classes.ShowsFault : hasClass) || _usual.IsOn || _changes.ShowsFault || _sources.Incident.IsInDoubt;
-        var last = new HistoryRow(utc, features, isUnusual)
+        _sources.Incident.Take(features, utc - Targets.Newest?.Time ?? default);
+        var facts = _sources.FactsOf(_changes.ShowsFault);
+        var last = new HistoryRow(utc, features, IsUnusual: !LearningRule.Allows(Lesson.Modes, facts))
         {
             Samples = samples,
             Mode = States.ModeText,
             ShowsFault = _classes.ShowsFault,
         };
-        _targets.Add(last);
+        Targets.Add(last);
         if (_pausedUntil is not null)
         {
             return null;
         }
 
-        var isKnownFault = hasClass || _classes.ShowsFault || _changes.ShowsFault || _sources.MayShowKnownFault;
         if (_terms.WatchesUsual)
         {
             var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _usual.Step);
-            _usual.Take(compared, peers, _clock.Age(now), utc, isKnownFault, Causes.IsResting(CauseKind.Behaviour));
+            _usual.Take(compared, peers, _clock.Age(now), utc, facts);
         }
 
         _minute.Offer(last);
         _classes.Hints.Take(named, now, utc);
-        _targets.Question = _classes.Hints.Ask(Question, _changes.Changed is null ? null : _changes.Last?.Id, HasBehaviourAlarm, last, now);
+        Targets.Question = _classes.Hints.Ask(Question, _changes.Changed is null ? null : _changes.Last?.Id, HasBehaviourAlarm, last, now);
         if (!last.IsUnusual)
         {
             QuietWindows++;
-            _fits.NoteWindow();
+            Lessons.Fits.NoteWindow();
         }
 
         if (HasBehaviourAlarm)
@@ -369,119 +371,15 @@ internal sealed class WatchedDevice
     /// <summary>The window to store for the last minute; null if none is due. At a stop, the open minute is due too.</summary>
     public HistoryRow? TakeRow(DateTimeOffset utc, bool isEnding) => _minute.TakeDue(isEnding ? DateTimeOffset.MaxValue : utc);
 
-    /// <summary>True if the device should learn its usual behaviour again.</summary>
-    public bool IsFitDue(TimeSpan now) => _terms.WatchesUsual && _fits.IsDue(now, _usual.IsInDoubt);
-
-    /// <inheritdoc cref="FitSchedule.Hurry"/>
-    public void HurryFit() => _fits.Hurry();
-
     /// <summary>Reads the device's history, and returns its windows with the differences that <see cref="Use"/> compares.</summary>
     public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) =>
         _numbers.Recall(rows, now, utc);
-
-    /// <summary>
-    /// Learns the usual behaviour from windows without an alarm, given oldest first. Returns true if an answer caused this fit.
-    /// </summary>
-    public bool Learn(IReadOnlyList<HistoryRow> rows, TimeSpan now)
-    {
-        _usual.Learn(rows, _clock.Age(now));
-        _fits.NoteFit(now, rows.Count, rows.Count == 0 ? default : rows[^1].Time - rows[0].Time, _usual.UntilSettling(_clock.Age(now)));
-        var wasForAnswer = _isFitForAnswer;
-        _isFitForAnswer = false;
-        _lessons += wasForAnswer ? 1 : 0;
-        return wasForAnswer;
-    }
 
     /// <summary>How long the class of its alarm has lasted.</summary>
     public TimeSpan ClassLasted(TimeSpan now) => _classes.Lasted(_clock.Seen(now));
 
     /// <summary>True if the device has an alarm for a class or for unusual behaviour. People can judge such alarms.</summary>
     public bool HasBehaviourAlarm => _sources.Periods.Present is not null;
-
-    /// <summary>The answer that <c>acceptAfter</c> gives or takes back, if one is due; otherwise null.</summary>
-    public GivenAnswer? TakeAcceptance(TimeSpan now, DateTimeOffset utc) =>
-        _usual.TakeLapsed() is var (first, last) ? new(Level, first, last, []) { IsUsual = false, IsByTime = true }
-        : _sources.Acceptance.TakeDue(now) is { } from ? Present(isUsual: true, utc) with { From = from, IsUsual = true, IsByTime = true }
-        : null;
-
-    /// <inheritdoc cref="AlarmSources.TryAccept"/>
-    public bool TryAccept(IReadOnlyList<HistoryRow> rows, DateTimeOffset utc) => _sources.TryAccept(rows, utc);
-
-    /// <inheritdoc cref="AnswerTargets.CanBeAsked"/>
-    public bool CanBeAsked(DateTimeOffset utc) => _targets.CanBeAsked(utc);
-
-    /// <summary>Sets the device's open question.</summary>
-    public void Ask(OpenQuestion question) => _targets.Question = question;
-
-    /// <inheritdoc cref="AnswerTargets.Asked"/>
-    public GivenAnswer? Asked(string id, bool isUsual, DateTimeOffset utc) => _targets.Asked(id, isUsual, utc);
-
-    /// <inheritdoc cref="AnswerTargets.Present"/>
-    public GivenAnswer Present(bool isUsual, DateTimeOffset utc) => _targets.Present(isUsual, utc);
-
-    /// <summary>The periods of its present alarm and its open question. People may label these later.</summary>
-    public IEnumerable<OpenPeriod> OpenPeriods(DateTimeOffset utc)
-    {
-        var incident = Causes.Incident?.Id;
-        if (_sources.Periods.Present is { } period)
-        {
-            yield return new(Level, $"{incident} {(Causes[CauseKind.Class] is null ? "unusual" : "class")}", period.From, period.To);
-        }
-        else if ((Causes[CauseKind.State] ?? Causes[CauseKind.Limit]) is { } cause)
-        {
-            yield return new(Level, $"{incident} rule", cause.Time, utc);
-        }
-
-        if (Question is { Text.Id: var id } && Asked(id, isUsual: true, utc) is { } asked)
-        {
-            yield return new(Level, id, asked.From, asked.To);
-        }
-    }
-
-    /// <inheritdoc cref="AlarmPeriods.Contradict"/>
-    public string? Contradict(GivenAnswer answer) => _sources.Periods.Contradict(answer);
-
-    /// <summary>Applies an answer from a person, or from <c>acceptAfter</c>.</summary>
-    /// <param name="windows">The device's windows in the answer's period.</param>
-    /// <param name="isFitDue">True if the usual behaviour must be learned again.</param>
-    public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, DateTimeOffset utc)
-    {
-        var isPresent = answer.IsByTime || _sources.Judge(answer, utc);
-        _targets.Close(answer);
-        _changes.Judge(answer);
-        if (answer.IsUsual == true)
-        {
-            _usual.Accept(answer, windows, wasAlarm: isPresent || isFitDue || _sources.Periods.Overlaps(answer), isPresent);
-        }
-        else if (answer.IsUsual == false)
-        {
-            _usual.Reject(answer, windows, isPresent);
-        }
-
-        _lessons++;
-        if (isFitDue)
-        {
-            _isFitForAnswer = true;
-            _fits.Hurry();
-        }
-    }
-
-    /// <summary>Takes back what an answer has done.</summary>
-    /// <param name="windows">The windows of its period that were unusual before it.</param>
-    public void Undo(GivenAnswer answer, IReadOnlyList<float[]> windows)
-    {
-        _classes.Uncorrect();
-        _changes.Judge(answer with { IsUsual = null });
-        _sources.Undo(answer);
-        if (answer.IsUsual == true && windows.Count > 0)
-        {
-            _usual.Reject(answer, windows, isPresent: false);
-        }
-
-        _lessons++;
-        _isFitForAnswer = true;
-        _fits.Hurry();
-    }
 
     /// <summary>
     /// Records a period in which the agent could not listen. That period does not count as silence, but the time before it does.
@@ -544,15 +442,15 @@ internal sealed class WatchedDevice
 
         _usual.Tick(seen);
         _classes.Tick(seen);
-        _sources.Update(new(now, seen, utc), IsPaused, _targets);
+        _sources.Update(new(now, seen, utc), IsPaused, Targets);
 
-        if (Question is { Text.Text: not null } && CanBeAsked(utc))
+        if (Question is { Text.Text: not null } && Targets.CanBeAsked(utc))
         {
             // A question about a change expires, because without a model no other question would replace it.
-            _targets.Question = null;
+            Targets.Question = null;
         }
 
-        _targets.Question = _classes.Renamed(Question);
+        Targets.Question = _classes.Renamed(Question);
         _first.Tick(now);
         var isOther = _ticked != Essence;
         if (isOther || _shownClass != _classes.Class)
@@ -629,9 +527,9 @@ internal sealed class WatchedDevice
             Silence = habit,
             Usual = learned,
             Checks = isLast || _usual.IsSaveDue ? _usual.SaveChecks() : null,
-            Lessons = _lessons,
-            FitSeconds = _fits.SecondsLeft(now),
-            Unusual = last with { Time = _targets.Newest?.Time },
+            Lessons = Lessons.Count,
+            FitSeconds = Lessons.Fits.SecondsLeft(now),
+            Unusual = last with { Time = Targets.Newest?.Time },
             Classes = _classes.Save(seen),
             CorrectedClass = _classes.Corrected,
             Question = Question,
@@ -650,14 +548,14 @@ internal sealed class WatchedDevice
     {
         if (_terms.QuestionsPerDay > 0)
         {
-            Ask(new(question, _targets.Newest?.Values ?? []));
+            Targets.Question = new(question, Targets.Newest?.Values ?? []);
         }
     }
 
     // True if the last picture or clip got no class, and either the settings expect one or nothing else checks it.
     private bool LacksClass =>
         _terms is { IsMedia: true } and ({ Model: not null } or { WatchesUsual: false })
-        && _targets.Last is not null
+        && Targets.Last is not null
         && _classes.Named is null
         && !IsSilent
         && !IsPaused;

@@ -131,7 +131,7 @@ public sealed class DailyChecksTests
 
         void Take(HistoryRow row)
         {
-            watch.Take(row.Values, [], row.Time - DateTimeOffset.UnixEpoch, row.Time, isKnownFault: false);
+            watch.Take(row.Values, [], row.Time - DateTimeOffset.UnixEpoch, row.Time);
             watch.Tick(row.Time - DateTimeOffset.UnixEpoch);
         }
     }

@@ -41,12 +41,12 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         {
             var number = values[value];
             var before = double.IsNaN(_means[value]) ? number : _means[value];
-            if (moment.IsCalm && !wasGross && !double.IsNaN(_means[value]))
+            if (!moment.Has(WindowFacts.AfterAlarm) && !wasGross && !double.IsNaN(_means[value]))
             {
                 _calm[value] = before;
             }
 
-            var isBack = EndsFault(number, records[value], before, _calm[value], moment.IsLearned && !wasGross ? part : 0);
+            var isBack = EndsFault(number, records[value], before, _calm[value], moment.Teaches(Lesson.Bands) && !wasGross ? part : 0);
             if (isBack)
             {
                 before = _calm[value];

@@ -20,10 +20,12 @@ internal sealed class DailyBands
     private readonly Resolutions _resolutions;
     private readonly DailyBand[] _bands;
     private readonly double[] _ofLimit = Row.Unknown<double>(Signals);
+    private readonly double[] _scores = new double[Signals];
     private readonly List<DayExtremes> _days = [];
     private DayExtremes _today;
     private int _allDays;
     private TimeSpan _grossToday;
+    private bool _wasBeyond;
 
     /// <param name="settings">How often a false alarm may come.</param>
     /// <param name="names">The values of a window.</param>
@@ -76,42 +78,46 @@ internal sealed class DailyBands
     public double StepOf(string name) =>
         Array.IndexOf(_values.Names, name) is >= 0 and var value ? _bands[(int)BandSignal.Record].StepOf(value) : 0;
 
-    /// <summary>Judges a window, and notes it for the end of the day.</summary>
-    public void Take(ReadOnlySpan<float> window, in Moment moment)
+    /// <summary>Judges a window.</summary>
+    public void Judge(ReadOnlySpan<float> window, in Moment moment)
     {
-        var values = _values.Pick(window);
-        var wasBeyond = _ofLimit[(int)BandSignal.Record] > 1;
+        _wasBeyond = _ofLimit[(int)BandSignal.Record] > 1;
         KnowsWeek = moment.Age >= _hour * PastHours.Week;
-        _signals.Take(values, moment, !IsSpiky && _ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits);
+        _signals.Take(_values.Pick(window), moment, !IsSpiky && _ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits);
         for (var signal = 0; signal < Signals; signal++)
         {
-            var band = _bands[signal];
-            var score = band.Score(_signals.Last);
-            _ofLimit[signal] = score / band.Limit.Value;
-            if (moment.IsLearned && !double.IsNaN(score))
-            {
-                band.Limit.Count(_ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits && WithholdsGross ? 1 : score, moment.Age);
-            }
+            _scores[signal] = _bands[signal].Score(_signals.Last);
+            _ofLimit[signal] = _scores[signal] / _bands[signal].Limit.Value;
         }
 
         var isBeyond = _ofLimit[(int)BandSignal.Record] > 1;
         IsWithheld = isBeyond && WithholdsGross;
-        IsAllowed = isBeyond && moment.IsLearned && !IsWithheld && !IsSpiky;
-        if (moment.IsLearned)
-        {
-            _grossToday += isBeyond ? moment.Passed : default;
-
-            // On a device that wanders, each stretch adds an hour. A value that flickers all day is then learned too.
-            _grossToday += isBeyond && !wasBeyond && moment.Wanders ? _hour : default;
-            if (!IsWithheld)
-            {
-                _signals.Note(values, moment);
-            }
-
-            _resolutions.Note(values);
-            _today.Note(_signals.Last, moment.Utc);
-        }
+        IsAllowed = isBeyond && !IsWithheld && !IsSpiky;
     }
+
+    /// <summary>Notes the last window for the end of the day.</summary>
+    public void Learn(in Moment moment)
+    {
+        var isGross = _ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits && WithholdsGross;
+        for (var signal = 0; signal < Signals; signal++)
+        {
+            if (!double.IsNaN(_scores[signal]))
+            {
+                _bands[signal].Limit.Count(isGross ? 1 : _scores[signal], moment.Age);
+            }
+        }
+
+        var isBeyond = _ofLimit[(int)BandSignal.Record] > 1;
+        _grossToday += isBeyond ? moment.Passed : default;
+
+        // On a device that wanders, each stretch adds an hour. A value that flickers all day is then learned too.
+        _grossToday += isBeyond && !_wasBeyond && moment.Has(WindowFacts.Wandering) ? _hour : default;
+        _resolutions.Note(_signals.Last[.._count]);
+        _today.Note(_signals.Last, moment.Utc);
+    }
+
+    /// <summary>Notes the last window for the usual level of its hour.</summary>
+    public void LearnHour(in Moment moment) => _signals.Note(_signals.Last[.._count], moment);
 
     /// <summary>Learns the day, if it had windows.</summary>
     public void EndDay()

@@ -151,7 +151,7 @@ internal sealed class DailyChecks
     {
         moment = moment with { PlantTicks = _clock.TicksAt(moment.Utc) };
         _utc = moment.Utc;
-        if (moment is { IsCalm: true, IsResting: false })
+        if (!moment.Has(WindowFacts.AfterAlarm | WindowFacts.Resting))
         {
             EndDrifts(static held => held.HasSettled);
         }
@@ -159,19 +159,16 @@ internal sealed class DailyChecks
         _bands.IsSpiky = IsSpiky;
         Advance(moment.Age.Ticks / (_settings.Day.Ticks / Quarters));
         var means = _means.Pick(window);
-        _bands.Take(window, moment);
-        moment = moment with { IsWithheld = _bands.IsWithheld, IsAllowed = _bands.IsAllowed };
-        _stuck.Take(means, moment);
-        _weeks.Take(means, moment with { Wanders = moment.Wanders || _isSeasonal || IsSpiky });
-        _relation?.Take(means, peers, moment);
-        if (moment.IsLearned)
-        {
-            _cover.Note(moment.Age);
-        }
+        _bands.Judge(window, moment);
+        moment = moment.With(WindowFacts.Gross, _bands.IsWithheld);
+        _stuck.Judge(means, moment);
+        _relation?.Judge(means, peers, moment, _bands.IsAllowed && moment.Teaches(Lesson.Bands));
+        _weeks.Take(means, moment.With(WindowFacts.Wandering, _isSeasonal || IsSpiky));
+        Learn(means, moment);
     }
 
     /// <inheritdoc cref="WeeklyHabits.Take"/>
-    public bool IsHabit(double ofLimit, bool isLearned) => _weeks.Habits.Take(ofLimit, isLearned);
+    public bool IsHabit(double ofLimit, in Moment moment) => _weeks.Habits.Take(ofLimit, moment.Teaches(Lesson.Habits));
 
     /// <summary>Handles an alarm that counts as usual. Only a person can accept a stuck value, or let <c>relation</c> start again.</summary>
     public void Accept(AcceptedChange change)
@@ -278,6 +275,35 @@ internal sealed class DailyChecks
             Check.Clock => BandSignal.Clock,
             _ => throw new ArgumentOutOfRangeException(nameof(check)),
         };
+
+    private void Learn(ReadOnlySpan<float> means, in Moment moment)
+    {
+        if (moment.Teaches(Lesson.Bands))
+        {
+            _bands.Learn(moment);
+            _cover.Note(moment.Age);
+        }
+
+        if (moment.Teaches(Lesson.Hours))
+        {
+            _bands.LearnHour(moment);
+        }
+
+        if (moment.Teaches(Lesson.Stillness))
+        {
+            _stuck.Learn(means);
+        }
+
+        if (moment.Teaches(Lesson.Relation))
+        {
+            _relation?.Learn(moment.Age);
+        }
+
+        if (moment.Teaches(Lesson.FarLimit))
+        {
+            _relation?.Far.Learn(moment);
+        }
+    }
 
     // Passes on what one check has learned for another.
     private void Review()

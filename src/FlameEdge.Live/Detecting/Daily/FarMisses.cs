@@ -24,6 +24,8 @@ internal sealed class FarMisses(int count, DetectorSettings settings)
     // For each value that had the far miss of a day: for how many more days that counts.
     private readonly int[] _daysLeft = new int[count];
     private (int Value, double Size) _today;
+    private (int Value, double Size) _largest = (0, double.NegativeInfinity);
+    private double _ofAll;
     private int _farValues;
 
     /// <summary>The misses that people or time have accepted.</summary>
@@ -42,17 +44,17 @@ internal sealed class FarMisses(int count, DetectorSettings settings)
     public double OfLimit { get; private set; } = double.NaN;
 
     /// <summary>The size of the last window's largest miss, in deviations.</summary>
-    public double Largest { get; private set; }
+    public double Largest => Math.Max(_largest.Size, 0);
 
     /// <summary>True if the last window is at an accepted level that the model does not know yet. Its predictions are wrong there.</summary>
     public bool IsAtAllowedLevel { get; private set; }
 
     /// <summary>Judges a window.</summary>
     /// <param name="misses">The misses of the means; empty to compare each mean with its own level.</param>
-    public void Take(RelationModel model, ReadOnlySpan<float> means, ReadOnlySpan<double> misses, in Moment moment)
+    public void Judge(RelationModel model, ReadOnlySpan<float> means, ReadOnlySpan<double> misses)
     {
-        var largest = (Value: 0, Size: double.NegativeInfinity);
-        var ofAll = double.NegativeInfinity;
+        _largest = (0, double.NegativeInfinity);
+        _ofAll = double.NegativeInfinity;
         IsAtAllowedLevel = false;
         for (var value = 0; !Allowed.IsEmpty && value < count; value++)
         {
@@ -62,7 +64,7 @@ internal sealed class FarMisses(int count, DetectorSettings settings)
         for (var value = 0; value < count; value++)
         {
             var (miss, size) = Measure(model, value, means[value], IsAtAllowedLevel ? [] : misses);
-            ofAll = size > ofAll ? size : ofAll;
+            _ofAll = size > _ofAll ? size : _ofAll;
             if (size > Ordinary && Allowed.Has(value, miss))
             {
                 Allowed.Renew(value);
@@ -74,15 +76,19 @@ internal sealed class FarMisses(int count, DetectorSettings settings)
             size =
                 deviation > Math.Abs(mean) && model.SpreadOf(value) > MissSum.ExplainedBelow * deviation ? Math.Min(size, Ordinary) : size;
             _sizes[value] = size;
-            largest = size > largest.Size ? (value, size) : largest;
+            _largest = size > _largest.Size ? (value, size) : _largest;
         }
 
-        Largest = Math.Max(largest.Size, 0);
         OfLimit = IsReady ? Largest / _limit.Value : double.NaN;
-        if (moment.IsLearned && double.IsFinite(largest.Size))
+    }
+
+    /// <summary>Notes the last window for the end of the day.</summary>
+    public void Learn(in Moment moment)
+    {
+        if (double.IsFinite(_largest.Size))
         {
-            _today = largest.Size > _today.Size && !moment.Wanders ? largest : _today;
-            _limit.Count(OfLimit > 1 ? _limit.Ordinary : ofAll, moment.Age);
+            _today = _largest.Size > _today.Size && !moment.Has(WindowFacts.Wandering) ? _largest : _today;
+            _limit.Count(OfLimit > 1 ? _limit.Ordinary : _ofAll, moment.Age);
         }
     }
 

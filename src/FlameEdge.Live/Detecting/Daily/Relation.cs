@@ -37,6 +37,7 @@ internal sealed class Relation
     private readonly double[] _recent;
     private readonly double[] _accepted;
     private bool _isKnownFault;
+    private bool _isWhole;
     private RelationModel _model;
     private CheckLimit _limit;
     private DayCover _cover;
@@ -88,41 +89,58 @@ internal sealed class Relation
         }
     }
 
-    /// <summary>Judges a window, and notes it for the end of the day. In a window that lacks an input, each value is judged alone.</summary>
+    /// <summary>Judges a window. In a window that lacks an input, each value is judged alone.</summary>
     /// <param name="means">The device's means.</param>
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
-    public void Take(ReadOnlySpan<float> means, ReadOnlySpan<float> peers, in Moment moment)
+    /// <param name="isAllowed">True if the window's misses count as usual.</param>
+    public void Judge(ReadOnlySpan<float> means, ReadOnlySpan<float> peers, in Moment moment, bool isAllowed)
     {
         means.CopyTo(_window);
         _window.AsSpan(means.Length).Fill(float.NaN);
         peers.CopyTo(_window.AsSpan(means.Length));
         _resolutions.Note(_window);
-        _isKnownFault = moment.IsKnownFault;
-        var isWhole = _inputs.Note(_window);
-        for (var input = 0; isWhole && input < _whole.Length; input++)
+        _isKnownFault = moment.Has(WindowFacts.KnownFault);
+        _isWhole = _inputs.Note(_window);
+        for (var input = 0; _isWhole && input < _whole.Length; input++)
         {
             _whole[input] = _inputs.IsUsed(input) ? _window[input] : 0;
         }
 
-        if (_model.IsFitted)
+        if (!_model.IsFitted)
         {
-            if (isWhole)
-            {
-                Judge(moment with { IsLearned = moment.IsLearned && !moment.IsWithheld });
-            }
-
-            if (moment.IsAllowed)
-            {
-                Far.Allow(_model, means, isWhole ? _misses : []);
-            }
-
-            Far.Take(_model, means, isWhole ? _misses : [], moment);
+            return;
         }
 
-        if (isWhole && moment.IsLearned && !moment.IsWithheld)
+        if (_isWhole)
         {
-            _model.Note(_whole, Far.IsAtAllowedLevel);
-            _cover.Note(moment.Age);
+            AddMisses(moment);
+        }
+
+        if (isAllowed)
+        {
+            Far.Allow(_model, means, _isWhole ? _misses : []);
+        }
+
+        Far.Judge(_model, means, _isWhole ? _misses : []);
+    }
+
+    /// <summary>Notes the last window for the end of the day, if it has all inputs.</summary>
+    public void Learn(TimeSpan age)
+    {
+        if (!_isWhole)
+        {
+            return;
+        }
+
+        _model.Note(_whole, Far.IsAtAllowedLevel);
+        _cover.Note(age);
+        if (_model.IsFitted)
+        {
+            _limit.Count(Score, age);
+            for (var value = 0; value < _sums.Length; value++)
+            {
+                _sums[value].Note(_misses[value]);
+            }
         }
     }
 
@@ -151,7 +169,7 @@ internal sealed class Relation
         }
         else if (_model.IsFitted ? _cover.IsDay || hasLost : _cover.IsFirstDay)
         {
-            Learn(areMissesNew: hasLost || !_model.IsFitted);
+            Fit(areMissesNew: hasLost || !_model.IsFitted);
         }
     }
 
@@ -243,7 +261,7 @@ internal sealed class Relation
         Drift.Walk(state);
     }
 
-    private void Judge(in Moment moment)
+    private void AddMisses(in Moment moment)
     {
         _model.Misses(_whole, _misses);
         var weight = moment.Passed / (_settings.Hour * Hours);
@@ -256,21 +274,12 @@ internal sealed class Relation
                 _isTolerated[value] =
                     _sums[value].Highest > 0 && !(Math.Abs(_recent[value] - _sums[value].Mean) > TimesAccepted * _accepted[value]);
             }
-
-            if (moment.IsLearned)
-            {
-                _sums[value].Note(_misses[value]);
-            }
         }
 
         Drift.Take(_whole, moment.Passed / _settings.Day);
-        if (moment.IsLearned)
-        {
-            _limit.Count(Score, moment.Age);
-        }
     }
 
-    private void Learn(bool areMissesNew)
+    private void Fit(bool areMissesNew)
     {
         double[] least = [.. _whole.Select((_, input) => _inputs.IsUsed(input) ? _resolutions[input] / PartsOfResolution : double.NaN)];
         _model.Fit(least);

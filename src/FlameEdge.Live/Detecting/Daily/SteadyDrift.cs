@@ -60,9 +60,9 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
             Judge();
             if (Held.IsOn)
             {
-                Hold(moment.IsKnownFault);
+                Hold(moment.Has(WindowFacts.KnownFault));
             }
-            else if (!moment.Wanders)
+            else if (!moment.Has(WindowFacts.Wandering))
             {
                 Begin();
             }

@@ -34,8 +34,8 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
     /// <summary>The longest current run as a fraction of its limit; NaN if no lively value has arrived.</summary>
     public double OfLimit { get; private set; } = double.NaN;
 
-    /// <summary>Takes the means of a window.</summary>
-    public void Take(ReadOnlySpan<float> means, in Moment moment)
+    /// <summary>Judges the means of a window.</summary>
+    public void Judge(ReadOnlySpan<float> means, in Moment moment)
     {
         var highest = double.NaN;
         _step = moment.Step.TotalSeconds;
@@ -65,15 +65,19 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
                 CountRun(value);
             }
 
-            if (moment.IsLearned)
-            {
-                _today[value] = float.MaxNumber(_today[value], (float)_runs[value]);
-            }
-
             highest = double.MaxNumber(highest, _runs[value] / _limits[value]);
         }
 
         OfLimit = highest;
+    }
+
+    /// <summary>Notes the runs of the last window for the end of the day.</summary>
+    public void Learn(ReadOnlySpan<float> means)
+    {
+        for (var value = 0; value < names.Length; value++)
+        {
+            _today[value] = float.IsNaN(means[value]) ? _today[value] : float.MaxNumber(_today[value], (float)_runs[value]);
+        }
     }
 
     /// <summary>Learns the day. For a value beyond its limit, the day does not count, and the limit stays while the run lasts.</summary>

@@ -38,7 +38,7 @@ internal sealed class WeeklyChecks
         Drift.Note(means);
         for (var value = 0; value < means.Length; value++)
         {
-            if (!moment.IsWithheld && !float.IsNaN(means[value]))
+            if (moment.Teaches(Lesson.Weeks) && !float.IsNaN(means[value]))
             {
                 _sums[value] += means[value];
                 _counts[value]++;

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Detecting;
 using FlameEdge.Live.Devices.Incidents;
 using FlameEdge.Live.Journal;
 using FlameEdge.Telemetry;
@@ -12,6 +13,7 @@ internal sealed class AlarmSources
     private readonly UsualWatch _usual;
     private readonly DeviceJournal _journal;
     private readonly TimeSpan _raiseAfter;
+    private readonly bool _isMedia;
     private int _version;
 
     /// <param name="shown">The device's name in messages.</param>
@@ -34,6 +36,7 @@ internal sealed class AlarmSources
         _usual = usual;
         _journal = journal;
         _raiseAfter = terms.RaiseAfter;
+        _isMedia = terms.IsMedia;
         States = new(terms, shown, memory);
         Limits = new(terms, shown, memory);
         Incident = new(terms, shown, usual, States, Limits, memory);
@@ -87,10 +90,19 @@ internal sealed class AlarmSources
 
     public TestCause Test { get; }
 
-    /// <summary>True if the last window may show a resting fault that a model or people have confirmed.</summary>
-    public bool MayShowKnownFault => Incident.IsInDoubt && (Incident.Class.IsResting || Acceptance.Series is { IsFault: true });
-
     private string? AlarmClass => _classes.OfCause is [var newest, ..] ? newest : null;
+
+    /// <summary>What the alarm, the classes and people's answers say about the last window.</summary>
+    /// <param name="isAnswered">True if the window shows a change that people have called a fault.</param>
+    public WindowFacts FactsOf(bool isAnswered)
+    {
+        var hasClass = Alarm[CauseKind.Class] is not null && !Alarm.IsResting(CauseKind.Class);
+        var mayReturn = Incident.IsInDoubt && (Incident.Class.IsResting || Acceptance.Series is { IsFault: true });
+        var hasAlarm = (_isMedia ? _classes.ShowsFault : hasClass) || _usual.IsOn || isAnswered || Incident.IsInDoubt;
+        return (hasAlarm ? WindowFacts.Alarm : default)
+            | (hasClass || _classes.ShowsFault || isAnswered || mayReturn ? WindowFacts.KnownFault : default)
+            | (Alarm.IsResting(CauseKind.Behaviour) ? WindowFacts.Resting : default);
+    }
 
     /// <summary>Begins, changes and ends the causes.</summary>
     /// <param name="targets">Knows the times of the last windows.</param>

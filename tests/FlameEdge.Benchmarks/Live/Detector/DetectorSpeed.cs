@@ -49,7 +49,7 @@ internal static class DetectorSpeed
     {
         foreach (var row in rows)
         {
-            watch.Take(row.Values, [], row.Time - DateTimeOffset.UnixEpoch, row.Time, isKnownFault: false);
+            watch.Take(row.Values, [], row.Time - DateTimeOffset.UnixEpoch, row.Time);
             watch.Tick(row.Time - DateTimeOffset.UnixEpoch);
         }
     }
