@@ -322,8 +322,9 @@ def damaged() -> None:
                 assert " " not in fleet.classify("cameras/a/snapshot", [good])[0]
             print(f"{len(bad)} bad messages: peak {fleet.megabytes('line'):.0f} MB")
             fleet.sensor.publish("microphone", clip(60, 3))
+            assert " " not in fleet.classify("cameras/a/snapshot", [large[1]])[0]
             time.sleep(4)
-            print(f"a minute of stereo: peak {fleet.megabytes('line'):.0f} MB")
+            print(f"a minute of stereo beside a progressive frame: peak {fleet.megabytes('line'):.0f} MB")
         print(fleet.log("line"))
         assert fleet.megabytes("line") * 1e6 < LIMIT and "'sounds'" not in fleet.log("line") and "memory" not in fleet.log("line")
 

@@ -15,6 +15,18 @@ internal static class DecoderPool
     /// <summary>Call it on the thread that has decoded a picture of this shape.</summary>
     public static void Empty(int[] shape)
     {
+        try
+        {
+            TakeAll(shape);
+        }
+        catch (OutOfMemoryException)
+        {
+            // The pool has tried to allocate, so it has none of this size left. The picture must not be lost for that.
+        }
+    }
+
+    private static void TakeAll(int[] shape)
+    {
         // A channel of colour may have a half or a quarter of the values.
         for (var length = Whole(shape[1]) * Whole(shape[2]); length > LeastValues; length /= 2)
         {
