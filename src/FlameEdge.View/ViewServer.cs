@@ -98,7 +98,7 @@ internal sealed class ViewServer : IAsyncDisposable
         var app = builder.Build();
         try
         {
-            app.Use(RequestGuard.InvokeAsync).UseAuthentication().Use(admission.InvokeAsync).UseAuthorization();
+            app.Use(new RequestGuard(entrance.Proxy).InvokeAsync).UseAuthentication().Use(admission.InvokeAsync).UseAuthorization();
             new LoginPosts(entrance, files, time).Map(app);
             MapRoutes(app, settings, files, time);
             await app.StartAsync();

@@ -13,7 +13,7 @@ broker=(mosquitto mosquitto-clients=mosquitto_sub openssl)
 scripts=(shellcheck npm eslint mypy python3-numpy=/usr/lib/python3/dist-packages/numpy)
 all=(
   "${broker[@]}" "${scripts[@]}" rabbitmq-server nats-server clang chromium-headless-shell prometheus=promtool gcc g++ git ntfy ruff
-  zlib1g-dev=/usr/include/zlib.h libmosquitto-dev=/usr/include/mosquitto.h
+  nginx-light=/usr/sbin/nginx zlib1g-dev=/usr/include/zlib.h libmosquitto-dev=/usr/include/mosquitto.h
   'libclang-rt-dev=/usr/lib/llvm-*/lib/clang/*/lib/*/libclang_rt.asan*.a'
 )
 release=(

@@ -5,19 +5,22 @@ using FlameEdge.Live.Notifying;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>The option <c>--page-url</c> of <c>watch</c> and <c>controller</c>. No message quotes its secrets.</summary>
+/// <summary>The option <c>--page-url</c> of <c>watch</c>, <c>view</c> and <c>controller</c>. No message quotes its secrets.</summary>
 internal sealed class PageUrlOption
 {
     public const string Name = "--page-url";
 
-    private readonly Option<string?> _option = new(Name)
-    {
-        Description = "address at which people open the page, for a link in each notification; or off",
-        HelpName = "URL",
-    };
+    private readonly Option<string?> _option = new(Name) { HelpName = "URL" };
 
     /// <summary>Adds the option to a verb.</summary>
-    public PageUrlOption(Command verb) => verb.Add(_option);
+    public PageUrlOption(
+        Command verb,
+        string description = "address at which people open the page, for a link in each notification; or off"
+    )
+    {
+        _option.Description = description;
+        verb.Add(_option);
+    }
 
     /// <summary>Returns the address without its secrets, or <see cref="NotifyKey.Off"/>; null if the option is missing.</summary>
     /// <exception cref="TopologyException">The value is not an address.</exception>

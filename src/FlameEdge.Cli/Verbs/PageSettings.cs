@@ -25,6 +25,9 @@ internal sealed record PageSettings(int? Port)
     /// <summary>The folder through which the page reaches the search of <c>watch</c>; null without a search.</summary>
     public string? WatchFolder { get; init; }
 
+    /// <summary>The address at which people open the page, perhaps through a proxy; null for none.</summary>
+    public string? Url { get; init; }
+
     /// <summary>True to replace the page's key.</summary>
     public bool HasNewKey { get; init; }
 
@@ -46,6 +49,7 @@ internal sealed record PageSettings(int? Port)
             ("FlameEdge:Client:Name", name),
             ("View:Port", $"{Port ?? 0}"),
             ("View:Address", Address),
+            ("View:Url", Url),
             ("View:PasswordFile", PasswordFile),
             ("View:CertificateFile", CertificateFile),
             ("View:KeyFile", KeyFile),

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using FlameEdge.Agent.Verbs;
+using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Watching;
 using FlameEdge.Topology.Reading;
 
@@ -29,10 +30,11 @@ internal static class ViewVerb
         });
         verb.Add(name);
         var page = new PageArguments(verb, defaultPort: "a free one");
+        var url = new PageUrlOption(verb, "address at which people open the page through a proxy on this machine");
         verb.SetAction(
             (parsed, cancellationToken) =>
                 ViewProgram.RunAsync(
-                    WithFiles(page.Read(parsed)).For(broker.Read(parsed), parsed.GetValue(name)),
+                    WithFiles(page.Read(parsed) with { Url = url.Read(parsed) }).For(broker.Read(parsed), parsed.GetValue(name)),
                     parsed.InvocationConfiguration,
                     static line => line,
                     cancellationToken

@@ -79,7 +79,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             await TaskGroup.RunAsync(
                 cancellationToken,
                 token => WatchAsync(file, known, held, status, token),
-                token => ServeAsync(status, token),
+                token => ServeAsync(status, request.Notify.PageUrl ?? known?.PageUrl, token),
                 token => file.Files.RunAsync(time, token),
                 _fields.RunAsync
             );
@@ -90,12 +90,13 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         }
     }
 
-    private async Task ServeAsync(WatchStatus status, CancellationToken cancellationToken)
+    private async Task ServeAsync(WatchStatus status, string? url, CancellationToken cancellationToken)
     {
         await _pageDue.Task.WaitAsync(cancellationToken);
         await WatchPage.RunAsync(
             request.Page with
             {
+                Url = url,
                 SecretFile = request.Folder.PageSecret,
                 PeopleFile = request.Page.PeopleFile ?? request.Folder.People,
                 WatchFolder = Path.GetFullPath(request.Folder.Root),

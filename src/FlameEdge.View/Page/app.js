@@ -68,6 +68,13 @@ function follow() {
   }
 }
 
+function noteHeard(isHeard) {
+  if (fleet.isHeard !== isHeard) {
+    fleet.isHeard = isHeard;
+    current.changed();
+  }
+}
+
 function showTitle(alarms) {
   const title = alarms > 0 ? `(${alarms}) FlameEdge` : "FlameEdge";
   if (document.title !== title) {
@@ -82,7 +89,7 @@ setInterval(() => {
   current.changed();
 }, renewEvery);
 
-new Stream("/api/devices", {
+new Stream("api/devices", {
   open: () => fleet.restart(),
   devices: rows => {
     const wasEmpty = fleet.size === 0;
@@ -101,9 +108,11 @@ new Stream("/api/devices", {
   status: status => {
     person.show(status);
     connection.status(status);
+    noteHeard(status.connected);
   },
   lost: reason => {
     connection.lost(reason);
+    noteHeard(false);
     if (reason === "refused") {
       person.askToLogIn();
     }

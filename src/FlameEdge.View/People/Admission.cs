@@ -16,7 +16,7 @@ internal sealed class Admission(PageEntrance entrance, PageKey key, PageFiles fi
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var request = context.Request;
-        if (entrance.HasKeyInAddress && HttpMethods.IsGet(request.Method) && request.Path == "/" && key.IsIn(request.Query))
+        if (TakesKey(request) && HttpMethods.IsGet(request.Method) && request.Path == "/" && key.IsIn(request.Query))
         {
             key.Give(context);
             context.Response.Redirect("/");
@@ -50,9 +50,12 @@ internal sealed class Admission(PageEntrance entrance, PageKey key, PageFiles fi
         return context.Response.WriteAsync($"{text}\n", context.RequestAborted);
     }
 
+    // The key gives all rights without a name, so it works only on this machine.
+    private bool TakesKey(HttpRequest request) => entrance.HasKeyInAddress && !entrance.Proxy.IsForwarded(request);
+
     private bool HasKeyOrPassword(HttpContext context)
     {
-        var hasCookie = (entrance.HasKeyInAddress || entrance.Password is not null) && key.IsIn(context.Request);
+        var hasCookie = (TakesKey(context.Request) || entrance.Password is not null) && key.IsIn(context.Request);
         var isBlocked = false;
         if (!hasCookie && entrance.Password?.IsIn(context.Request, out isBlocked) != true)
         {
@@ -95,6 +98,8 @@ internal sealed class Admission(PageEntrance entrance, PageKey key, PageFiles fi
                 context,
                 hasLogins ? "Log in first."
                     : entrance.Password is not null ? "This page needs its password. The user name can be any."
+                    : entrance.Proxy.IsForwarded(request)
+                        ? "Through a proxy, this page needs logins. Add them with 'flame-edge people add'."
                     : entrance.HasKeyInAddress ? "Open the address that 'flame-edge view' has printed. It holds the key to this page."
                     : "This page has no logins at present. Its owner can check them with 'flame-edge people list'."
             );

@@ -34,6 +34,9 @@ internal sealed class EventStreams(IHostApplicationLifetime lifetime)
         try
         {
             context.Response.ContentType = "text/event-stream";
+
+            // Otherwise nginx holds the events back.
+            context.Response.Headers["X-Accel-Buffering"] = "no";
             await sendAsync(new(context.Response.Body, context.Features.GetRequiredFeature<Visitor>(), ending), ending.Token);
         }
         catch (OperationCanceledException) when (ending.IsCancellationRequested)

@@ -17,9 +17,12 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
     /// <summary>True if the printed address contains a key. Such a key is never accepted from other machines.</summary>
     public bool HasKeyInAddress => Password is null && IPAddress.IsLoopback(Endpoint.Address);
 
+    /// <summary>Recognises requests through a proxy.</summary>
+    public PageProxy Proxy { get; init; } = new(null);
+
     /// <summary>
     /// Reads the section <c>View</c>: <c>Address</c>, <c>Port</c>, <c>PasswordFile</c>, <c>PeopleFile</c>,
-    /// <c>CertificateFile</c> and <c>KeyFile</c>.
+    /// <c>CertificateFile</c>, <c>KeyFile</c> and <c>Url</c>.
     /// </summary>
     /// <exception cref="TopologyException">A setting is invalid or missing.</exception>
     public static PageEntrance Read(IConfigurationSection view, TextWriter log, TimeProvider time)
@@ -55,7 +58,10 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
                 credentials.Password() is { } password ? new(password, time) : null,
                 files.CertificateFile is null ? null : new(credentials, log, time),
                 people
-            );
+            )
+            {
+                Proxy = new(Uri.TryCreate(view["Url"], UriKind.Absolute, out var url) ? url : null),
+            };
         }
         catch (CredentialsException error)
         {

@@ -1,11 +1,10 @@
-using System.Net;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
 namespace FlameEdge.View.Serving;
 
 /// <summary>Rejects requests that do not come from the page, and adds security headers to every response.</summary>
-internal static class RequestGuard
+internal sealed class RequestGuard(PageProxy proxy)
 {
     private static readonly (string Name, StringValues Value)[] s_headers =
     [
@@ -22,7 +21,7 @@ internal static class RequestGuard
     ];
 
     /// <summary>Answers a request itself, or passes it on.</summary>
-    public static Task InvokeAsync(HttpContext context, RequestDelegate next)
+    public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var request = context.Request;
         var response = context.Response;
@@ -31,13 +30,23 @@ internal static class RequestGuard
             response.Headers[name] = value;
         }
 
-        if (!request.IsHttps && !IsThisMachine(request.Host.Host))
+        // Behind the proxy, a page with the same name and without TLS is another site.
+        var isDirect = request.IsHttps || PageProxy.IsThisMachine(request.Host.Host);
+        var origin = isDirect ? $"{request.Scheme}://{request.Host}" : null;
+        request.IsHttps |= proxy.IsSecure(request);
+
+        // Prevents DNS rebinding, in which another site points its own name at 127.0.0.1 to count as the same site. With TLS, that site
+        // lacks a matching certificate.
+        if (!isDirect && !request.IsHttps)
         {
-            response.StatusCode = StatusCodes.Status404NotFound;
-            return Task.CompletedTask;
+            return Refusal.SendAsync(
+                context,
+                StatusCodes.Status404NotFound,
+                "This page does not answer at this address. Behind a proxy, start it with --page-url and the proxy's https address."
+            );
         }
 
-        return (HttpMethods.IsGet(request.Method) ? MayRead(request) : IsFromPage(request))
+        return (HttpMethods.IsGet(request.Method) ? MayRead(request) : IsFromPage(request, origin))
             ? next(context)
             : Refusal.SendAsync(context, StatusCodes.Status403Forbidden, "Only the page itself can do this. Open it again and try there.");
     }
@@ -46,14 +55,8 @@ internal static class RequestGuard
     private static bool MayRead(HttpRequest request) =>
         request.Headers["Sec-Fetch-Site"] != "cross-site" || !request.Path.StartsWithSegments("/api", StringComparison.OrdinalIgnoreCase);
 
-    // Prevents DNS rebinding, in which another site points its own name at 127.0.0.1 to count as the same site. With TLS, that site lacks a
-    // matching certificate.
-    private static bool IsThisMachine(string host) =>
-        host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
-        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
-
     // The cookie is not enough, because browsers also send it for pages on other ports of this host.
-    private static bool IsFromPage(HttpRequest request) =>
+    private bool IsFromPage(HttpRequest request, string? origin) =>
         request.Headers["X-FlameEdge"] == "1"
-        && string.Equals(request.Headers.Origin, $"{request.Scheme}://{request.Host}", StringComparison.OrdinalIgnoreCase);
+        && (proxy.IsOrigin(request) || origin?.Equals(request.Headers.Origin, StringComparison.OrdinalIgnoreCase) == true);
 }

@@ -71,7 +71,7 @@ public sealed class Chromium : IAsyncDisposable
                 Args =
                 [
                     .. Environment.UserName == "root" ? new[] { "--no-sandbox" } : [], // It does not start as root with its sandbox.
-                    "\"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost\"",
+                    "\"--host-resolver-rules=MAP view.plant.example 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost\"",
                     "--disable-quic",
                     "--disable-background-networking",
                     "--disable-component-update",

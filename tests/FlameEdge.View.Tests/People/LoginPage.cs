@@ -22,6 +22,7 @@ internal sealed class LoginPage : IAsyncDisposable
     private readonly List<HttpClient> _browsers = [];
     private readonly EmbeddedBroker _broker;
     private ViewServer? _server;
+    private string? _url;
 
     private LoginPage(EmbeddedBroker broker, MqttSession line)
     {
@@ -43,10 +44,12 @@ internal sealed class LoginPage : IAsyncDisposable
         $"{name}:{right}:{s_hasher.HashPassword(name, password)}";
 
     /// <param name="hasPassword">True for a page that also has one password for all.</param>
-    public static async Task<LoginPage> StartAsync(bool hasPassword = false, TimeProvider? time = null)
+    /// <param name="url">The value of <c>--page-url</c>.</param>
+    public static async Task<LoginPage> StartAsync(bool hasPassword = false, TimeProvider? time = null, string? url = null)
     {
         var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
         var page = new LoginPage(broker, await MqttSession.ConnectAsync(new MqttOptions { Broker = broker.Uri }, new("line-1")));
+        page._url = url;
         page.SetPeople(Anna, Vera);
         await page.RestartAsync(hasPassword, time);
         return page;
@@ -61,6 +64,7 @@ internal sealed class LoginPage : IAsyncDisposable
             new("FlameEdge:Mqtt:Broker", time is null ? _broker.Uri.OriginalString : "mqtt://127.0.0.1:1"),
             new("View:PeopleFile", _folder["people"]),
             new("View:SecretFile", _folder["secret"]),
+            new("View:Url", _url),
             new("View:NewKey", hasNewKey ? "true" : null),
             new("View:PasswordFile", hasPassword ? _folder["password"] : null),
         ]);

@@ -37,7 +37,7 @@ export class AgentsView {
   open(parts) {
     this.#open = parts.get("open") ?? "";
     this.#words.value = parts.get("find") ?? "";
-    this.#stream ??= new Stream("/api/agents", {
+    this.#stream ??= new Stream("api/agents", {
       open: () => this.#isWhole = true,
       agents: agents => this.#take(agents),
       status: () => {},

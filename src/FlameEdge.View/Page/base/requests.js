@@ -3,35 +3,35 @@ const longestWait = 20_000;
 
 /** Answers a device's question or its alarm. Returns an error text, or null on success. */
 export const answer = (id, text, { question, alarm, add, before }) =>
-  send("/api/answer", { id, answer: text, question: question?.id ?? null, alarm: alarm?.id ?? null, add, before });
+  send("api/answer", { id, answer: text, question: question?.id ?? null, alarm: alarm?.id ?? null, add, before });
 
 /** Labels a period of a device. Returns an error text, or null on success. */
-export const label = (id, from, to, text, { add, before }) => send("/api/label", { id, from, to, label: text, add, before });
+export const label = (id, from, to, text, { add, before }) => send("api/label", { id, from, to, label: text, add, before });
 
 /** Sends a command to a device's monitor. Returns an error text, or null on success. */
-export const command = (id, text) => send("/api/command", { id, command: text });
+export const command = (id, text) => send("api/command", { id, command: text });
 
 /** Reads from the server. Returns its `answer` or a `problem` text. Both are null if `signal` aborts the request. */
 export const ask = (path, signal) => request(path, { signal: AbortSignal.any([signal, AbortSignal.timeout(longestWait)]) }, signal, reply => reply.json());
 
 /** Gives a command about a job to its controller. Returns an error text, or null on success. */
-export const controlJob = (name, text) => send("/api/job/control", { name, command: text });
+export const controlJob = (name, text) => send("api/job/control", { name, command: text });
 
 /** Submits a job file. Returns the job's name as `answer.name`, or a `problem` text. */
-export const submitJob = (file, text) => post("/api/job/submit", { file, text }, reply => reply.json());
+export const submitJob = (file, text) => post("api/job/submit", { file, text }, reply => reply.json());
 
 /** Submits the job of a dataset. Returns the job's name as `answer.name`, or a `problem` text. */
-export const learnTogether = (dataset, isShared) => post("/api/job/learn", { dataset, isShared }, reply => reply.json());
+export const learnTogether = (dataset, isShared) => post("api/job/learn", { dataset, isShared }, reply => reply.json());
 
 /** Lists the gateway's fields, after a change if one is given. Returns the list as `answer`, or a `problem` text. */
-export const fields = (change = {}) => post("/api/fields", change, reply => reply.json());
+export const fields = (change = {}) => post("api/fields", change, reply => reply.json());
 
 /** Fetches a job's model in the format "onnx" or "c". Returns its file as `answer`, or a `problem` text. */
 export const fetchModel = (name, format) =>
-  request(`/api/job/model?name=${encodeURIComponent(name)}&format=${format}`, {}, null, reply => reply.blob());
+  request(`api/job/model?name=${encodeURIComponent(name)}&format=${format}`, {}, null, reply => reply.blob());
 
 /** Ends the login in this browser. Returns an error text, or null on success. */
-export const logOut = () => send("/api/logout", {});
+export const logOut = () => send("api/logout", {});
 
 const send = async (path, body) => (await post(path, body)).problem;
 

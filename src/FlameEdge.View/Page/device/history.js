@@ -165,7 +165,7 @@ export class History {
   }
 
   #pathOf(time) {
-    return `/api/history?${new URLSearchParams({ id: this.device().id, ...time })}`;
+    return `api/history?${new URLSearchParams({ id: this.device().id, ...time })}`;
   }
 
   #end() {

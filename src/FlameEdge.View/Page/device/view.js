@@ -49,7 +49,7 @@ export class DeviceView {
     this.element.dataset.state = state;
     this.#shape.firstChild.setAttribute("href", `#shape-${state}`);
     write(this.#parts.name, row ? nameOf(row) : this.#choice.device.split("/").at(-1));
-    write(this.#parts.state, row ? states[state] : this.fleet.size === 0 ? "No devices yet" : "Not there");
+    write(this.#parts.state, row ? states[state] : this.fleet.size === 0 ? this.fleet.whyEmpty : "Not there");
     write(this.#parts.why, row ? whyOf(row) : this.fleet.size === 0 ? "" : "No agent reports this device. It was removed, or has another name.");
     write(this.#parts.place, row ? [row.place, row.agent, row.dataset].filter(Boolean).join(" · ") : "");
     if (!row) {

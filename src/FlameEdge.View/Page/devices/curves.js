@@ -70,7 +70,7 @@ export class Curves {
   async #read(row) {
     const { id, heard } = row;
     this.#reading.add(id);
-    const { answer, problem } = await ask(`/api/curve?${new URLSearchParams({ id })}`, new AbortController().signal);
+    const { answer, problem } = await ask(`api/curve?${new URLSearchParams({ id })}`, new AbortController().signal);
     const isSlow = answer !== null && !(Date.parse(answer.to) - Date.parse(answer.times.at(-1)) < slowAfter);
     const curve = { answer: answer ?? this.#known.get(id)?.answer ?? null, problem, isSlow, heard, need: needOf(row), readAt: Date.now() };
     this.#known.delete(id);

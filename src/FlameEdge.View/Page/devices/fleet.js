@@ -10,8 +10,16 @@ export class Fleet {
   #hasStarted = false;
   #isWhole = false;
 
+  /** True while the server answers and has its broker. Otherwise an empty list says nothing about the devices. */
+  isHeard = false;
+
   get size() {
     return this.#rows.size;
+  }
+
+  /** The words for a list without devices. */
+  get whyEmpty() {
+    return this.isHeard ? "No devices yet" : "Waiting for a connection";
   }
 
   /** All devices, in no order. */

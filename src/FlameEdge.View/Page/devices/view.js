@@ -94,7 +94,8 @@ export class DevicesView {
     }
 
     if (order.length === 0) {
-      return all === 0 ? "No devices yet. An agent with a monitor reports them." : "No device fits. Change what is shown, or what to find.";
+      const hint = this.fleet.isHeard ? " An agent with a monitor reports them." : "";
+      return all === 0 ? `${this.fleet.whyEmpty}.${hint}` : "No device fits. Change what is shown, or what to find.";
     }
 
     return `${count(order.filter(id => !this.fleet.get(id).isGroup).length)} of ${count(all)} shown, the most urgent first`;

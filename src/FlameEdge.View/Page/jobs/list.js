@@ -43,7 +43,12 @@ export class JobsView {
     this.#words.value = parts.get("find") ?? "";
     if (this.#stream === null) {
       this.#openedAt = performance.now();
-      this.#stream = new Stream("/api/jobs", { open: () => this.#isWhole = true, lost: () => {}, status: () => this.#draw(), jobs: rows => this.#take(rows) });
+      this.#stream = new Stream("api/jobs", {
+        open: () => this.#isWhole = true,
+        lost: () => {},
+        status: () => this.#draw(),
+        jobs: rows => this.#take(rows),
+      });
     }
 
     this.#draw();

@@ -27,7 +27,7 @@ export class Together {
   /** Begins to follow the jobs. */
   open() {
     this.#draw();
-    this.#stream ??= new Stream("/api/jobs", {
+    this.#stream ??= new Stream("api/jobs", {
       open: () => this.#jobs = new Map(),
       lost: () => {},
       status: () => this.#draw(),

@@ -42,7 +42,7 @@ export class JobView {
     this.close();
     this.#name = parts.get("job");
     this.#build();
-    this.#stream = new Stream(`/api/job?name=${encodeURIComponent(this.#name)}`, {
+    this.#stream = new Stream(`api/job?name=${encodeURIComponent(this.#name)}`, {
       open: () => this.isNew = true,
       lost: () => {},
       status: ({ connected }) => this.missing.hidden = this.row !== null || !connected || performance.now() - this.openedAt < patience,

@@ -72,7 +72,7 @@ export class Entries {
     this.#timer = 0;
     this.#isReading = true;
     this.#isStale = false;
-    const { answer, problem } = await ask(`/api/journal?${new URLSearchParams({ hours: asked, id })}`, signal);
+    const { answer, problem } = await ask(`api/journal?${new URLSearchParams({ hours: asked, id })}`, signal);
     if (signal.aborted) {
       return;
     }

@@ -66,7 +66,7 @@ export class OverviewView {
     const found = all.filter(row => hasWords(row, this.#words.value));
     const counts = this.fleet.counts();
     const isGone = this.#linked !== "" && all.length > 0 && this.fleet.get(this.#linked) === undefined;
-    write(this.#title, titleOf(all.filter(isOpen).length, counts));
+    write(this.#title, titleOf(all.filter(isOpen).length, counts, this.fleet.isHeard));
     write(this.#missing, isGone ? `No agent reports the device ${this.#linked} of this link. The journal has its alarms.` : "");
     this.#showCounts(counts, found.filter(row => !row.isGroup).length);
     this.#cards.show(found.filter(row => isOpen(row) || row.id === this.#linked), this.fleet, this.#linked, isWanted);
@@ -75,7 +75,7 @@ export class OverviewView {
 
   #showCounts(counts, found) {
     const named = Object.keys(others).filter(name => counts[name] > 0);
-    const machines = counts.all === 0 ? "An agent with a monitor reports them."
+    const machines = counts.all === 0 ? (this.fleet.isHeard ? "An agent with a monitor reports them." : "")
       : `${found < counts.all ? `${count(found)} of ` : ""}${several(counts.all, "machine")}`;
     const links = named.map(name => element("a", { href: linkTo({ show: name }) }, `${count(counts[name])} ${others[name]}`));
     const parts = [machines, ...links.flatMap(link => [" · ", link])];
@@ -86,10 +86,14 @@ export class OverviewView {
 }
 
 // The page must not give an all-clear for machines that it cannot see.
-function titleOf(open, counts) {
+function titleOf(open, counts, isHeard) {
   if (open > 0) {
     return several(open, "open incident");
   }
 
-  return counts.all === 0 ? "No machines yet" : counts.unknown > 0 ? "No incident is known" : "No open incident";
+  if (counts.all === 0) {
+    return isHeard ? "No machines yet" : "Waiting for a connection";
+  }
+
+  return counts.unknown > 0 ? "No incident is known" : "No open incident";
 }

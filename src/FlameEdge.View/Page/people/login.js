@@ -9,7 +9,7 @@ document.forms[0].addEventListener("submit", async event => {
   const problem = await logIn(part("name").value, part("password").value);
   if (problem === null) {
     // The part after # stays, so a link from a notification ends at its card.
-    history.replaceState(null, "", `/${location.hash}`);
+    history.replaceState(null, "", `./${location.hash}`);
     location.reload();
   } else {
     part("problem").textContent = problem;
@@ -18,13 +18,13 @@ document.forms[0].addEventListener("submit", async event => {
 });
 
 part("shared").addEventListener("click", () => part("shared").hash = location.hash);
-const offer = await fetch("/api/login").then(reply => reply.json()).catch(() => null);
+const offer = await fetch("api/login").then(reply => reply.json()).catch(() => null);
 part("shared").hidden = !offer?.hasPassword;
 
 // Returns an error text, or null on success.
 async function logIn(name, password) {
   try {
-    const reply = await fetch("/api/login", {
+    const reply = await fetch("api/login", {
       method: "POST",
       headers: { "Content-Type": "application/json", "X-FlameEdge": "1" },
       body: JSON.stringify({ name, password }),

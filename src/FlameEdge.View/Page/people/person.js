@@ -6,7 +6,7 @@ export class Person {
   #canLogIn = false;
   #name = element("bdi");
   #out = element("button", { type: "button" }, "Log out");
-  #in = element("a", { href: "/login" }, "Log in");
+  #in = element("a", { href: "login" }, "Log in");
   #problem = element("span", { role: "alert" });
 
   /** @param line The element in the page's head. */
