@@ -66,11 +66,11 @@ internal static class JsonItem
         {
             if (item.TryGetProperty(key, out var value))
             {
-                return value;
+                return BodyOf(value) ?? value;
             }
         }
 
-        return null;
+        return BodyOf(item);
     }
 
     /// <summary>The value at which a path through an object goes on. Modbus gateways and IO-Link masters call it <c>data</c>.</summary>
@@ -112,6 +112,16 @@ internal static class JsonItem
             JsonValueKind.String => element.GetString(),
             _ => element.GetRawText(),
         };
+
+    // OPC UA 1.04 writes a value with the number of its type.
+    private static JsonElement? BodyOf(JsonElement variant) =>
+        variant.ValueKind == JsonValueKind.Object
+        && variant.TryGetProperty("Body"u8, out var body)
+        && body.ValueKind != JsonValueKind.Object
+        && variant.TryGetProperty("Type"u8, out var type)
+        && type.ValueKind == JsonValueKind.Number
+            ? body
+            : null;
 
     private static IEnumerable<(string Key, string Text)> Names(JsonElement item)
     {

@@ -41,7 +41,11 @@ internal static class CborText
     {
         while (reader.PeekState() == CborReaderState.Tag)
         {
-            reader.ReadTag();
+            if (NumberOf(reader.ReadTag(), reader) is { } number)
+            {
+                WriteFloat(writer, number);
+                return;
+            }
         }
 
         switch (reader.PeekState())
@@ -78,6 +82,39 @@ internal static class CborText
                 writer.WriteNullValue();
                 break;
         }
+    }
+
+    // RFC 8949, sections 3.4.3 and 3.4.4. Null for a tag that leaves its value as it is.
+    private static double? NumberOf(CborTag tag, CborReader reader)
+    {
+        if (tag is not (CborTag.DecimalFraction or CborTag.BigFloat))
+        {
+            return BigOf(tag, reader);
+        }
+
+        reader.ReadStartArray();
+        var exponent = reader.ReadInt32();
+        var mantissa = reader.PeekState() switch
+        {
+            CborReaderState.Tag => BigOf(reader.ReadTag(), reader) ?? throw new CborContentException("A mantissa must be a whole number."),
+            CborReaderState.UnsignedInteger => reader.ReadUInt64(),
+            _ => -1.0 - reader.ReadCborNegativeIntegerRepresentation(),
+        };
+        reader.ReadEndArray();
+        return tag == CborTag.BigFloat ? Math.ScaleB(mantissa, exponent)
+            : exponent < 0 ? mantissa / Math.Pow(10, -(double)exponent)
+            : mantissa * Math.Pow(10, exponent);
+    }
+
+    private static double? BigOf(CborTag tag, CborReader reader)
+    {
+        if (tag is not (CborTag.UnsignedBigNum or CborTag.NegativeBigNum))
+        {
+            return null;
+        }
+
+        var size = reader.ReadByteString().Aggregate(0.0, static (sum, digit) => (sum * 256) + digit);
+        return tag == CborTag.UnsignedBigNum ? size : -1 - size;
     }
 
     private static void WriteFloat<T>(Utf8JsonWriter writer, T number)

@@ -29,7 +29,7 @@ internal sealed class ReadTopics(List<SurveyedTopic> topics, HashSet<string> unw
         _fields.GetValueOrDefault(topic) is { } read && (read.Contains(field) || read.Contains($"{field}.0"));
 
     public List<FieldTrace> Unread(SensorSource source, List<FieldTrace> fields) =>
-        fields.FindAll(field => !source.Topics.Exists(topic => IsRead(topic.Name, field.Name)));
+        fields.FindAll(field => !source.Topics.Exists(topic => IsRead(topic.Name, field.Name) || IsReadAsBody(topic.Name, field)));
 
     /// <summary>Returns the reason to report for the topics that get no dataset.</summary>
     /// <param name="old">Topics that need no dataset.</param>
@@ -97,6 +97,10 @@ internal sealed class ReadTopics(List<SurveyedTopic> topics, HashSet<string> unw
 
     /// <summary>Lets a field that is read as a number be read as a state too, because a later description calls it a fault.</summary>
     public void Reopen(string topic, string field) => _fields.GetValueOrDefault(topic)?.Remove(field);
+
+    // Older searches have named the value of OPC UA by its key Body. They gave no rule to such a state, so that is added again.
+    private bool IsReadAsBody(string topic, FieldTrace field) =>
+        StateNames.RuleOf(field) is null && (IsRead(topic, $"{field.Name}.Body") || IsRead(topic, $"{field.Name}.Value.Body"));
 
     private bool IsMixed(DatasetDraft draft, List<TopicTrial> read) =>
         draft.Product is not null

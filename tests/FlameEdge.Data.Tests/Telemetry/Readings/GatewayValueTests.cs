@@ -193,6 +193,17 @@ public sealed class GatewayValueTests
     public void SenML_in_CBOR_has_numbers_as_keys() =>
         Assert.Equal("""[{"bn":"a","n":"x","v":-2}]"""u8.ToArray(), CborText.ToJson(Convert.FromHexString("81A32161610061780221")));
 
+    [Theory]
+    [InlineData("C4822119084A", "21.22")]
+    [InlineData("C4820224", "-500")]
+    [InlineData("C5822003", "1.5")]
+    [InlineData("C48220C2420100", "25.6")]
+    [InlineData("C3420100", "-257")]
+    [InlineData("C482197FFF01", "null")]
+    [InlineData("C11903E8", "1000")]
+    public void A_fraction_or_a_big_number_of_CBOR_is_one_number(string value, string number) =>
+        Assert.Equal($"[{number}]", System.Text.Encoding.UTF8.GetString(CborText.ToJson(Convert.FromHexString($"81{value}")) ?? []));
+
     [Fact]
     public void Any_bytes_give_JSON_or_nothing() =>
         Gen.Select(Gen.Byte[0x80, 0xBF], Gen.Byte.Array[0, 12])
