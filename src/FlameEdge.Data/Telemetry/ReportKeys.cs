@@ -12,13 +12,27 @@ internal static class ReportKeys
     /// <summary>The maximum number of values that mean offline.</summary>
     public const int MaxValues = 16;
 
+    /// <summary>The maximum number of further reports about one device.</summary>
+    public const int MaxOthers = 7;
+
     private const string Example = """{ "topic": "gateway/status", "field": "mixer", "is": ["bad"] }""";
 
     /// <summary>Reads <c>offlineWhen</c>; null if it is absent.</summary>
     public static Dictionary<string, TelemetryOfflineRule>? Read(FieldValue? value) =>
         value
             ?.Mapping(null, $$"""a mapping such as { "mixer": {{Example}} }""")
-            ?.Values.ToDictionary(static device => device.Key, RuleOf, StringComparer.Ordinal);
+            ?.Values.ToDictionary(
+                static device => device.Key,
+                static device => RuleOf(device, ["topic", "field", "is", "others", "mode"]),
+                StringComparer.Ordinal
+            );
+
+    /// <summary>All reports of an entry of <c>offlineWhen</c>.</summary>
+    public static IEnumerable<TelemetryOfflineRule> ReportsOf(TelemetryOfflineRule rule) => (rule.Others ?? []).Prepend(rule);
+
+    /// <summary>The different topics of <c>offlineWhen</c>.</summary>
+    public static IEnumerable<string> TopicsOf(TelemetrySettings settings) =>
+        (settings.OfflineWhen ?? []).Values.SelectMany(ReportsOf).Select(static report => report.Topic).Distinct(StringComparer.Ordinal);
 
     /// <summary>The rules between the keys.</summary>
     public static IEnumerable<(string Key, bool IsSound, string Why)> Checks(TelemetrySettings settings)
@@ -26,12 +40,12 @@ internal static class ReportKeys
         var rules = settings.OfflineWhen ?? [];
         yield return (
             "offlineWhen",
-            rules.Count <= DeviceLimit.Largest
-                && rules.Values.DistinctBy(static rule => rule.Topic, StringComparer.Ordinal).Count() <= MaxTopics,
+            rules.Count <= DeviceLimit.Largest && TopicsOf(settings).Count() <= MaxTopics,
             $"name at most {DeviceLimit.Largest} devices and {MaxTopics} different topics"
         );
-        foreach (var (device, rule) in rules)
+        foreach (var (device, rule) in rules.SelectMany(static one => ReportsOf(one.Value), static (one, report) => (one.Key, report)))
         {
+            yield return ($"offlineWhen.{device}.others", !(rule.Others?.Count > MaxOthers), $"list at most {MaxOthers} further reports");
             var problem = TopicFilter.Problem(rule.Topic);
             yield return ($"offlineWhen.{device}.topic", problem is null, problem ?? string.Empty);
             yield return ($"offlineWhen.{device}.field", rule.Field is null || TelemetryChecks.IsName(rule.Field), "name a path");
@@ -50,13 +64,19 @@ internal static class ReportKeys
         }
     }
 
-    private static TelemetryOfflineRule RuleOf(FieldValue value) =>
-        value.Mapping(["topic", "field", "is"], $"a mapping such as {Example}") is not { } fields
+    private static TelemetryOfflineRule RuleOf(FieldValue value, string[] keys) =>
+        value.Mapping(keys, $"a mapping such as {Example}") is not { } fields
             ? new()
             : new()
             {
                 Topic = fields.Given("topic")?.Quoted("a topic such as gateway/status") ?? string.Empty,
                 Field = fields.Value("field")?.Quoted(),
                 Is = fields.Given("is")?.Texts("""["bad"]""") ?? [],
+                Others = fields
+                    .Value("others")
+                    ?.Items($"a list such as [{Example}]")
+                    ?.Select(static one => RuleOf(one, ["topic", "field", "is"]))
+                    .ToList(),
+                Mode = fields.Value("mode")?.OneOf(["all", "any", "latest"]),
             };
 }

@@ -9,7 +9,7 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
     // Comparing a topic with every filter takes longer than reading a small message.
     private readonly Dictionary<string, TopicRoute> _known = new(StringComparer.Ordinal);
 
-    private readonly string[] _ruleTopics = RuleTopics(settings);
+    private readonly string[] _ruleTopics = [.. ReportKeys.TopicsOf(settings)];
 
     /// <summary>The filters to subscribe to. Labels arrive in the same stream, and each applies to the readings after it.</summary>
     public IReadOnlyList<string> Filters { get; } =
@@ -18,7 +18,7 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
             .Filters.Append(settings.Label.Topic)
             .Append(settings.OfflineTopic)
             .Append(settings.AlarmTopic)
-            .Concat(RuleTopics(settings))
+            .Concat(ReportKeys.TopicsOf(settings))
             .OfType<string>()
             .Where(static filter => filter.Length > 0)
             .Distinct(),
@@ -52,9 +52,6 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
 
         return route;
     }
-
-    private static string[] RuleTopics(TelemetrySettings settings) =>
-        [.. (settings.OfflineWhen ?? []).Select(static rule => rule.Value.Topic).Distinct(StringComparer.Ordinal)];
 
     private bool IsExcepted(string topic) => settings.Except?.Exists(filter => TopicFilter.Matches(filter, topic)) == true;
 

@@ -140,6 +140,13 @@ internal sealed class DatasetMonitor : IWindowObserver
         {
             _posts.Impaired.Restore(dataset);
             _devices.Restore(memories, Now, _time.GetUtcNow());
+            if (_devices.All.Where(static device => device.HasLostChecks).Select(static device => device.Shown).ToList() is [_, ..] lost)
+            {
+                Lines.TryAdd(
+                    $"the stored checks of {AlarmWords.Some(lost)} in '{_terms.Dataset}' are damaged, or of a newer version. "
+                        + "All checks but 'range' learn again from the start; check the disk"
+                );
+            }
         }
     }
 
@@ -217,7 +224,7 @@ internal sealed class DatasetMonitor : IWindowObserver
                 sender?.NoteState(Now);
             }
 
-            if (sender?.States.Take(_terms.States[state], text) != true)
+            if (sender?.States.Take(_terms.States[state], text, isNews) != true)
             {
                 return;
             }

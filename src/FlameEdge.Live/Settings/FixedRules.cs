@@ -23,7 +23,8 @@ internal static class FixedRules
             yield return (
                 key,
                 $"list 1 to {StateRule.MaxValues} values that raise an alarm, such as [true] or [\"FAULT\"], "
-                    + "or the normal ones as {\"not\": [0]}"
+                    + "or the normal ones as {\"not\": [0]}. "
+                    + "For a sensor that never sends the end, write {\"is\": [true], \"endsAfter\": \"30s\"}"
             );
         }
 

@@ -99,7 +99,7 @@ public sealed class StateAndLimitTests
     [InlineData("'alarm':{'when':['leak']}", "alarm.when")]
     [InlineData("'alarm':{'when':{'leak':true}}", "alarm.when.leak")]
     [InlineData("'alarm':{'when':{'leak':[]}}", "alarm.when.leak")]
-    [InlineData("'alarm':{'when':{'leak':{'is':[1]}}}", "alarm.when.leak")]
+    [InlineData("'alarm':{'when':{'leak':{'has':[1]}}}", "alarm.when.leak")]
     [InlineData("'alarm':{'when':{'oil':[1]}}", "alarm.when.oil")]
     [InlineData("'limits':{'field':'oil'}", "limits")]
     [InlineData("'limits':[null]", "limits[0]")]

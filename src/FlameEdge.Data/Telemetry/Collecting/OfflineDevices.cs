@@ -11,6 +11,9 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
 
     private readonly Dictionary<string, Report> _reported = new(StringComparer.Ordinal);
 
+    // The devices that a report of offlineWhen has made offline. A gateway that returns ends no report of a device itself.
+    private readonly HashSet<string> _cutOff = new(StringComparer.Ordinal);
+
     /// <summary>Takes a report.</summary>
     /// <param name="maySleep">False for the death message of Sparkplug.</param>
     public void Take(string name, bool isOffline, ArrivedMessage message, bool maySleep = true)
@@ -18,10 +21,12 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
         var isKnown = _reported.TryGetValue(name, out var last);
 
         // The broker repeats a retained report at each connection, even if the device has sent readings since.
-        if (message.IsRetained && isOffline && isKnown && last.State is null)
+        if (message.IsRetained && (isOffline ? isKnown && last.State is null : _cutOff.Contains(name)))
         {
             return;
         }
+
+        _cutOff.Remove(name);
 
         var now = message.IsRetained ? double.NaN : message.Arrival;
         var state = (isOffline, now - last.WokeAt) switch
@@ -45,12 +50,20 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
     /// <summary>Takes a report of <c>offlineWhen</c>.</summary>
     public void TakeOfGateway(string name, bool isOffline, ArrivedMessage message)
     {
+        var state = _reported.GetValueOrDefault(name).State;
+        if (state is not (null or Availability.Online) && !_cutOff.Contains(name))
+        {
+            return;
+        }
+
         if (isOffline)
         {
             Take(name, isOffline, message, maySleep: false);
+            _cutOff.Add(name);
         }
-        else if (_reported.GetValueOrDefault(name).State != Availability.Online)
+        else if (state != Availability.Online)
         {
+            _cutOff.Remove(name);
             _reported.Remove(name);
             Announce(name, Availability.Reachable);
         }
@@ -95,6 +108,7 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
         else
         {
             _reported[name] = new(null, message.Arrival);
+            _cutOff.Remove(name);
         }
     }
 

@@ -9,20 +9,15 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <summary>Applies the entries of <c>offlineWhen</c> to a message.</summary>
 internal sealed class OfflineRules(TelemetrySettings settings)
 {
-    private readonly ILookup<string, (string Device, JsonPath? Path, List<string> Values)> _byTopic = (settings.OfflineWhen ?? []).ToLookup(
-        static rule => rule.Value.Topic,
-        static rule => (rule.Key, rule.Value.Field is { } path ? new JsonPath(path) : null, rule.Value.Is),
-        StringComparer.Ordinal
-    );
+    private readonly ILookup<string, Report> _byTopic = (settings.OfflineWhen ?? [])
+        .SelectMany(static rule => ReportKeys.ReportsOf(rule.Value), static (rule, one) => new Report(rule.Key, rule.Value, one))
+        .ToLookup(static report => report.Own.Topic, StringComparer.Ordinal);
 
     // A home has a topic for each of its devices, so only filters with wildcards are compared one by one.
-    private readonly string[] _wildcards =
-    [
-        .. (settings.OfflineWhen ?? [])
-            .Select(static rule => rule.Value.Topic)
-            .Where(static filter => filter.AsSpan().ContainsAny('+', '#'))
-            .Distinct(StringComparer.Ordinal),
-    ];
+    private readonly string[] _wildcards = [.. ReportKeys.TopicsOf(settings).Where(static filter => filter.AsSpan().ContainsAny('+', '#'))];
+
+    // The reports whose last message has meant offline.
+    private readonly HashSet<TelemetryOfflineRule> _offline = [];
 
     /// <summary>Each device about which the message has a value, and whether that means offline.</summary>
     public List<(string Device, bool IsOffline)> Read(string topic, ReadOnlySpan<byte> payload)
@@ -46,12 +41,28 @@ internal sealed class OfflineRules(TelemetrySettings settings)
                 : rule.Path.Locate(root)?.Unwrapped is { } hit ? StateText.Of(hit.Element)
                 : null
                 where text is not null
-                select (rule.Device, rule.Values.Exists(value => StateText.AreSame(StateText.Of(value), text))),
+                select (rule.Device, Note(rule, rule.Own.Is.Exists(value => StateText.AreSame(StateText.Of(value), text)))),
             ];
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
         {
             return [];
         }
+    }
+
+    private bool Note(Report report, bool isOffline)
+    {
+        _ = isOffline ? _offline.Add(report.Own) : _offline.Remove(report.Own);
+        return report.Entry.Mode switch
+        {
+            "all" => ReportKeys.ReportsOf(report.Entry).Any(_offline.Contains),
+            "any" => ReportKeys.ReportsOf(report.Entry).All(_offline.Contains),
+            _ => isOffline,
+        };
+    }
+
+    private sealed record Report(string Device, TelemetryOfflineRule Entry, TelemetryOfflineRule Own)
+    {
+        public JsonPath? Path { get; } = Own.Field is { } path ? new(path) : null;
     }
 }

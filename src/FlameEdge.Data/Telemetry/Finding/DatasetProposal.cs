@@ -20,6 +20,7 @@ internal sealed class DatasetProposal
     /// <param name="isOlder">True if an older search has made the existing datasets, so that descriptions must add nothing to them.</param>
     public DatasetProposal(List<SurveyedTopic> topics, SurveyContext context, bool isOlder = false)
     {
+        topics = isOlder ? topics : DeclaredFaults.AddTo(topics, context.Descriptions);
         var sources = new SensorSources(topics, context.Descriptions);
         _context = context;
         _read = new(topics, sources.Unwanted, context);

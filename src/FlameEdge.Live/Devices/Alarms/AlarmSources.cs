@@ -108,6 +108,7 @@ internal sealed class AlarmSources
     /// <param name="targets">Knows the times of the last windows.</param>
     public void Update(AlarmTime time, bool isPaused, AnswerTargets targets)
     {
+        States.Tick(time.Now);
         Limits.Tick(time.Now);
         Incident.Tick(time.Seen, _silence.IsSilent);
         NoteShown();

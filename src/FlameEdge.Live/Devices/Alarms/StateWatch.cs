@@ -15,6 +15,9 @@ internal sealed class StateWatch
     private readonly MonitorRules _terms;
     private readonly HashSet<(string Field, string Text)> _modes = [];
 
+    // When each fault with endsAfter was last sent; null until the next turn.
+    private readonly Dictionary<string, TimeSpan?> _sentAt = new(StringComparer.Ordinal);
+
     /// <param name="shown">The device's name in messages.</param>
     /// <param name="memory">The stored state of an earlier run, whose rules may have been others; null for a new device.</param>
     public StateWatch(MonitorRules terms, ShownName shown, DeviceMemory? memory)
@@ -58,8 +61,19 @@ internal sealed class StateWatch
         ) != false;
 
     /// <summary>Takes the value of a state. Returns true if it has changed.</summary>
-    public bool Take(string field, string text)
+    /// <param name="isNews">False for a message that the broker repeats. It cannot renew a fault with <c>endsAfter</c>.</param>
+    public bool Take(string field, string text, bool isNews = true)
     {
+        if (RuleOf(field) is { EndsAfter: not null } timed && timed.IsFault(text) == true)
+        {
+            if (!isNews)
+            {
+                return false;
+            }
+
+            _sentAt[field] = null;
+        }
+
         if (Values?.GetValueOrDefault(field) == text)
         {
             return false;
@@ -81,10 +95,26 @@ internal sealed class StateWatch
                 break;
             case false:
                 Faults.Clear(field);
+                _sentAt.Remove(field);
                 break;
         }
 
         return true;
+    }
+
+    /// <summary>Ends the faults that have not been sent for their <c>endsAfter</c>. Their states have no value then.</summary>
+    public void Tick(TimeSpan now)
+    {
+        foreach (var (field, sentAt) in _sentAt.Count == 0 ? [] : _sentAt.ToArray())
+        {
+            _sentAt[field] = sentAt ?? now;
+            if (now - sentAt >= RuleOf(field)?.EndsAfter)
+            {
+                _sentAt.Remove(field);
+                Values = Values?.Where(state => state.Key != field).ToDictionary(StringComparer.Ordinal);
+                Faults.Clear(field);
+            }
+        }
     }
 
     /// <summary>True if the last value of a state does not show whether there is a fault.</summary>

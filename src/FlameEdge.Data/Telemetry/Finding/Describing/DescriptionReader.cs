@@ -84,5 +84,7 @@ internal static class DescriptionReader
 
     private static bool IsUsable(FieldDescription one) =>
         one is { Subject.Length: > 0 and <= TopicFilter.MaxLength, Path.Length: <= TelemetryChecks.LongestName }
-        && one.Offline is not ({ Topic.Length: > TopicFilter.MaxLength } or { Field.Length: > TelemetryChecks.LongestName });
+        && !(one.Offline?.Others ?? [])
+            .Append(one.Offline)
+            .Any(static report => report is { Topic.Length: > TopicFilter.MaxLength } or { Field.Length: > TelemetryChecks.LongestName });
 }

@@ -15,7 +15,7 @@ internal sealed class Descriptions
 
     public Descriptions(IEnumerable<FieldDescription> all)
     {
-        foreach (var one in all)
+        foreach (var one in WithDevices([.. all]))
         {
             var fields = _bySubject.GetValueOrDefault(one.Subject) ?? (_bySubject[one.Subject] = new(StringComparer.Ordinal));
             fields[one.Path] = fields.TryGetValue(one.Path, out var known) ? Join(known, one) : one;
@@ -29,12 +29,20 @@ internal sealed class Descriptions
     /// <summary>Those of a broker that has none.</summary>
     public static Descriptions None { get; } = new([]);
 
+    /// <summary>The states that have declared faults.</summary>
+    public IEnumerable<FieldDescription> Faults =>
+        _bySubject.Values.SelectMany(static fields => fields.Values).Where(static one => one is { Role: FieldRole.State, Faults: [_, ..] });
+
     /// <summary>Sentences about declared faults that get no rule, and about descriptions that are not used.</summary>
     public IEnumerable<string> Doubts =>
         _unreadFaults
             .Select(static fault =>
-                $"{fault.Name ?? "A value"} on {fault.Subject} is declared as a fault, but gets no rule, because "
-                + (fault.HasUnreadFault ? "its template is not understood. " : "another description contradicts it. ")
+                $"{fault.Name ?? "A value"} on {fault.Subject} is declared as a fault, but "
+                + (
+                    fault.HasUnreadFault
+                        ? "its template is not understood, so only its name can give it a rule. "
+                        : "gets no rule, because another description contradicts it. "
+                )
                 + "Give it a rule in 'alarm.when', or a limit."
             )
             .Concat(
@@ -52,6 +60,21 @@ internal sealed class Descriptions
     /// <param name="fields">The result of <see cref="Of(string)"/>.</param>
     public static FieldDescription? Find(IReadOnlyDictionary<string, FieldDescription>? fields, string name) =>
         fields?.GetValueOrDefault(DescriptionReader.ShortPath(name)) ?? fields?.GetValueOrDefault($"{name}.0");
+
+    // Of the entities of one device, only one needs to have its name and place.
+    private static IEnumerable<FieldDescription> WithDevices(List<FieldDescription> all)
+    {
+        var devices = all.Where(static one => one.DeviceId is not null)
+            .AggregateBy(
+                static one => one.DeviceId ?? string.Empty,
+                default((string? Name, string? Place)),
+                static (known, one) => (known.Name ?? one.Device, known.Place ?? one.Place)
+            )
+            .ToDictionary(StringComparer.Ordinal);
+        return all.Select(one =>
+            one.DeviceId is { } id ? one with { Device = one.Device ?? devices[id].Name, Place = one.Place ?? devices[id].Place } : one
+        );
+    }
 
     // Several sensors may test one field, each for another fault.
     private FieldDescription Join(FieldDescription known, FieldDescription one)

@@ -28,6 +28,13 @@ internal sealed record FieldDescription(string Subject, string Path)
         init => field = CaptionText.NameOf(value);
     }
 
+    /// <summary>The first id of its device; null for none.</summary>
+    public string? DeviceId
+    {
+        get;
+        init => field = value is null ? null : ReceivedText.Key(value);
+    }
+
     /// <summary>The place of its device; null for none.</summary>
     public string? Place
     {
@@ -45,7 +52,7 @@ internal sealed record FieldDescription(string Subject, string Path)
         init => Rule = value is null ? null : new(value);
     }
 
-    /// <summary>True if the sender declares a fault, but in a form that cannot be read. No rule is guessed then.</summary>
+    /// <summary>True if the sender declares a fault, but in a form that cannot be read. Its name may give it a rule.</summary>
     public bool HasUnreadFault { get; init; }
 
     /// <summary>The message that means that its device is offline; null for none.</summary>

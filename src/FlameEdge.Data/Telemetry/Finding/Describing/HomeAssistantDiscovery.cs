@@ -5,6 +5,8 @@ namespace FlameEdge.Telemetry.Finding.Describing;
 /// <summary>Reads the discovery messages of Home Assistant, of one entity or of a whole device.</summary>
 internal static class HomeAssistantDiscovery
 {
+    private const int LongestDelaySeconds = 30 * 86_400;
+
     private static readonly HashSet<string> s_faults = Words.Set("moisture smoke gas carbon_monoxide problem safety");
 
     // These classes may be faults or not, so the field's name decides.
@@ -18,7 +20,7 @@ internal static class HomeAssistantDiscovery
     /// <param name="on">The values for which the sensor is on; null if they are not known.</param>
     public static ValueSet? FaultsOf(string? deviceClass, ValueSet? on) =>
         deviceClass is null || s_open.Contains(deviceClass) ? null
-        : s_faults.Contains(deviceClass) ? on ?? ValueSet.Empty
+        : s_faults.Contains(deviceClass) ? on
         : ValueSet.Empty;
 
     /// <summary>The descriptions in a message; none for FlameEdge's own.</summary>
@@ -32,21 +34,20 @@ internal static class HomeAssistantDiscovery
 
         var entities =
             component == "device"
-                ? message
-                    .Member("cmps", "components")
-                    .Members()
-                    .Select(entity => Of(entity.Value.Text("p", "platform"), entity.Value, message))
-                : [Of(component, message, message)];
+                ? from child in message.Member("cdevs", "child_devices").Items().Prepend(null)
+                from entity in (child ?? message).Member("cmps", "components").Members()
+                select Of(entity.Value.Text("p", "platform"), entity.Value, child, message)
+                : [Of(component, message, null, message)];
         return entities.OfType<FieldDescription>();
     }
 
-    private static FieldDescription? Of(string? component, JsonElement? entity, JsonElement? shared)
+    // An entity takes what it lacks from its child device, and then from the whole message.
+    private static FieldDescription? Of(string? component, JsonElement? entity, JsonElement? child, JsonElement? shared)
     {
-        var start = entity.Text("~") ?? shared.Text("~");
-        if (
-            component is null
-            || TopicOf(entity.Text("stat_t", "state_topic") ?? shared.Text("stat_t", "state_topic"), start) is not { } topic
-        )
+        JsonElement?[] owners = [entity, child, shared];
+        var start = owners.Select(static owner => owner.Text("~")).FirstOrDefault(static text => text is not null);
+        var written = owners.Select(static owner => owner.Text("stat_t", "state_topic")).FirstOrDefault(static text => text is not null);
+        if (component is null || TopicOf(written, start) is not { } topic)
         {
             return null;
         }
@@ -57,7 +58,11 @@ internal static class HomeAssistantDiscovery
         var isFault = isBinary && s_faults.Contains(deviceClass ?? string.Empty);
         var on = isFault ? template?.ValuesFor(entity.Text("pl_on", "payload_on") ?? "ON") : null;
         var role = isFault ? FieldRole.State : RoleOf(component, entity, deviceClass);
-        var device = shared.Member("dev", "device");
+
+        // The children that share their hub's topic are one device here, so a child's name is a part of its value's.
+        var isPart = written == shared.Text("stat_t", "state_topic");
+        var device = (isPart ? null : child) ?? shared.Member("dev", "device");
+        var name = WithoutDevice(entity.Text("name"), device.Text("name"));
         return new(topic, template?.Path ?? "?")
         {
             Role = role switch
@@ -66,15 +71,21 @@ internal static class HomeAssistantDiscovery
                 FieldRole.Diagnostic when IsNamedAsFault(entity, topic, template?.Path) => isBinary ? FieldRole.State : FieldRole.Unknown,
                 _ => role,
             },
-            Name = WithoutDevice(entity.Text("name"), device.Text("name")),
+            Name = isPart && child.Text("name") is { } part ? $"{part} {WithoutDevice(name, part)}".TrimEnd() : name,
             Unit = template?.IsUnchanged == true ? entity.Text("unit_of_meas", "unit_of_measurement") : null,
             Device = device.Text("name"),
+            DeviceId = device.Text("ids", "identifiers") ?? device.Member("ids", "identifiers").Items().FirstOrDefault()?.ToString(),
             Place = device.Text("sa", "suggested_area"),
-            Rule = isBinary ? FaultsOf(deviceClass, on) : null,
+            Rule = isBinary ? FaultsOf(deviceClass, on is null ? null : on with { EndsAfter = DelayOf(entity) }) : null,
             HasUnreadFault = isFault && on is null,
-            Offline = OfflineOf(entity, start) ?? OfflineOf(shared, start),
+            Offline = owners.Select(owner => OfflineOf(owner, start)).FirstOrDefault(static report => report is not null),
         };
     }
+
+    private static string? DelayOf(JsonElement? entity) =>
+        entity.Member("off_dly", "off_delay") is { } delay && ReadingValue.Of(delay) is > 0 and <= LongestDelaySeconds and var seconds
+            ? $"{(int)Math.Ceiling(seconds)}s"
+            : null;
 
     private static FieldRole RoleOf(string component, JsonElement? entity, string? deviceClass) =>
         (component, entity.Text("ent_cat", "entity_category"), entity.Text("stat_cla", "state_class")) switch
@@ -103,7 +114,18 @@ internal static class HomeAssistantDiscovery
     // Of several reports, the last one is the device's own, and the others are those of its bridge.
     private static OfflineReport? OfflineOf(JsonElement? entity, string? start)
     {
-        var listed = entity.Member("avty", "availability").Items().LastOrDefault();
+        var listed = entity.Member("avty", "availability").Items().TakeLast(ReportKeys.MaxOthers + 1).DefaultIfEmpty();
+        return listed.Select(one => ReportOf(entity, one, start)).OfType<OfflineReport>().ToArray() is [.. var others, var own]
+            ? own with
+            {
+                Others = others,
+                Mode = entity.Text("avty_mode", "availability_mode") is ("all" or "any") and var mode ? mode : null,
+            }
+            : null;
+    }
+
+    private static OfflineReport? ReportOf(JsonElement? entity, JsonElement? listed, string? start)
+    {
         var topic = TopicOf(listed.Text("t", "topic") ?? entity.Text("avty_t", "availability_topic"), start);
         var template = ValueTemplate.Of(listed.Text("val_tpl", "value_template") ?? entity.Text("avty_tpl", "availability_template"));
         var word = (listed ?? entity).Text("pl_not_avail", "payload_not_available") ?? "offline";

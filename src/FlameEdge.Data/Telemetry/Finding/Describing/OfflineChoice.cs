@@ -29,7 +29,7 @@ internal sealed class OfflineChoice(List<SurveyedTopic> topics, FilterChoice fil
 
         var filter = settings.OfflineTopic ?? FilterOf(settings, devices);
         DescribedKeys.Set(telemetry, settings.OfflineTopic is null ? filter : null, "offlineTopic");
-        var used = (settings.OfflineWhen ?? []).Select(static rule => rule.Value.Topic).ToHashSet(StringComparer.Ordinal);
+        var used = ReportKeys.TopicsOf(settings).ToHashSet(StringComparer.Ordinal);
         var names = new DeviceNames(settings);
         var served = _seen
             .Where(topic => filter is not null && TopicFilter.Matches(filter, topic))
@@ -37,20 +37,16 @@ internal sealed class OfflineChoice(List<SurveyedTopic> topics, FilterChoice fil
             .ToHashSet(StringComparer.Ordinal);
         foreach (var device in devices.Where(device => settings.OfflineWhen?.ContainsKey(device.Name) != true))
         {
-            if (device.Offline is not { } report || IsServed(device.Name, report))
+            var own = device.Offline;
+            var open = own is null
+                ? []
+                : own.Others.Reverse().Prepend(own).Skip(!own.NeedsAll && IsServed(device.Name, own) ? 1 : 0).ToList();
+            var usable = open.Select(WithWords).Where(report => TryUse(report, used)).Select(JsonOf).ToList();
+            if (usable is [var first, .. var others] && (own?.NeedsAll != true || usable.Count == open.Count))
             {
-                continue;
-            }
-
-            report = WithWords(report);
-            if (WhyUnused(report, used) is { } why)
-            {
-                unused.Add("availability report", report.Topic, why);
-            }
-            else if (report.Is.Length > 0)
-            {
-                used.Add(report.Topic);
-                DescribedKeys.Set(telemetry, JsonOf(report), "offlineWhen", device.Name);
+                DescribedKeys.Set(first, others.Count > 0 ? new JsonArray([.. others]) : null, "others");
+                DescribedKeys.Set(first, others.Count > 0 ? own?.Mode : null, "mode");
+                DescribedKeys.Set(telemetry, first, "offlineWhen", device.Name);
             }
         }
 
@@ -102,6 +98,18 @@ internal sealed class OfflineChoice(List<SurveyedTopic> topics, FilterChoice fil
             }
             : report;
 
+    private bool TryUse(OfflineReport report, HashSet<string> used)
+    {
+        if (WhyUnused(report, used) is { } why)
+        {
+            unused.Add("availability report", report.Topic, why);
+            return false;
+        }
+
+        used.UnionWith(report.Is.Length > 0 ? [report.Topic] : []);
+        return report.Is.Length > 0;
+    }
+
     private string? WhyUnused(OfflineReport report, HashSet<string> used) =>
         report switch
         {
@@ -145,10 +153,16 @@ internal sealed class OfflineChoice(List<SurveyedTopic> topics, FilterChoice fil
             orderby same.Count() descending
             select same.Key;
         var reports = _seen.Concat(declared).ToHashSet(StringComparer.Ordinal);
+        var partial = devices
+            .Select(static device => device.Offline)
+            .OfType<OfflineReport>()
+            .Where(static report => report.NeedsAll)
+            .ToList();
         return candidates
             .Take(TelemetryReading.MaximumCount)
             .FirstOrDefault(filter =>
                 IsUsable(filter)
+                && !partial.Exists(report => TopicFilter.Matches(filter, report.Topic))
                 && !topics.Exists(topic => TopicFilter.Matches(filter, topic.Name) && !reports.Contains(topic.Name))
                 && !settings.Fields.Exists(field => TopicFilter.Overlap(settings.Topics.GetValueOrDefault(field, settings.Filter), filter))
             );

@@ -16,11 +16,26 @@ internal sealed record ValueSet(IReadOnlyList<string> Listed, bool IsInverted = 
     /// <summary>No value.</summary>
     public static ValueSet Empty { get; } = new([]);
 
+    /// <summary>The rule's <c>endsAfter</c>; null for none.</summary>
+    public string? EndsAfter { get; init; }
+
+    /// <summary>A value that is not in the set.</summary>
+    public string Normal =>
+        IsInverted ? Listed[0]
+        : Has("OFF") ? "ON"
+        : "OFF";
+
     /// <summary>Reads a rule; null for anything else.</summary>
-    public static ValueSet? Of(JsonNode? rule) =>
-        ((rule as JsonObject)?["not"] ?? rule) is JsonArray list
-            ? new([.. list.Select(static value => value?.ToString() ?? "null")], rule is JsonObject)
+    public static ValueSet? Of(JsonNode? rule)
+    {
+        var keys = rule as JsonObject;
+        return (keys?["not"] ?? keys?["is"] ?? rule) is JsonArray list
+            ? new([.. list.Select(static value => value?.ToString() ?? "null")], keys?["not"] is not null)
+            {
+                EndsAfter = keys?["endsAfter"]?.ToString(),
+            }
             : null;
+    }
 
     /// <summary>All other values.</summary>
     public ValueSet Not() => this with { IsInverted = !IsInverted };
@@ -34,18 +49,31 @@ internal sealed record ValueSet(IReadOnlyList<string> Listed, bool IsInverted = 
             : new([.. first.Listed, .. second.Listed.Where(value => !first.Has(value))]);
         var isContradiction =
             both.Has("true") && both.Has("false") && Has("true") != Has("false") && other.Has("true") != other.Has("false");
-        return isContradiction || both is { IsInverted: true, Listed: [] } or { Listed.Count: > MaxListed } ? null : both;
+        return isContradiction || both is { IsInverted: true, Listed: [] } or { Listed.Count: > MaxListed }
+            ? null
+            : both with
+            {
+                EndsAfter = EndsAfter ?? other.EndsAfter,
+            };
     }
 
     /// <summary>The rule.</summary>
     public JsonNode ToJson()
     {
         JsonArray list = new([.. Listed.Select(static value => (JsonNode?)value)]);
-        return IsInverted ? new JsonObject { ["not"] = list } : list;
+        if (!IsInverted && EndsAfter is null)
+        {
+            return list;
+        }
+
+        JsonObject rule = new() { [IsInverted ? "not" : "is"] = list };
+        DescribedKeys.Set(rule, EndsAfter, "endsAfter");
+        return rule;
     }
 
     /// <inheritdoc/>
-    public bool Equals(ValueSet? other) => other is not null && IsInverted == other.IsInverted && Listed.SequenceEqual(other.Listed);
+    public bool Equals(ValueSet? other) =>
+        other is not null && (IsInverted, EndsAfter) == (other.IsInverted, other.EndsAfter) && Listed.SequenceEqual(other.Listed);
 
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(IsInverted, Listed.Count);

@@ -21,6 +21,9 @@ internal sealed partial class ValueTemplate
     private const string Inline = @"\{\{-?(" + Test + $@"|\s*(?<then>{Literal})\s*if{Test}else\s*(?<else>{Literal})\s*" + @")-?\}\}";
     private const string Block = @"\{%-?\s*if" + Test + @"-?%\}(?<then>[^{}'§]*)\{%-?\s*else\s*-?%\}(?<else>[^{}'§]*)\{%-?\s*endif\s*-?%\}";
 
+    private const string OneDefined = @"value_json(\.\w+|\[[^\[\]]*\])*\s+is\s+(defined|not\s+none)";
+    private const string Defined = $@"{OneDefined}(\s+and\s+{OneDefined})*";
+
     private static readonly string[] s_falseValues = ["0", string.Empty, "null"];
 
     private readonly Match _form;
@@ -53,7 +56,7 @@ internal sealed partial class ValueTemplate
     /// <summary>Reads a template; null if it does not read exactly one field.</summary>
     public static ValueTemplate? Of(string? template)
     {
-        template ??= "{{ value }}";
+        template = template is { Length: <= Longest } ? Guard().Replace(template, "${kept}") : template ?? "{{ value }}";
         var uses = template.Length > Longest || template.Contains(Field, StringComparison.Ordinal) ? [] : Use().Matches(template).ToList();
         return uses.Select(PathOf).Distinct(StringComparer.Ordinal).ToList() is [var path]
             ? new(path, uses.TrueForAll(static use => use.Groups["json"].Success), Use().Replace(template, Field))
@@ -106,6 +109,15 @@ internal sealed partial class ValueTemplate
 
     [GeneratedRegex($@"^\s*({Inline}|{Block})\s*$", RegexOptions.ExplicitCapture, MatchMilliseconds)]
     private static partial Regex Form();
+
+    // A test that the field is defined changes nothing for messages that have the field.
+    [GeneratedRegex(
+        $@"\s+if\s+{Defined}(\s+else\s+({Literal}|[Nn]one))?(?<kept>\s*-?\}}\}})"
+            + $@"|^\s*\{{%-?\s*if\s+{Defined}\s*-?%\}}(?<kept>\s*\{{\{{[^{{}}]*\}}\}}\s*)\{{%-?\s*endif\s*-?%\}}\s*$",
+        RegexOptions.ExplicitCapture,
+        MatchMilliseconds
+    )]
+    private static partial Regex Guard();
 
     private bool Has(string group) => _form.Groups[group].Success;
 
