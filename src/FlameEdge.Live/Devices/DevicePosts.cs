@@ -67,10 +67,20 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     /// <summary>Announces a device.</summary>
     public void Announce(WatchedDevice device)
     {
-        if (Announcement is not null)
+        if (Announcement is null)
         {
-            _due.Posts.Add(new(device.Level, LiveKind.Discovery, Announcement(device.Level, device.Shown, _outputs, device.Captions)));
+            return;
         }
+
+        // If the first message removes entities, the second one omits them.
+        var first = Announcement(device.Level, device.Shown, _outputs, device.Captions);
+        var second = Announcement(device.Level, device.Shown, _outputs, device.Captions);
+        if (!first.AsSpan().SequenceEqual(second))
+        {
+            _due.Posts.Add(new(device.Level, LiveKind.Discovery, first) { IsRemoval = true });
+        }
+
+        _due.Posts.Add(new(device.Level, LiveKind.Discovery, second));
     }
 
     /// <summary>Sets the outputs of the model in use. Returns true if they have changed.</summary>
@@ -84,7 +94,7 @@ internal sealed class DevicePosts(MonitorRules terms, DateTimeOffset begun, Impa
     /// <summary>Announces all devices again.</summary>
     public void AnnounceAgain(IEnumerable<WatchedDevice> devices)
     {
-        _due.Posts.RemoveAll(static post => post is { Kind: LiveKind.Discovery, Payload: not null });
+        _due.Posts.RemoveAll(static post => post is { Kind: LiveKind.Discovery, Payload: not null, IsRemoval: false });
         foreach (var device in devices)
         {
             Announce(device);

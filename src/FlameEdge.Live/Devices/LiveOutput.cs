@@ -50,6 +50,9 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
     /// <summary>The state as an entry of the history; null if the message is not a device's state.</summary>
     public LiveEarlierState? Shown { get; init; }
 
+    /// <summary>True for an announcement that removes entities. A later one cannot replace it.</summary>
+    public bool IsRemoval { get; init; }
+
     /// <summary>Serializes a question. If it is too long, the reasons and then the last classes are left out.</summary>
     public static byte[] Of(LiveQuestion question)
     {

@@ -2,55 +2,67 @@ using System.Text.Json.Nodes;
 
 namespace FlameEdge.Live.HomeAssistant;
 
-/// <summary>The entities that were ever announced for the devices of a dataset. Thread-safe.</summary>
+/// <summary>The entities that are announced for the devices of a dataset. Thread-safe.</summary>
 /// <remarks>
-/// Home Assistant keeps an entity that a later message omits. It removes an entity that is announced with only its platform.
+/// Some versions of Home Assistant remove an entity that is announced with only its platform, and others one that a message omits.
+/// So a removal takes both messages, and no message omits an entity that stays.
 /// </remarks>
 /// <param name="platforms">The platform of each entity of earlier runs, by its key.</param>
 internal sealed class AnnouncedEntities(Dictionary<string, string> platforms)
 {
-    // A message has room for fewer than 200 entities, so this covers those of the present model and of the previous one.
-    private const int MaxCount = 400;
-
     private readonly Lock _gate = new();
-    private readonly OrderedDictionary<string, string> _platforms = new(platforms, StringComparer.Ordinal);
 
-    /// <summary>Notes the entities of a message. If there are too many, the oldest removed ones are forgotten.</summary>
-    public void Note(JsonObject components)
+    // A device that this run has not announced yet has the stored entities.
+    private readonly Dictionary<string, Dictionary<string, string>> _ofDevices = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _stored = platforms;
+    private Dictionary<string, string> _last = platforms;
+
+    /// <summary>The measured values of the last model that was open; null if they are not known.</summary>
+    public AnnouncedNumbers? Numbers { get; set; }
+
+    /// <summary>Notes the entities of a device's message.</summary>
+    /// <param name="isWhole">False if the message may lack entities that exist.</param>
+    public void Note(string level, JsonObject components, bool isWhole)
     {
         lock (_gate)
         {
-            foreach (var (key, component) in components)
-            {
-                if (component?["p"]?.GetValue<string>() is { } platform)
-                {
-                    _platforms[key] = platform;
-                }
-            }
+            var present = components
+                .Where(static one => one.Value is JsonObject { Count: > 1 })
+                .Select(static one => KeyValuePair.Create(one.Key, $"{one.Value?["p"]}"))
+                .UnionBy(isWhole ? [] : Of(level), static one => one.Key)
+                .ToDictionary(StringComparer.Ordinal);
 
-            var removed = _platforms.Keys.Where(key => components[key] is JsonObject { Count: 1 });
-            foreach (var key in removed.Take(_platforms.Count - MaxCount).ToList())
-            {
-                _platforms.Remove(key);
-            }
+            // Thousands of devices share one list.
+            _last = present.SequenceEqual(_last) ? _last : present;
+            _ofDevices[level] = _last;
         }
     }
 
-    /// <summary>Adds a removal to a message for each earlier entity that the message lacks.</summary>
-    public void AddRemovals(JsonObject components)
+    /// <summary>Adds a removal to a device's message for each entity that its previous message had and this one lacks.</summary>
+    public void AddRemovals(string level, JsonObject components)
     {
-        foreach (var (key, platform) in Copy().Where(entity => !components.ContainsKey(entity.Key)))
+        lock (_gate)
         {
-            components[key] = new JsonObject { ["p"] = platform };
+            foreach (var (key, platform) in Of(level).Where(entity => !components.ContainsKey(entity.Key)))
+            {
+                components[key] = new JsonObject { ["p"] = platform };
+            }
         }
     }
 
-    /// <summary>The platform of each entity, by its key.</summary>
+    /// <summary>The platform of each entity that any device has, by its key.</summary>
     public Dictionary<string, string> Copy()
     {
         lock (_gate)
         {
-            return new(_platforms, StringComparer.Ordinal);
+            return _ofDevices
+                .Values.Distinct()
+                .DefaultIfEmpty(_stored)
+                .SelectMany(static own => own)
+                .DistinctBy(static one => one.Key)
+                .ToDictionary(StringComparer.Ordinal);
         }
     }
+
+    private Dictionary<string, string> Of(string level) => _ofDevices.GetValueOrDefault(level, _stored);
 }

@@ -36,15 +36,22 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
     public byte[] Of(string level, string name, ModelOutputs outputs, DeviceCaptions? captions = null)
     {
         captions ??= DeviceCaptions.None;
-        var shown = outputs;
+        var isOpen = terms.Model is null || (!outputs.IsAssumed && outputs.Classes.Count + outputs.Numbers.Count > 0);
+        Entities.Numbers = isOpen ? AnnouncedNumbers.Of(outputs) : Entities.Numbers;
+        var shown = isOpen ? outputs : Entities.Numbers?.AddTo(outputs) ?? outputs;
         var areChoices = true;
         while (true)
         {
             var components = Components(level, name, shown, areChoices, captions);
+            if (isOpen && !IsShared(level, name))
+            {
+                Entities.AddRemovals(level, components);
+            }
+
             var message = Message(level, name, captions.Place, components);
             if (message.Length <= LiveTopic.LongestListBytes || !areChoices)
             {
-                Entities.Note(components);
+                Entities.Note(level, components, isOpen);
                 return message;
             }
 
@@ -130,13 +137,6 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         }
 
         AddValues(components, id, level, outputs, areChoices, captions);
-
-        // Until the model is open, it is not known which entities it has.
-        if (terms.Model is null || (!outputs.IsAssumed && outputs.Classes.Count + outputs.Numbers.Count > 0))
-        {
-            Entities.AddRemovals(components);
-        }
-
         return components;
     }
 
@@ -153,8 +153,6 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         };
         if (outputs.Numbers.Count > 0)
         {
-            // This removes a class sensor that was announced before the model was open.
-            components["class"] = new JsonObject { ["p"] = "sensor" };
             NumberSensors.Add(components, id, outputs, captions);
         }
         else if (terms.Model is not null)

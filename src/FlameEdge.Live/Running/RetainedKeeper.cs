@@ -42,7 +42,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
         _stored = await host.State.ReadAsync(Collection, Key, cancellationToken) ?? _stored;
         foreach (var (name, dataset) in PostedJson.Default.Datasets.TryRead(_stored) ?? [])
         {
-            _entities[name] = new(dataset.Entities);
+            _entities[name] = new(dataset.Entities) { Numbers = dataset.Numbers };
             if (dataset.Discovery is { } prefix)
             {
                 board.DiscoveryPrefixes[name] = prefix;
@@ -98,6 +98,9 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
                 dataset =>
                     announced.Contains(dataset.Key)
                         ? new PostedDataset(dataset.Value, board.DiscoveryPrefixes[dataset.Key], EntitiesOf(dataset.Key).Copy())
+                        {
+                            Numbers = EntitiesOf(dataset.Key).Numbers,
+                        }
                         : new PostedDataset(dataset.Value, null, []),
                 StringComparer.Ordinal
             );

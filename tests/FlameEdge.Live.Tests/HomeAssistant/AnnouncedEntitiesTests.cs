@@ -32,11 +32,30 @@ public sealed class AnnouncedEntitiesTests
     {
         Announce(s_terms with { Model = "baking", QuestionsPerDay = 3 }, s_heat);
 
-        Assert.Null(Announce(s_terms with { Model = "baking", QuestionsPerDay = 3 }, new([]))["heat_value"]);
+        Assert.NotNull(Announce(s_terms with { Model = "baking", QuestionsPerDay = 3 }, new([]))["heat_value"]?["uniq_id"]);
         var without = Announce(s_terms, new([]));
         Assert.Equal("""{"p":"sensor"}""", without["heat_value"]?.ToJsonString());
-        Assert.Equal("""{"p":"sensor"}""", without["class"]?.ToJsonString());
+
         Assert.Equal("""{"p":"binary_sensor"}""", without["question"]?.ToJsonString());
+        Assert.Null(Announce(s_terms, new([]))["heat_value"]);
+    }
+
+    [Fact]
+    public void A_removal_is_one_message_with_only_the_platform_and_then_one_without_the_entity()
+    {
+        var entities = new AnnouncedEntities(new() { ["class"] = "sensor" });
+        var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), s_terms) { Entities = entities };
+        var monitor = new DatasetMonitor(s_terms, new FakeTimeProvider(), announcement.Of);
+
+        monitor.NoteMessage("oven-1");
+        monitor.AnnounceAgain();
+
+        var messages = monitor.TakeDue().Posts.Where(static post => post.Kind == LiveKind.Discovery);
+        Assert.Equal(
+            ["""{"p":"sensor"}""", null],
+            messages.Select(static post => JsonNode.Parse(post.Payload)?["cmps"]?["class"]?.ToJsonString())
+        );
+        Assert.DoesNotContain("class", entities.Copy().Keys);
     }
 
     [Fact]
@@ -105,7 +124,7 @@ public sealed class AnnouncedEntitiesTests
         monitor.NoteMessage("oven-1");
 
         var message = Assert.Single(monitor.TakeDue().Posts, static post => post.Kind == LiveKind.Discovery).Payload;
-        Assert.Null(JsonNode.Parse(message)?["cmps"]?["heat_value"]);
+        Assert.Equal("°C", (string?)JsonNode.Parse(message)?["cmps"]?["heat_value"]?["unit_of_meas"]);
     }
 
     [Fact]
@@ -120,7 +139,7 @@ public sealed class AnnouncedEntitiesTests
             Assert.Equal(model == 0 ? null : """{"p":"sensor"}""", entities[$"m{model - 1}-z39_value"]?.ToJsonString());
         }
 
-        Assert.Equal(400, _entities.Copy().Count);
+        Assert.Equal(80, _entities.Copy().Keys.Count(static key => key.Contains("-z", StringComparison.Ordinal)));
     }
 
     [Fact]

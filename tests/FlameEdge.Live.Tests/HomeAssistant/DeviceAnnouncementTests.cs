@@ -142,8 +142,7 @@ public sealed class DeviceAnnouncementTests
             .EnumerateObject()
             .ToDictionary(entity => entity.Name, entity => entity.Value);
 
-        // With nothing but its platform an entity is removed.
-        Assert.Equal("{\"p\":\"sensor\"}", entities["class"].GetRawText());
+        Assert.DoesNotContain("class", entities.Keys);
         Assert.Equal("usual, unusual", Choices(entities["answer"]));
         var found = entities
             .Where(entity => entity.Key.Contains('_', StringComparison.Ordinal))
