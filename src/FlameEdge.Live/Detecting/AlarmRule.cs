@@ -63,10 +63,10 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
 
     private DailyChecks? Daily => Levels?.Checks;
 
-    private bool HasShifted => IsSlow && Daily?.HasShifted == true;
-
     // One spike shifts the moving mean too. So on a spiky device the windows themselves must stay beyond the limit.
     private bool HasLastingShift => HasShifted && (Daily?.IsSpiky != true || _windowsAbove > UsualSpikes.LongestSpike);
+
+    private bool HasShifted => IsSlow && Daily?.HasShifted == true;
 
     /// <summary>Whether a check is chosen and has a limit.</summary>
     public bool IsReady(Check check) =>
@@ -84,7 +84,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
         _ofLimit[(int)Check.Range] = ofRange ?? double.NaN;
         _windowsAbove = ofRange > 1 ? Math.Min(_windowsAbove + 1, WindowsBetweenModes) : 0;
         _isResting = moment.Has(WindowFacts.Resting);
-        if (settings.Checks.Has(Check.Week))
+        if (settings.Checks.Has(Check.Week) && !moment.Has(WindowFacts.Wandering))
         {
             ExcuseHabit(moment);
         }
@@ -118,7 +118,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     /// <summary>True if the last window's score keeps an active check on.</summary>
     public bool Keeps(Check check) => settings.Checks.Has(check) && _ofLimit[(int)check] > EndOf(check);
 
-    // A habit begins no alarm. It does not end one either.
+    // A habit begins no alarm, and ends none. On a device that wanders, chance makes too many habits.
     private void ExcuseHabit(in Moment moment)
     {
         var highest = 0.0;
@@ -131,7 +131,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
         {
             foreach (var check in s_brief)
             {
-                _ofLimit[(int)check] = Math.Min(_ofLimit[(int)check], SlowEnd);
+                _ofLimit[(int)check] = Math.Min(_ofLimit[(int)check], LowestEnd);
             }
         }
     }

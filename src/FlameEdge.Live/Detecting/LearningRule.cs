@@ -6,15 +6,15 @@ namespace FlameEdge.Live.Detecting;
 internal static class LearningRule
 {
     /// <summary>True if a window with these facts may be learned.</summary>
-    public static bool Allows(Lesson lesson, WindowFacts facts) => (facts & BarredBy(lesson)) == 0;
+    public static bool Allows(Lesson lesson, WindowFacts facts) => (facts & BarredBy(lesson)) == None;
 
     private static WindowFacts BarredBy(Lesson lesson) =>
         lesson switch
         {
             Lesson.Modes => Alarm,
-            Lesson.RangeLimit or Lesson.Habits => KnownFault,
-            Lesson.Bands or Lesson.Stillness or Lesson.FarLimit => KnownFault | LastingAlarm,
+
+            Lesson.Bands => KnownFault | LastingAlarm,
             Lesson.Hours or Lesson.Relation => KnownFault | LastingAlarm | Gross,
-            _ => Gross,
+            _ => KnownFault,
         };
 }

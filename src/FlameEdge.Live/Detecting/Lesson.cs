@@ -24,7 +24,7 @@ internal enum Lesson
     /// <summary>The limit of <c>relation</c> for single windows.</summary>
     FarLimit,
 
-    /// <summary>The hours of the last weeks, for <c>week</c> and <c>drift</c>.</summary>
+    /// <summary>The hours of the last weeks, for <c>week</c>.</summary>
     Weeks,
 
     /// <summary>Unusual behaviour that comes at one time of each week.</summary>

@@ -15,23 +15,31 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
     /// <summary>The number of recent days that count for a limit.</summary>
     public const int MaxDays = 28;
 
+    /// <summary>The days of a week.</summary>
+    public const int DaysOfWeek = 7;
+
+    /// <summary>A cap on scores, far beyond every limit.</summary>
+    public const double MaxScore = 1e6;
+
     /// <summary>For <see cref="Check.Range"/>.</summary>
     public static readonly LimitRule Range = new(Part: 1, AssumedSpread: 0.5, AssumedDays: 4, Caution: 0, Tail: 1);
 
     /// <summary>For <see cref="Check.Relation"/>.</summary>
     public static readonly LimitRule Relation = new(Part: 1.0 / 3, AssumedSpread: 0.3, AssumedDays: 16, Caution: 1, Tail: 0);
 
-    /// <summary>For <see cref="Check.Record"/>, <see cref="Check.Jump"/> and <see cref="Check.Clock"/>.</summary>
+    /// <summary>For <see cref="Check.Record"/> and <see cref="Check.Clock"/>.</summary>
     public static readonly LimitRule Band = new(Part: 1.0 / 3, AssumedSpread: 0.2, AssumedDays: 16, Caution: 1, Tail: 1) { Least = 1.3 };
+
+    /// <summary>For <see cref="Check.Jump"/>. Changes vary more from day to day than levels do.</summary>
+    public static readonly LimitRule Jump = Band with { Least = 1.8 };
 
     /// <summary>For <see cref="Check.Far"/>, whose scores are deviations. At one false alarm a week it is 1.5 times the median.</summary>
     public static readonly LimitRule Far = new(Part: 1.0 / 3, AssumedSpread: 0.15, AssumedDays: 1000, Caution: 0, Tail: 1)
     {
-        Least = 8,
+        Least = 10,
         CountsFirstDay = false,
     };
 
-    private const int DaysOfWeek = 7;
     private const double LowPart = 0.1;
 
     // The start of the tail, in units of the distribution's scale. A day lies beyond it about once a month.

@@ -11,7 +11,7 @@ internal readonly record struct Moment(TimeSpan Age, DateTimeOffset Utc, TimeSpa
     public long PlantTicks { get; init; } = Utc.UtcTicks;
 
     /// <summary>True if any of these facts holds.</summary>
-    public bool Has(WindowFacts facts) => (Facts & facts) != 0;
+    public bool Has(WindowFacts facts) => (Facts & facts) != WindowFacts.None;
 
     /// <inheritdoc cref="LearningRule.Allows"/>
     public bool Teaches(Lesson lesson) => LearningRule.Allows(lesson, Facts);

@@ -9,8 +9,6 @@ namespace FlameEdge.Live.Detecting;
 /// <param name="isKept">True if a person marked the mode as usual, so that it is kept.</param>
 internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bool isKept)
 {
-    // A cap on scores, far beyond every limit.
-    private const double MaxScore = 1e6;
     private const double MuchSmaller = 0.2;
 
     /// <summary>The lower end of the usual range of each value.</summary>
@@ -103,7 +101,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
             }
         }
 
-        return score < 0 ? null : Math.Min(score, MaxScore);
+        return score < 0 ? null : Math.Min(score, LimitRule.MaxScore);
     }
 
     /// <summary>How little a window resembles the mode. Each value counts at most 1, so one faulty value cannot decide.</summary>
@@ -126,7 +124,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         for (var value = 0; value < Math.Min(window.Length, lows.Length); value++)
         {
             var distance = Math.Abs((2.0 * window[value]) - lows[value] - highs[value]) / ((double)highs[value] - lows[value]);
-            sum += distance > 1 ? Math.Log(Math.Min(distance, MaxScore)) : 0;
+            sum += distance > 1 ? Math.Log(Math.Min(distance, LimitRule.MaxScore)) : 0;
         }
 
         return sum;

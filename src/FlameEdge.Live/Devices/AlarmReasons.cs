@@ -18,6 +18,9 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
     /// <summary>The last window without a sign of an alarm; empty if it is not known.</summary>
     public float[] Sound { get; init; } = [];
 
+    /// <summary>The fields that have just become gross, as bits. They come first.</summary>
+    public ulong Joined { get; init; }
+
     /// <summary>Up to three different values: first the most deviating value of each active check, then the next ones.</summary>
     /// <param name="on">The checks that are on.</param>
     /// <param name="begun">The checks that have just gone on. They come first.</param>
@@ -36,6 +39,11 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
         if (on.Has(Check.Drift))
         {
             chosen = chosen.Take(1).Concat(FindingsOf(Check.Drift)).Concat(chosen);
+        }
+
+        if (Joined != 0 && daily?.FindingsOf(Joined).ToList() is { } joined)
+        {
+            chosen = chosen.Concat(joined).OrderByDescending(one => joined.Exists(gross => gross.Value == one.Value));
         }
 
         return [.. chosen.DistinctBy(static finding => finding.Value).Take(MaxReasons).Select(ReasonOf)];

@@ -15,6 +15,7 @@ internal sealed class UsualWatch
     private readonly CheckAlarms _alarms;
     private readonly WindowPace _pace;
     private readonly Detector _detector;
+    private readonly GrossNews _news;
     private float[] _window;
     private float[] _sound = [];
     private bool _isJudged;
@@ -40,6 +41,7 @@ internal sealed class UsualWatch
         _usual = new(_settings, Names.Length, memory?.Usual?.For(_judged.Names, TimeSpan.FromSeconds(memory.WatchedSeconds)));
         var last = memory?.Unusual ?? new(memory?.Alarm?.Kind == "unusual" ? HeldMemory.On : null);
         _alarms = new(_settings, last.Checks ?? (last.Held is { } held ? [new(CheckSet.NameOf(Check.Range), held)] : []), now);
+        _news = new(_settings, _alarms.IsOn);
         _pace = new(TimeSpan.FromSeconds(last.StepSeconds));
         _detector = new(_settings, _usual, _alarms, _pace) { Rule = { Levels = LevelsOf(memory?.Checks) } };
         _window = memory?.Usual?.Values?.SequenceEqual(terms.Values) == false ? [] : _judged.Narrow(last.Window ?? []);
@@ -67,6 +69,12 @@ internal sealed class UsualWatch
 
     /// <inheritdoc cref="Detecting.Daily.FarMisses.IsSpiky"/>
     public bool IsSpiky => _detector.Daily?.IsSpiky == true;
+
+    /// <inheritdoc cref="Detecting.Daily.DailyChecks.IsDamaged"/>
+    public bool IsDamaged => _detector.Daily?.IsDamaged == true;
+
+    /// <summary>The fields that have become gross at the last <see cref="Tick"/>, as bits.</summary>
+    public ulong Joined { get; private set; }
 
     /// <summary>True if the last window is gross, and the device is past its first week, in which it shows new behaviour every day.</summary>
     public bool IsGross => _detector.Daily?.IsGross == true;
@@ -102,7 +110,7 @@ internal sealed class UsualWatch
     public TimeSpan? ChangingSince => _alarms.ChangingSince;
 
     /// <inheritdoc cref="CheckAlarms.ChangesAt"/>
-    public TimeSpan? ChangesAt => _alarms.ChangesAt;
+    public TimeSpan? ChangesAt => _news.ChangesAt is { } at && !(_alarms.ChangesAt < at) ? at : _alarms.ChangesAt;
 
     /// <summary>True while windows are above a settled limit, and during the alarm that follows.</summary>
     public bool IsInDoubt => _usual.IsSettled && _detector.Rule.IsInDoubt;
@@ -197,6 +205,7 @@ internal sealed class UsualWatch
             }
         }
 
+        Joined = _hasNews ? _news.Update(_detector.Rule.Keeps(Check.Record) ? _detector.Daily?.HugeFields ?? 0 : 0, now) : 0;
         Begun = new(_alarms.On.Bits & ~before.Bits);
         _isChanged |= _alarms.On != before;
 
@@ -315,7 +324,10 @@ internal sealed class UsualWatch
     /// <summary>The values that the active checks find unusual. If there are none, the values furthest from their usual range.</summary>
     /// <param name="isBegunFirst">False to leave the checks that have just gone on in their usual order.</param>
     public IReadOnlyList<LiveReason> Reasons(bool isBegunFirst = true) =>
-        new AlarmReasons(_terms, Names, JudgedRanges(), _detector.Daily) { Sound = _sound }.Of(_alarms.On, isBegunFirst ? Begun : default);
+        new AlarmReasons(_terms, Names, JudgedRanges(), _detector.Daily) { Sound = _sound, Joined = Joined }.Of(
+            _alarms.On,
+            isBegunFirst ? Begun : default
+        );
 
     /// <summary>The usual range of each value, and the limits at which <c>range</c> would raise an alarm now.</summary>
     public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(_terms, Names, JudgedRanges(), null).Limits();

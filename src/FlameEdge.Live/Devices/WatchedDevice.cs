@@ -129,6 +129,9 @@ internal sealed class WatchedDevice
     /// <summary>What an answer can refer to.</summary>
     public AnswerTargets Targets { get; }
 
+    /// <inheritdoc cref="UsualWatch.IsDamaged"/>
+    public bool HasLostChecks => _usual.IsDamaged;
+
     /// <summary>Its states.</summary>
     public StateWatch States => _sources.States;
 

@@ -12,16 +12,21 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
 
     private const double DayQuantile = 0.9;
 
-    // A cap on scores, far beyond every limit.
-    private const double MaxScore = 1e6;
+    // A value is calm if its band is at most this many times as wide as its usual day. Other values cannot lift its limit above the last.
+    private const int DaysForCalm = 4;
+    private const double TimesUsualDay = 1.5;
+    private const double CalmLimit = 4;
+
     private readonly int _start = (int)signal * count;
     private readonly double[] _middles = Row.Unknown<double>(count);
     private readonly double[] _halves = Row.Unknown<double>(count);
     private readonly double[] _least = new double[count];
     private readonly double[] _steps = new double[count];
 
+    private readonly bool[] _isCalm = new bool[count];
+
     /// <summary>The limit for the band's score.</summary>
-    public CheckLimit Limit { get; } = new(LimitRule.Band, settings);
+    public CheckLimit Limit { get; } = new(signal == BandSignal.Jump ? LimitRule.Jump : LimitRule.Band, settings);
 
     /// <summary>True if a value has a band.</summary>
     public bool IsKnown => !Array.TrueForAll(_halves, double.IsNaN);
@@ -29,33 +34,32 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
     /// <summary>The band of a value; NaN while it has none.</summary>
     public (double Middle, double Half) Of(int value) => (_middles[value], _halves[value]);
 
+    /// <summary>True if a value has reached about the same extremes on all its days.</summary>
+    public bool IsCalm(int value) => _isCalm[value];
+
     /// <summary>The <see cref="SensorStep"/> of a value; 0 for none.</summary>
     public double StepOf(int value) => _steps[value];
 
     /// <summary>How far a value is from the middle of its band: 1 is at the band's end. NaN if that is not known.</summary>
-    public double ScoreOf(ReadOnlySpan<float> signals, int value)
-    {
-        var number = signals[_start + value];
-        var score = SensorStep.Forgive(Math.Abs(number - _middles[value]) / _halves[value], _halves[value], _steps[value]);
+    /// <remarks>The score of a value with a lower limit of its own is raised by as much.</remarks>
+    public double ScoreOf(ReadOnlySpan<float> signals, int value) => PlainScoreOf(signals, value) * FactorOf(value);
 
-        // These signals are differences from what is expected. Their band need not include 0, but no difference is no fault.
-        return signal is BandSignal.Clock or BandSignal.Jump ? Math.Min(score, Math.Abs(number) / _least[value]) : score;
-    }
+    /// <summary>The limit of one value, in halves of its band.</summary>
+    public double LimitOf(int value) => Limit.Value / FactorOf(value);
 
-    /// <summary>The highest score of all values; NaN if none is known.</summary>
-    public double Score(ReadOnlySpan<float> signals)
+    /// <summary>The highest score of all values, and the same without their own limits; NaN if none is known.</summary>
+    public (double Judged, double Plain) Score(ReadOnlySpan<float> signals)
     {
-        var highest = -1.0;
+        var (judged, plain) = (-1.0, -1.0);
         for (var value = 0; value < count; value++)
         {
-            var score = ScoreOf(signals, value);
-            if (score > highest)
-            {
-                highest = score;
-            }
+            var score = PlainScoreOf(signals, value);
+            plain = score > plain ? score : plain;
+            score *= FactorOf(value);
+            judged = score > judged ? score : judged;
         }
 
-        return highest < 0 ? double.NaN : Math.Min(highest, MaxScore);
+        return plain < 0 ? (double.NaN, double.NaN) : (Math.Min(judged, LimitRule.MaxScore), Math.Min(plain, LimitRule.MaxScore));
     }
 
     /// <summary>A value's highest score of a day, as a fraction of the limit.</summary>
@@ -91,14 +95,38 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
             var wholeDays = known[value].Count == allDays ? allDays : known[value].Count - 1;
             var (middle, half) = wholeDays > 0 ? BandOf(known[value], _start + value) : (double.NaN, double.NaN);
             _middles[value] = middle;
+            _isCalm[value] =
+                signal == BandSignal.Record && wholeDays >= DaysForCalm && 2 * half < TimesUsualDay * UsualWidthOf(known[value], value);
             _steps[value] = StepOf(known[value], value);
             _least[value] = resolutions[value];
             _halves[value] = Math.Max(half, _least[value]) * (1 + (1.0 / wholeDays)) / (1 + (1.0 / allDays));
         }
     }
 
+    // An answer splits its day into parts of the same age.
+    private static double UsualWidthOf(List<DayExtremes> days, int value) =>
+        Quantiles.At<float>(
+            [
+                .. days.GroupBy(static day => day.DaysAgo)
+                    .Select(parts => parts.Max(day => day.Highs[value]) - parts.Min(day => day.Lows[value]))
+                    .Order(),
+            ],
+            0.5
+        );
+
     private static double StepOf(List<DayExtremes> days, int value) =>
         SensorStep.Of([.. days.Select(day => day.Lows[value]).Concat(days.Select(day => day.Highs[value])).Order()]);
+
+    private double FactorOf(int value) => _isCalm[value] && Limit.Value > CalmLimit ? Limit.Value / CalmLimit : 1;
+
+    private double PlainScoreOf(ReadOnlySpan<float> signals, int value)
+    {
+        var number = signals[_start + value];
+        var score = SensorStep.Forgive(Math.Abs(number - _middles[value]) / _halves[value], _halves[value], _steps[value]);
+
+        // These signals are differences from what is expected. Their band need not include 0, but no difference is no fault.
+        return signal is BandSignal.Clock or BandSignal.Jump ? Math.Min(score, Math.Abs(number) / _least[value]) : score;
+    }
 
     private (double Middle, double Half) BandOf(List<DayExtremes> days, int at)
     {

@@ -1,3 +1,5 @@
+using FlameEdge.Live.Detecting.Levels;
+
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The checks <c>record</c>, <c>jump</c> and <c>clock</c>: they compare a signal of each value with its last 28 days.</summary>
@@ -13,6 +15,10 @@ internal sealed class DailyBands
 
     // Later, only what lasts for half a day is learned. Such a change would otherwise keep a device without `acceptAfter` in alarm.
     private const int LastingHours = 12;
+
+    // Time accepts the gross numbers of a calm value only if it was beyond its limit for this part of the alarm.
+    private const double PartOfChange = 1.0 / 3;
+
     private readonly TimeSpan _hour;
     private readonly ValueChoice _values;
     private readonly int _count;
@@ -22,10 +28,14 @@ internal sealed class DailyBands
     private readonly double[] _ofLimit = Row.Unknown<double>(Signals);
     private readonly double[] _scores = new double[Signals];
     private readonly List<DayExtremes> _days = [];
-    private DayExtremes _today;
-    private int _allDays;
+
+    // How many seconds each value has been beyond the limit of `record` today.
+    private readonly float[] _seconds;
     private TimeSpan _grossToday;
     private bool _wasBeyond;
+    private DayExtremes _today;
+    private int _allDays;
+    private ulong _gross;
 
     /// <param name="settings">How often a false alarm may come.</param>
     /// <param name="names">The values of a window.</param>
@@ -36,6 +46,7 @@ internal sealed class DailyBands
         _count = _values.Names.Length;
         _signals = new(_count, settings);
         _resolutions = new(_count);
+        _seconds = new float[_count];
         _bands = [.. Enum.GetValues<BandSignal>().Select(signal => new DailyBand(signal, _count, settings))];
         _today = NewDay();
     }
@@ -46,6 +57,12 @@ internal sealed class DailyBands
     /// <inheritdoc cref="FarMisses.IsSpiky"/>
     public bool IsSpiky { get; set; }
 
+    /// <summary>The fields that are gross in the last window, as bits.</summary>
+    public ulong GrossFields => _gross;
+
+    /// <summary>The calm fields that are at three times their limit in the last window, as bits.</summary>
+    public ulong HugeFields { get; private set; }
+
     /// <summary>True if the last window is beyond the limit of <c>record</c>, and no check should learn from it yet.</summary>
     public bool IsWithheld { get; private set; }
 
@@ -53,15 +70,15 @@ internal sealed class DailyBands
     public bool IsAllowed { get; private set; }
 
     /// <summary>The last window's score of <c>record</c>; NaN if it is not known.</summary>
-    public double RecordScore => _ofLimit[(int)BandSignal.Record] * _bands[(int)BandSignal.Record].Limit.Value;
+    public double RecordScore => _ofLimit[(int)BandSignal.Record] * Record.Limit.Value;
 
     /// <summary>True after the device's first week.</summary>
     public bool KnowsWeek { get; private set; }
 
     /// <summary>True if the last window is gross, and the device is past its first week.</summary>
-    public bool IsGross => KnowsWeek && !IsSpiky && _ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits;
+    public bool IsGross => KnowsWeek && GrossFields != 0;
 
-    private bool WithholdsGross => !IsSpiky && _grossToday <= _hour * (KnowsWeek ? LastingHours : BriefHours);
+    private DailyBand Record => _bands[(int)BandSignal.Record];
 
     /// <summary>Whether a signal can raise an alarm.</summary>
     public bool IsReady(BandSignal signal) =>
@@ -72,46 +89,59 @@ internal sealed class DailyBands
 
     /// <summary>The usual band of a value, by its name; NaN while it has none.</summary>
     public (double Middle, double Half) BandOf(string name) =>
-        Array.IndexOf(_values.Names, name) is >= 0 and var value ? _bands[(int)BandSignal.Record].Of(value) : (double.NaN, double.NaN);
+        Array.IndexOf(_values.Names, name) is >= 0 and var value ? Record.Of(value) : (double.NaN, double.NaN);
 
     /// <summary>The <see cref="SensorStep"/> of a value, by its name; 0 for none.</summary>
-    public double StepOf(string name) =>
-        Array.IndexOf(_values.Names, name) is >= 0 and var value ? _bands[(int)BandSignal.Record].StepOf(value) : 0;
+    public double StepOf(string name) => Array.IndexOf(_values.Names, name) is >= 0 and var value ? Record.StepOf(value) : 0;
 
     /// <summary>Judges a window.</summary>
     public void Judge(ReadOnlySpan<float> window, in Moment moment)
     {
         _wasBeyond = _ofLimit[(int)BandSignal.Record] > 1;
         KnowsWeek = moment.Age >= _hour * PastHours.Week;
-        _signals.Take(_values.Pick(window), moment, !IsSpiky && _ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits);
+        _signals.Take(_values.Pick(window), moment, GrossFields != 0);
         for (var signal = 0; signal < Signals; signal++)
         {
-            _scores[signal] = _bands[signal].Score(_signals.Last);
-            _ofLimit[signal] = _scores[signal] / _bands[signal].Limit.Value;
+            (var score, _scores[signal]) = _bands[signal].Score(_signals.Last);
+            _ofLimit[signal] = score / _bands[signal].Limit.Value;
         }
 
         var isBeyond = _ofLimit[(int)BandSignal.Record] > 1;
-        IsWithheld = isBeyond && WithholdsGross;
+        _gross = 0;
+        HugeFields = 0;
+        IsWithheld = false;
+        for (var value = 0; isBeyond && value < _count; value++)
+        {
+            var score = Record.ScoreOf(_signals.Last, value) / Record.Limit.Value;
+            _gross |= score > DailyBand.GrossLimits && !Spikes(value) ? _values.Fields[value] : 0;
+            HugeFields |= score > UsualBehaviour.GrossLimits && Record.IsCalm(value) ? _values.Fields[value] : 0;
+            IsWithheld |= score > 1 && Withholds(value);
+        }
+
         IsAllowed = isBeyond && !IsWithheld && !IsSpiky;
     }
 
     /// <summary>Notes the last window for the end of the day.</summary>
     public void Learn(in Moment moment)
     {
-        var isGross = _ofLimit[(int)BandSignal.Record] > DailyBand.GrossLimits && WithholdsGross;
         for (var signal = 0; signal < Signals; signal++)
         {
             if (!double.IsNaN(_scores[signal]))
             {
-                _bands[signal].Limit.Count(isGross ? 1 : _scores[signal], moment.Age);
+                _bands[signal].Limit.Count(GrossFields != 0 && IsWithheld ? 1 : _scores[signal], moment.Age);
             }
         }
 
-        var isBeyond = _ofLimit[(int)BandSignal.Record] > 1;
-        _grossToday += isBeyond ? moment.Passed : default;
+        if (_ofLimit[(int)BandSignal.Record] > 1)
+        {
+            // On a device that wanders, each stretch adds an hour. A value that flickers all day is then learned too.
+            _grossToday += moment.Passed + (!_wasBeyond && moment.Has(WindowFacts.Wandering) ? _hour : default);
+            for (var value = 0; value < _count; value++)
+            {
+                _seconds[value] += Record.ScoreOf(_signals.Last, value) > Record.Limit.Value ? (float)moment.Passed.TotalSeconds : 0;
+            }
+        }
 
-        // On a device that wanders, each stretch adds an hour. A value that flickers all day is then learned too.
-        _grossToday += isBeyond && !_wasBeyond && moment.Has(WindowFacts.Wandering) ? _hour : default;
         _resolutions.Note(_signals.Last[.._count]);
         _today.Note(_signals.Last, moment.Utc);
     }
@@ -127,20 +157,10 @@ internal sealed class DailyBands
             return;
         }
 
-        for (var value = 0; WithholdsGross && value < _count; value++)
-        {
-            if (_bands[(int)BandSignal.Record].OfLimit(_today, value) > DailyBand.GrossLimits)
-            {
-                Array.ForEach(_bands, band => band.Withhold(_today, value));
-            }
-        }
-
-        if (IsSpiky)
-        {
-            _days.ForEach(static day => day.Release());
-        }
-
+        WithholdGross();
+        Array.Clear(_seconds);
         _grossToday = default;
+        _days.ForEach(day => day.Release(Spikes));
         _allDays++;
         _days.ForEach(static day => day.Age());
         _resolutions.EndDay();
@@ -153,15 +173,22 @@ internal sealed class DailyBands
     /// <summary>
     /// Handles an alarm that people marked as usual. The bands include the extremes of its days for as long as those days are kept.
     /// </summary>
-    public void Accept(DateTimeOffset from, DateTimeOffset to, bool isByTime)
+    public void Accept(AcceptedChange change)
     {
-        if (HasDay && _today.Overlaps(from, to))
+        if (HasDay && _today.Overlaps(change.From, change.To))
         {
             // The answer does not cover the rest of this day.
+            WithholdGross();
             KeepToday();
         }
 
-        _days.FindAll(day => day.Overlaps(from, to)).ForEach(day => day.Accept(isByTime));
+        // A fault of another value may have come on the same day, or briefly during the alarm.
+        var rows = change.Windows.Select(window => _values.Pick(window).ToArray()).ToList();
+        int[] beyond = [.. Enumerable.Range(0, _count).Select(value => rows.Count(row => Record.ScoreOf(row, value) > Record.Limit.Value))];
+        var fewest = change.IsByTime ? rows.Count * PartOfChange : Math.Min(rows.Count, 1);
+        _days
+            .FindAll(day => day.Overlaps(change.From, change.To))
+            .ForEach(day => day.Accept(change.IsByTime, value => !Record.IsCalm(value) || beyond[value] >= fewest));
         Fit();
     }
 
@@ -192,6 +219,10 @@ internal sealed class DailyBands
             select FindingOf(signal, check, value);
     }
 
+    /// <summary>The findings of <c>record</c> in these fields.</summary>
+    public IEnumerable<Finding> FindingsOf(ulong fields) =>
+        Findings(BandSignal.Record, Check.Record).Where(found => (fields & _values.Fields[Array.IndexOf(_values.Names, found.Value)]) != 0);
+
     /// <inheritdoc cref="DailyChecks.Walk"/>
     public void Walk(StateWalk state)
     {
@@ -208,6 +239,12 @@ internal sealed class DailyBands
             state.Numbers<double>(_ofLimit);
         }
 
+        if (state.Version >= DailyChecks.WithFields)
+        {
+            state.Number(ref _gross);
+            state.OfValues<float>(_seconds);
+        }
+
         if (state.IsReading)
         {
             Fit();
@@ -215,6 +252,25 @@ internal sealed class DailyBands
     }
 
     private DayExtremes NewDay() => new(Signals * _count);
+
+    // A spiky device learns the spikes of all but its calm values. A calm value is also learned only for its own time beyond the limit.
+    private bool Spikes(int value) => IsSpiky && !Record.IsCalm(value);
+
+    private bool Withholds(int value) =>
+        !Spikes(value)
+        && (Record.IsCalm(value) ? _seconds[value] : _grossToday.TotalSeconds)
+            <= _hour.TotalSeconds * (KnowsWeek ? LastingHours : BriefHours);
+
+    private void WithholdGross()
+    {
+        for (var value = 0; value < _count; value++)
+        {
+            if (Withholds(value) && Record.OfLimit(_today, value) > DailyBand.GrossLimits)
+            {
+                Array.ForEach(_bands, band => band.Withhold(_today, value));
+            }
+        }
+    }
 
     private void KeepToday()
     {
@@ -238,8 +294,8 @@ internal sealed class DailyBands
         return new(check, _values.Names[value], number, middle - half, middle + half)
         {
             Expected = signal == BandSignal.Record ? null : expected,
-            AlarmBelow = middle - (band.Limit.Value * half),
-            AlarmAbove = middle + (band.Limit.Value * half),
+            AlarmBelow = middle - (band.LimitOf(value) * half),
+            AlarmAbove = middle + (band.LimitOf(value) * half),
         };
     }
 }

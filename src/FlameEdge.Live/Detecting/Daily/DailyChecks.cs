@@ -9,8 +9,11 @@ internal sealed class DailyChecks
     /// <summary>The first version of the binary state that has the weeks.</summary>
     public const int WithWeeks = 2;
 
-    /// <summary>The first version that has <see cref="Check.Far"/>, withheld extremes and held drifts. It is the present one.</summary>
+    /// <summary>The first version that has <see cref="Check.Far"/>, withheld extremes and held drifts.</summary>
     public const int WithFar = 3;
+
+    /// <summary>The first version that keeps gross values and habits by field. It is the present one.</summary>
+    public const int WithFields = 4;
 
     // A window is large if a miss has this many deviations, or a value is this many halves of its band from the middle.
     private const double LargeMiss = 6;
@@ -54,8 +57,14 @@ internal sealed class DailyChecks
     /// <summary>True if the moving mean of a value is beyond its limit.</summary>
     public bool HasShifted => _bands.OfLimit(BandSignal.Level) > 1;
 
+    /// <summary>True if the stored state could not be read, so that the checks have started without it.</summary>
+    public bool IsDamaged { get; set; }
+
     /// <inheritdoc cref="FarMisses.IsSpiky"/>
     public bool IsSpiky => _relation?.Far.IsSpiky == true;
+
+    /// <inheritdoc cref="DailyBands.HugeFields"/>
+    public ulong HugeFields => _bands.KnowsWeek ? _bands.HugeFields : 0;
 
     /// <inheritdoc cref="DailyBands.IsGross"/>
     public bool IsGross => _bands.IsGross || (_bands.KnowsWeek && OfLimit(Check.Far) > 1);
@@ -99,7 +108,7 @@ internal sealed class DailyChecks
         }
         catch (InvalidDataException)
         {
-            return new(settings, names, sampling);
+            return new(settings, names, sampling) { IsDamaged = true };
         }
     }
 
@@ -142,6 +151,9 @@ internal sealed class DailyChecks
             _ => _bands.Findings(SignalOf(check), check),
         };
 
+    /// <inheritdoc cref="DailyBands.FindingsOf"/>
+    public IEnumerable<Finding> FindingsOf(ulong fields) => _bands.FindingsOf(fields);
+
     /// <inheritdoc cref="DailyBands.BandOf"/>
     public (double Middle, double Half) BandOf(string name) => _bands.BandOf(name);
 
@@ -168,12 +180,12 @@ internal sealed class DailyChecks
     }
 
     /// <inheritdoc cref="WeeklyHabits.Take"/>
-    public bool IsHabit(double ofLimit, in Moment moment) => _weeks.Habits.Take(ofLimit, moment.Teaches(Lesson.Habits));
+    public bool IsHabit(double ofLimit, in Moment moment) => _weeks.Habits.Take(ofLimit, _bands.GrossFields, moment.Teaches(Lesson.Habits));
 
     /// <summary>Handles an alarm that counts as usual. Only a person can accept a stuck value, or let <c>relation</c> start again.</summary>
     public void Accept(AcceptedChange change)
     {
-        _bands.Accept(change.From, change.To, change.IsByTime);
+        _bands.Accept(change);
         _weeks.Week.Accept();
         if (change.On.Has(Check.Drift))
         {
@@ -204,6 +216,7 @@ internal sealed class DailyChecks
     {
         _bands.Reject(from, to, windows);
         _weeks.Reject(_clock.TicksAt(from), _clock.TicksAt(to));
+        _stuck.Reject(windows.Select(window => _means.Pick(window).ToArray()));
         _relation?.Far.Allowed.Clear();
     }
 
@@ -226,7 +239,8 @@ internal sealed class DailyChecks
     public void Repair()
     {
         ForgetHours();
-        EndDrifts(static _ => true);
+        _weeks.Drift.Held.Clear();
+        _relation?.Drift.Restart();
     }
 
     /// <summary>Takes back an acceptance by time.</summary>
@@ -244,8 +258,8 @@ internal sealed class DailyChecks
     /// <summary>Writes the state, or reads it.</summary>
     internal void Walk(StateWalk state)
     {
-        state.Version = state.Count(WithFar, int.MaxValue);
-        if (state.Version is < 1 or > WithFar || !state.Values([_sampling]))
+        state.Version = state.Count(WithFields, WithFields);
+        if (state.Version == 0 || !state.Values([_sampling]))
         {
             return;
         }

@@ -32,6 +32,9 @@ internal sealed class DayExtremes(int length)
     /// <summary>True if people have marked the day's alarm as usual.</summary>
     public bool IsAccepted => _accepted > 0;
 
+    /// <summary>How many days have ended since.</summary>
+    public int DaysAgo => _age;
+
     /// <summary>True before the day's first window.</summary>
     public bool IsEmpty => _fromTicks > _toTicks;
 
@@ -58,20 +61,22 @@ internal sealed class DayExtremes(int length)
         Extreme(place) = (float)ordinary;
     }
 
-    /// <summary>Puts back the extremes that were withheld.</summary>
-    public void Release()
+    /// <summary>Puts back the withheld extremes of some values.</summary>
+    public void Release(Func<int, bool> isMeant)
     {
-        _withheld.ForEach(gross => Extreme(gross.At) = gross.Number);
-        _withheld.Clear();
+        var count = length / BandSignals.Signals;
+        _withheld.FindAll(gross => isMeant(gross.At % count)).ForEach(gross => Extreme(gross.At) = gross.Number);
+        _withheld.RemoveAll(gross => isMeant(gross.At % count));
     }
 
     /// <summary>Marks the day's alarm as usual. Each jump then also counts in the opposite direction, so the return is usual too.</summary>
     /// <param name="isByTime">True for <c>acceptAfter</c>. That holds for a few days, so a fault that has passed is found again.</param>
-    public void Accept(bool isByTime)
+    /// <param name="isMeant">True for a value whose gross extremes are accepted too.</param>
+    public void Accept(bool isByTime, Func<int, bool> isMeant)
     {
-        Release();
-        _accepted = isByTime && _accepted != ForGood ? ForGood + DaysByTime : ForGood;
         var count = length / BandSignals.Signals;
+        Release(isMeant);
+        _accepted = isByTime && _accepted != ForGood ? ForGood + DaysByTime : ForGood;
         foreach (var at in Enumerable.Range((int)BandSignal.Jump * count, count))
         {
             Highs[at] = Math.Max(Highs[at], -Lows[at]);

@@ -3,6 +3,9 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <summary>Keeps the drift of one value in alarm until the value is back, or has stayed at its new level for a week.</summary>
 internal sealed class HeldDrift
 {
+    /// <summary>A value is back if it is less than this part of its drift from its old level.</summary>
+    public const double Back = 1.0 / 3;
+
     // A drift goes on if it grows by this part.
     private const double Growth = 0.1;
     private const double DaysToSettle = 7;

@@ -5,23 +5,21 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="day">The length of a day.</param>
 internal sealed class HourProfile(int count, TimeSpan day)
 {
-    private const int Hours = 24;
-
     // The daily factor on the weight of earlier days. About a week counts.
     private const double Fade = 6.0 / 7;
-    private readonly double[] _sums = new double[Hours * count];
-    private readonly double[] _counts = new double[Hours * count];
-    private readonly float[] _means = Row.Unknown<float>(Hours * count);
+    private readonly double[] _sums = new double[PastHours.Day * count];
+    private readonly double[] _counts = new double[PastHours.Day * count];
+    private readonly float[] _means = Row.Unknown<float>(PastHours.Day * count);
 
     /// <summary>
     /// Writes the usual values for this time, interpolated between the middles of two hours. NaN for a value with no learned day.
     /// </summary>
     public void At(long plantTicks, Span<float> usual)
     {
-        var place = HourOf(plantTicks) + Hours - 0.5;
+        var place = HourOf(plantTicks) + PastHours.Day - 0.5;
         var part = (float)(place - (int)place);
-        var before = _means.AsSpan((int)place % Hours * count, count);
-        var after = _means.AsSpan(((int)place + 1) % Hours * count, count);
+        var before = _means.AsSpan((int)place % PastHours.Day * count, count);
+        var after = _means.AsSpan(((int)place + 1) % PastHours.Day * count, count);
         for (var value = 0; value < count; value++)
         {
             usual[value] = (before[value] * (1 - part)) + (after[value] * part);
@@ -67,10 +65,10 @@ internal sealed class HourProfile(int count, TimeSpan day)
     /// <inheritdoc cref="DailyChecks.Walk"/>
     public void Walk(StateWalk state)
     {
-        state.OfValues<double>(_sums, Hours);
-        state.OfValues<double>(_counts, Hours);
-        state.OfValues<float>(_means, Hours);
+        state.OfValues<double>(_sums, PastHours.Day);
+        state.OfValues<double>(_counts, PastHours.Day);
+        state.OfValues<float>(_means, PastHours.Day);
     }
 
-    private double HourOf(long plantTicks) => (double)(plantTicks % day.Ticks) * Hours / day.Ticks;
+    private double HourOf(long plantTicks) => (double)(plantTicks % day.Ticks) * PastHours.Day / day.Ticks;
 }

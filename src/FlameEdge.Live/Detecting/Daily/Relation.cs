@@ -18,6 +18,9 @@ internal sealed class Relation
     private const int PartsOfResolution = 3;
     private const int MaxSources = 2;
 
+    // The misses of a value have at least this many times the model's least deviation. Nobody can act on less than 0.8 % of a value.
+    private const int LeastMiss = 4;
+
     // An accepted miss raises an alarm again when it is this many times as large.
     private const double TimesAccepted = 2;
     private readonly DetectorSettings _settings;
@@ -290,7 +293,7 @@ internal sealed class Relation
                 _sums[value] = MissSum.Of(_model.Moments.Count, _model.MissVariance(value));
             }
 
-            _sums[value].EndDay(_model.Moments.Deviation(value), least[value]);
+            _sums[value].EndDay(_model.Moments.Deviation(value), LeastMiss * least[value]);
         }
 
         _model.EndDay();

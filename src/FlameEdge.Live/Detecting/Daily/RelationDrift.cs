@@ -28,8 +28,7 @@ internal sealed class RelationDrift(int own, int inputs, DetectorSettings settin
     private const double TimesOrdinary = 2;
     private const int OrdinaryDays = 60;
 
-    // A value is back if its recent miss is less than this part of its drift. That takes longer than a weekend, which shows no wear.
-    private const double Back = 1.0 / 3;
+    // The recent miss takes longer than a weekend, which shows no wear.
     private const double RecentDays = 2.5;
 
     // The copies of the model, the mean inputs of the last days and their largest misses, each with the oldest first.
@@ -71,10 +70,22 @@ internal sealed class RelationDrift(int own, int inputs, DetectorSettings settin
         if (Held.IsOn)
         {
             _recent += Math.Min(1, partOfDay / RecentDays) * (_copies[0].MissOf(Held.Value, window) - _recent);
-            if (Held.PartOf(_recent) < Back)
+            if (Held.PartOf(_recent) < HeldDrift.Back)
             {
-                Held.Clear();
+                Restart();
             }
+        }
+    }
+
+    /// <summary>Ends a drift whose value is back, and forgets its days. They would be found again.</summary>
+    public void Restart()
+    {
+        if (Held.Value >= 0)
+        {
+            Held.Clear();
+            _days.Clear();
+            Array.Clear(_sums);
+            _windows = 0;
         }
     }
 

@@ -4,10 +4,6 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="count">The number of values.</param>
 internal sealed class Resolutions(int count)
 {
-    // Sensors hardly resolve less than this fraction of a value. For a value of 0, the constant is a little above a float's resolution near
-    // 1.
-    private const double Part = 3e-3;
-    private const double Least = 3e-6;
     private readonly double[] _known = Row.Unknown<double>(count);
     private readonly double[] _sums = new double[count];
     private readonly double[] _counts = new double[count];
@@ -33,7 +29,7 @@ internal sealed class Resolutions(int count)
     {
         for (var value = 0; value < count; value++)
         {
-            _known[value] = (Part * _sums[value] / _counts[value]) + Least;
+            _known[value] = (SensorStep.LeastPart * _sums[value] / _counts[value]) + SensorStep.Least;
         }
     }
 

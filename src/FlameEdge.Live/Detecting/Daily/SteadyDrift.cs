@@ -8,8 +8,6 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="hours">The mean of each hour.</param>
 internal sealed class SteadyDrift(string[] names, PastHours hours)
 {
-    private const int DaysOfWeek = 7;
-
     // The load of a plant often grows for two or three weeks, so a drift must show in four.
     private const int Weeks = PastHours.Weeks;
 
@@ -21,9 +19,6 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     private const double PartOfWeek = 0.2;
 
     private const int HoursApart = 6;
-
-    // A value is back if it is less than this part of its drift from its old level.
-    private const double Back = 1.0 / 3;
 
     private readonly (double Score, float Level, float Before)[] _found = new (double, float, float)[names.Length];
     private readonly long[] _acceptedUntil = new long[names.Length];
@@ -121,7 +116,7 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
         Span<float> weeks = stackalloc float[Weeks];
         for (var week = 0; week < Weeks; week++)
         {
-            weeks[week] = MiddleOf(days.Slice(week * DaysOfWeek, DaysOfWeek));
+            weeks[week] = MiddleOf(days.Slice(week * LimitRule.DaysOfWeek, LimitRule.DaysOfWeek));
         }
 
         var drift = weeks[0] - weeks[^1];
@@ -140,7 +135,8 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     {
         Span<float> changes = stackalloc float[days.Length - 1];
         var count = 0;
-        var drift = (MiddleOf(days[..DaysOfWeek]) - MiddleOf(days[^DaysOfWeek..])) / (days.Length - DaysOfWeek);
+        var drift =
+            (MiddleOf(days[..LimitRule.DaysOfWeek]) - MiddleOf(days[^LimitRule.DaysOfWeek..])) / (days.Length - LimitRule.DaysOfWeek);
         for (var day = 0; day < changes.Length; day++)
         {
             if (Math.Abs(days[day] - days[day + 1] - drift) is not float.NaN and var change)
@@ -157,7 +153,7 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     {
         _judgedAt = hours.Present / HoursApart;
         OfLimit = double.NaN;
-        Span<float> days = stackalloc float[Weeks * DaysOfWeek];
+        Span<float> days = stackalloc float[Weeks * LimitRule.DaysOfWeek];
         for (var value = 0; value < names.Length; value++)
         {
             for (var day = 0; day < days.Length; day++)
@@ -165,8 +161,8 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
                 days[day] = LevelOf(value, day);
             }
 
-            var level = MiddleOf(days[..DaysOfWeek]);
-            var before = MiddleOf(days[^DaysOfWeek..]);
+            var level = MiddleOf(days[..LimitRule.DaysOfWeek]);
+            var before = MiddleOf(days[^LimitRule.DaysOfWeek..]);
             var isJudged =
                 2 * Math.Min(_rises[value], _falls[value]) > Math.Max(_rises[value], _falls[value])
                 && hours.Present >= _acceptedUntil[value];
@@ -190,7 +186,7 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
         {
             Accept();
         }
-        else if (Held.PartOf(LevelOf(value, 0) - _before) is > -Back and < Back)
+        else if (Held.PartOf(LevelOf(value, 0) - _before) is > -HeldDrift.Back and < HeldDrift.Back)
         {
             Held.Clear();
         }
@@ -211,10 +207,10 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     // NaN sorts first, so this is NaN if most days are unknown.
     private static float MiddleOf(ReadOnlySpan<float> week)
     {
-        Span<float> sorted = stackalloc float[DaysOfWeek];
+        Span<float> sorted = stackalloc float[LimitRule.DaysOfWeek];
         week.CopyTo(sorted);
         sorted.Sort();
-        return sorted[DaysOfWeek / 2];
+        return sorted[LimitRule.DaysOfWeek / 2];
     }
 
     // The mean of the hours in the upper half of a day's range. A machine that idles shows its wear only in those.

@@ -47,7 +47,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
             }
 
             var isSame = means[value] == _last[value];
-            if (!isSame && _runs[value] > _limits[value])
+            if (!isSame && _runs[value] > _limits[value] && moment.Teaches(Lesson.Stillness))
             {
                 _rests[value] = _last[value] == _ended[value] ? _last[value] : _rests[value];
                 _ended[value] = _last[value];
@@ -122,6 +122,15 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         }
 
         NoteLimits();
+    }
+
+    /// <summary>Handles the means of windows that people have marked as unusual. No machine rests at these numbers.</summary>
+    public void Reject(IEnumerable<float[]> windows)
+    {
+        foreach (var (value, number) in windows.SelectMany(static means => means.Index()))
+        {
+            _ended[value] = number == _ended[value] ? float.NaN : _ended[value];
+        }
     }
 
     /// <summary>The values that have passed their limit, the furthest first.</summary>

@@ -17,10 +17,16 @@ internal sealed class ValueChoice
         _places = [.. list.Select(static value => value.Index)];
         _picked = new float[_places.Length];
         Names = [.. list.Select(static value => value.Item)];
+        var fields = Names.Select(static name => name[..Math.Max(0, name.LastIndexOf(' '))]).ToList();
+        var distinct = fields.Distinct().ToList();
+        Fields = [.. fields.Select(field => 1UL << distinct.IndexOf(field))];
     }
 
     /// <summary>The names of the chosen values.</summary>
     public string[] Names { get; }
+
+    /// <summary>The field of each chosen value, as a bit.</summary>
+    public ulong[] Fields { get; }
 
     /// <summary>The mean of each field, at most 64.</summary>
     public static ValueChoice Means(IReadOnlyList<string> names) =>

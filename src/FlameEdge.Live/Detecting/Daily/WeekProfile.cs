@@ -9,9 +9,10 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="hours">The mean of each hour.</param>
 internal sealed class WeekProfile(DetectorSettings settings, string[] names, PastHours hours)
 {
-    private const int JudgedHours = 4;
+    /// <summary>A fault may have begun this many hours before the check finds it.</summary>
+    public const int JudgedHours = 4;
+
     private const int FewestWeeks = 2;
-    private const int DaysOfWeek = 7;
 
     // The error of the weeks' prediction must be below this part of the days' error.
     private const double Gain = 0.8;
@@ -42,6 +43,10 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         float,
         float
     )[names.Length];
+
+    // What was expected of the hours of known faults; infinite if nothing was. `drift` needs their real means.
+    private readonly PastHours _instead = new(names.Length);
+
     private double _ofHours = double.NaN;
     private double _ofHour = double.NaN;
 
@@ -54,15 +59,18 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
     /// <summary>True if this hour differs from that of most days, and the last window is as in earlier weeks.</summary>
     public bool IsAsOtherWeeks { get; private set; }
 
+    private bool IsFault => names.Length > 0 && !float.IsNaN(_instead[0, 0]);
+
     /// <summary>Finds what to expect of the present hour. The hours before and after count too, so a late start is no miss.</summary>
     public void BeginHour()
     {
+        _instead.MoveTo(hours.Present);
         for (var value = 0; value < names.Length; value++)
         {
             var (low, high) = MiddlesOf(value, PastHours.Week, PastHours.Weeks, 0);
             var before = MiddlesOf(value, PastHours.Week, PastHours.Weeks, 1);
             var after = MiddlesOf(value, PastHours.Week, PastHours.Weeks, -1);
-            var days = MiddlesOf(value, PastHours.Day, DaysOfWeek, 0);
+            var days = MiddlesOf(value, PastHours.Day, LimitRule.DaysOfWeek, 0);
             var lowest = Math.Min(low, Math.Min(before.Low, after.Low));
             var highest = Math.Max(high, Math.Max(before.High, after.High));
             _hour[value] = (lowest, (low + high) / 2, highest, (days.Low + days.High) / 2, float.NaN, float.NaN);
@@ -93,7 +101,7 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
 
         IsAsOtherWeeks = isSpecial && fits;
         _ofHour = _hourLimit.Ordinary < Regular ? highest / _hourLimit.Value : double.NaN;
-        if (!double.IsNaN(highest))
+        if (!double.IsNaN(highest) && !IsFault)
         {
             _hourLimit.Count(Math.Max(highest, LeastScore), age);
         }
@@ -110,12 +118,26 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
             highest = double.MaxNumber(highest, ScoreOf(value));
         }
 
-        if (!double.IsNaN(highest))
+        if (!double.IsNaN(highest) && !IsFault)
         {
             _limit.Count(Math.Max(highest, LeastScore), age);
         }
 
         Judge();
+    }
+
+    /// <summary>Lets the hours of a fault count as if they had been as expected. Both ends are given in hours ago.</summary>
+    public void Reject(long first, long last)
+    {
+        _instead.Open();
+        for (var back = (int)Math.Clamp(first, -1, PastHours.Length - 1); back >= Math.Max(last, 0); back--)
+        {
+            for (var value = 0; value < names.Length && float.IsNaN(_instead[back, value]); value++)
+            {
+                var (low, high) = MiddlesOf(value, PastHours.Week, PastHours.Weeks, back);
+                _instead[back, value] = float.IsNaN(low) ? float.PositiveInfinity : (low + high) / 2;
+            }
+        }
     }
 
     /// <summary>Forgets the last hours, because of a break or an answer.</summary>
@@ -183,6 +205,11 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
             _hourLimit.Walk(state);
         }
 
+        if (state.Version >= DailyChecks.WithFields)
+        {
+            _instead.Walk(state);
+        }
+
         if (state.IsReading)
         {
             BeginHour();
@@ -204,6 +231,8 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         }
     }
 
+    private float MeanOf(int back, int value) => _instead[back, value] is not float.NaN and var expected ? expected : hours[back, value];
+
     private float MissOf(int value, float number) => number - Math.Min(Math.Max(number, _hour[value].Low), _hour[value].High);
 
     private double ScoreOfHour(int value) =>
@@ -217,8 +246,8 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         tally.Mean = hours[0, value];
         tally.Usual = _hour[value].Usual;
         _misses[value] = MissOf(value, tally.Mean);
-        var byWeeks = Math.Abs(tally.Mean - tally.Usual);
-        var byDays = Math.Abs(tally.Mean - _hour[value].OfDays);
+        var byWeeks = Math.Abs(MeanOf(0, value) - tally.Usual);
+        var byDays = Math.Abs(MeanOf(0, value) - _hour[value].OfDays);
         if (float.IsFinite(byWeeks + byDays))
         {
             tally.WeekError += byWeeks;
@@ -260,7 +289,9 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         var count = 0;
         for (var number = 1; number <= room.Length; number++)
         {
-            if (hours[(number * step) + shift, value] is not float.NaN and var mean)
+            var back = (number * step) + shift;
+            var mean = MeanOf(back, value);
+            if (back < PastHours.Length && float.IsFinite(mean))
             {
                 room[count++] = mean;
             }

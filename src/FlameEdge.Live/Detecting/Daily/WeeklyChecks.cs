@@ -35,10 +35,15 @@ internal sealed class WeeklyChecks
             Begin(hour, moment);
         }
 
+        if (!moment.Teaches(Lesson.Weeks))
+        {
+            Week.Reject(0, 0);
+        }
+
         Drift.Note(means);
         for (var value = 0; value < means.Length; value++)
         {
-            if (moment.Teaches(Lesson.Weeks) && !float.IsNaN(means[value]))
+            if (!float.IsNaN(means[value]))
             {
                 _sums[value] += means[value];
                 _counts[value]++;
@@ -57,14 +62,18 @@ internal sealed class WeeklyChecks
         Week.EndDay();
     }
 
-    /// <summary>Keeps a fault from becoming a habit. The times are ticks of the <see cref="PlantClock"/>.</summary>
-    public void Reject(long from, long to) => Habits.Forget(from / _hourTicks, to / _hourTicks);
+    /// <summary>Keeps a fault from becoming usual at its time of the week. The times are ticks of the <see cref="PlantClock"/>.</summary>
+    public void Reject(long from, long to)
+    {
+        Habits.Forget(from / _hourTicks, to / _hourTicks);
+        Week.Reject(_hours.Present - (from / _hourTicks) + WeekProfile.JudgedHours, _hours.Present - (to / _hourTicks));
+    }
 
     /// <summary>Forgets the means and habits of some hours. The times are ticks of the <see cref="PlantClock"/>.</summary>
     public void Drop(long from, long to)
     {
         _hours.Forget(from / _hourTicks, to / _hourTicks);
-        Reject(from, to);
+        Habits.Forget(from / _hourTicks, to / _hourTicks);
     }
 
     /// <inheritdoc cref="DailyChecks.Walk"/>

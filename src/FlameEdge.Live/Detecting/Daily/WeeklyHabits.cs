@@ -8,9 +8,12 @@ internal sealed class WeeklyHabits
     // The scores of equal events differ, because the limits are higher in the first weeks.
     private const double Margin = 2;
 
-    private static readonly string[] s_names = ["score"];
+    // A float holds 24 bits exactly, so further fields share these.
+    private const int Bits = 24;
 
-    private readonly PastHours _scores = new(1);
+    private static readonly string[] s_names = ["score", "gross fields"];
+    private readonly PastHours _scores = new(s_names.Length);
+    private int _fields;
     private double _tolerated;
 
     /// <inheritdoc cref="PastHours.Open"/>
@@ -24,14 +27,17 @@ internal sealed class WeeklyHabits
     }
 
     /// <summary>Notes a window's highest score, as a fraction of its limit. Returns true if that is a habit at this time.</summary>
-    public bool Take(double ofLimit, bool isLearned)
+    /// <param name="grossFields">A habit excuses only the fields that it has made gross before.</param>
+    public bool Take(double ofLimit, ulong grossFields, bool isLearned)
     {
+        var fields = (int)((grossFields | (grossFields >> Bits) | (grossFields >> (2 * Bits))) % (1 << Bits));
         if (isLearned)
         {
             _scores[0, 0] = float.MaxNumber(_scores[0, 0], (float)ofLimit);
+            _scores[0, 1] = (int)_scores[0, 1] | fields;
         }
 
-        return ofLimit <= _tolerated;
+        return ofLimit <= _tolerated && (ofLimit <= DailyBand.GrossLimits || (fields & ~_fields) == 0);
     }
 
     /// <inheritdoc cref="PastHours.Forget"/>
@@ -53,18 +59,26 @@ internal sealed class WeeklyHabits
     {
         var weeks = 0;
         var highest = 0f;
+        var seen = _fields = 0;
         for (var week = 1; week <= PastHours.Weeks; week++)
         {
             if (Around(week * PastHours.Week) is > 1 and var score)
             {
                 weeks++;
                 highest = Math.Max(highest, score);
+                var fields =
+                    FieldsAt((week * PastHours.Week) - 1) | FieldsAt(week * PastHours.Week) | FieldsAt((week * PastHours.Week) + 1);
+                _fields |= seen & fields;
+                seen |= fields;
             }
         }
 
         var isDaily = Around(PastHours.Day) > 1 || Around(PastHours.Week + PastHours.Day) > 1;
         _tolerated = weeks >= FewestWeeks && !isDaily ? Margin * highest : 0;
     }
+
+    // Older versions have not stored the fields.
+    private int FieldsAt(int back) => _scores[back, 0] > 1 && float.IsNaN(_scores[back, 1]) ? -1 : (int)_scores[back, 1];
 
     private float Around(int back) => float.MaxNumber(_scores[back, 0], float.MaxNumber(_scores[back - 1, 0], _scores[back + 1, 0]));
 }

@@ -20,7 +20,6 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
 
     // Two stretches belong to the week of a plant if they begin and end within this many hours of the same time.
     private const int HoursOfHabit = 2;
-    private const int DaysOfWeek = 7;
 
     private NewLevel? _level;
     private NewLevel? _earlier;
@@ -63,7 +62,7 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
         }
         catch (InvalidDataException)
         {
-            return new(settings, names, sampling);
+            return new(settings, names, sampling) { Checks = { IsDamaged = true } };
         }
 
         keeper.Checks = DailyChecks.Of(settings, names, sampling, state);
@@ -194,8 +193,8 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
     private bool BeginsWeeksLater(NewLevel level) => _earlier?.IsLike(level) == true && IsWeeksApart(level.From, _earlier.From);
 
     private bool IsWeeksApart(DateTimeOffset time, DateTimeOffset? earlier) =>
-        (time - earlier) / (settings.Day * DaysOfWeek) is > 0.5 and var weeks
-        && settings.Day * DaysOfWeek * Math.Abs(weeks - Math.Round(weeks)) <= settings.Hour * HoursOfHabit;
+        (time - earlier) / (settings.Day * LimitRule.DaysOfWeek) is > 0.5 and var weeks
+        && settings.Day * LimitRule.DaysOfWeek * Math.Abs(weeks - Math.Round(weeks)) <= settings.Hour * HoursOfHabit;
 
     private void Walk(StateWalk state, ref byte[] checks)
     {

@@ -7,7 +7,6 @@ internal sealed class Wandering(DetectorSettings settings)
 {
     // A season lasts about this long.
     private const int Days = 120;
-    private const int DaysOfWeek = 7;
 
     // Fewer alarms say little about their rate.
     private const int FewestAlarms = 4;
@@ -24,7 +23,7 @@ internal sealed class Wandering(DetectorSettings settings)
     public bool IsOn(TimeSpan age)
     {
         var from = (age - (settings.Day * Days)).Ticks;
-        var asked = (int)Math.Max(FewestAlarms, settings.FalseAlarmsPerWeek * Math.Min(age / settings.Day, Days) / DaysOfWeek);
+        var asked = (int)Math.Max(FewestAlarms, settings.FalseAlarmsPerWeek * Math.Min(age / settings.Day, Days) / LimitRule.DaysOfWeek);
         return _acceptedAt > from && _alarms.Count > asked && _alarms[^(asked + 1)] > from;
     }
 

@@ -12,16 +12,22 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
     // A further check publishes the alarm again only if the last message is at least this old.
     private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);
 
-    // A field that the alarm has named is news again after this time, if it is far.
-    private static readonly TimeSpan s_farApart = TimeSpan.FromHours(12);
-
-    // When the present alarm has last named each field.
-    private readonly Dictionary<string, DateTimeOffset> _named = new(StringComparer.Ordinal);
+    // The values that the present alarm has named first, each with its check.
+    private readonly HashSet<(string?, string)> _named = [];
     private string? _hinted;
     private TimeSpan? _rested;
 
     // A check that goes on in another mode has found something there.
     private bool _hasBegunAway;
+
+    // Most checks that join an alarm show its effects on other values. On a spiky device, one field may be in alarm for days.
+    private bool IsFurtherFault =>
+        _rested is not null
+        || usual.IsSpiky
+        || (
+            (usual.Begun.Has(Check.Stuck) || usual.Begun.Has(Check.Drift))
+            && (mode.IsAway || usual.Reasons() is not [var found, ..] || !_named.Contains((found.Check, found.Value)))
+        );
 
     /// <inheritdoc/>
     public Verdict Look(LiveAlarm? cause, AlarmTime time)
@@ -64,7 +70,7 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
     public LiveAlarm Describe(LiveAlarm? cause, AlarmTime time)
     {
         var next =
-            cause is null || (!mode.IsResting && HasNews(cause, time)) ? Found(cause, time)
+            cause is null || (!mode.IsResting && (usual.Joined != 0 || HasNews(cause, time))) ? Found(cause, time)
             : usual.IsOnlyDrifting && cause.Because is [{ Check: not "drift" }, ..] ? Found(cause, time) with { Renewed = cause.Renewed }
             : WithHint(cause, time);
         if (cause is null || _rested is not null)
@@ -93,7 +99,7 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
 
         if (because is [var first, ..])
         {
-            _named[KeyOf(first)] = time.Utc;
+            _named.Add((first.Check, first.Value));
         }
 
         var text = AlarmWords.Unusual(cause is null ? usual.Lasted(time.Seen) : LastedOf(cause, time), because, hint);
@@ -143,22 +149,9 @@ internal sealed class BehaviourCause(ShownName shown, UsualWatch usual, ClassWat
             (
                 (time.Utc - (cause.Renewed ?? cause.Time)).Duration() >= s_postsApart
                 && !(_rested < s_postsApart && IsAsBefore(cause))
-                && !IsNamed(time)
+                && IsFurtherFault
             ) || (cause.Because is [var first, ..] && usual.ValueOf(first.Value) is null)
         );
-
-    // A further check that finds the same field is no news. On a spiky device it is, because one field may be in alarm for days there.
-    private bool IsNamed(AlarmTime time) =>
-        _rested is null
-        && !mode.IsAway
-        && !usual.IsSpiky
-        && usual.Reasons() is [var found, ..]
-        && _named.TryGetValue(KeyOf(found), out var at)
-        && !(usual.Begun.Has(Check.Far) && time.Utc - at >= s_farApart);
-
-    // A field that is stuck or drifts is news, even if it was named for another reason.
-    private static string KeyOf(LiveReason reason) =>
-        reason.Check is "stuck" or "drift" ? $"{reason.Check} {reason.Value}" : reason.Value[..Math.Max(0, reason.Value.LastIndexOf(' '))];
 
     private bool IsAsBefore(LiveAlarm cause) =>
         !mode.IsAway
