@@ -44,6 +44,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 //   line-hub BROKER, line-device BROKER BYTES    a model there and back (line-figures)
 //   detector DATA [SET…]                         faults that the detector of unusual behaviour finds (detector-figures)
 //   detector-checks DATA [SET…]                  the same without each check in turn (detector-figures --checks)
+//   detector-curve DATA                          the real sets with fewer false alarms asked for (detector-figures --curve)
 //   detector-speed                               what the detector costs for a window (detector-figures)
 //   live-answers BROKER COUNT                    the time until an agent says what a device shows (live-figures)
 //   live-exchanges COUNT                         answers and models that outlive kills (live-figures);
@@ -153,6 +154,8 @@ static async Task<int?> LiveAsync(string[] args)
             return await DetectorFigures.RunAsync(Console.Out, Console.Error, data, sets) ? 0 : 1;
         case ["detector-checks", var data, .. var sets]:
             return await CheckFigures.RunAsync(Console.Out, Console.Error, data, sets) ? 0 : 1;
+        case ["detector-curve", var data]:
+            return await CurveFigures.RunAsync(Console.Out, Console.Error, data) ? 0 : 1;
         case ["detector-speed"]:
             DetectorSpeed.Run(Console.Out);
             return 0;

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace FlameEdge.Benchmarks.Live.Detector;
 
-/// <summary>The figures of the defaults of <c>flame-edge watch --file</c>, beside those of two simple rules.</summary>
+/// <summary>The figures of the defaults of <c>flame-edge watch --file</c>, beside those of three simple rules.</summary>
 internal static class RealFaultFigures
 {
     // A simple rule may always be in alarm for this share of the sound time.
@@ -35,6 +35,8 @@ internal static class RealFaultFigures
             await output.WriteLineAsync(
                 $"| `{set.Name}` | {score.Faults.Count} {CellsOf("**FlameEdge**", score, incidents, alarms.Count)}"
             );
+            var far = new SimpleRule(fleet, FarRule.Of(fleet)).Play(1);
+            await output.WriteLineAsync($"| | {CellsOf("`far` alone", far.Score, far.Alarms, far.Alarms)}");
             var (z, mahalanobis) = SimpleDistances.Of(fleet);
             foreach (var (name, distances) in new[] { ("z-score", z), ("Mahalanobis distance", mahalanobis) })
             {

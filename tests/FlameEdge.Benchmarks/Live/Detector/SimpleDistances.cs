@@ -38,16 +38,20 @@ internal static class SimpleDistances
         return made;
     }
 
+    /// <summary>The values of a device's rows. A missing one is the one before, or the first that comes.</summary>
+    public static double[][] Filled(RecordedRow[] rows)
+    {
+        double[] last = [.. rows[0].Values.Select((_, field) => rows.Select(row => row.Values[field]).FirstOrDefault(double.IsFinite))];
+        return Array.ConvertAll(rows, row => last = [.. row.Values.Zip(last, static (now, before) => double.IsNaN(now) ? before : now)]);
+    }
+
     private static int PeriodOf(int day) => day < 7 ? day : day - (day % 7);
 
     // A single signal becomes its last values, and its mean and deviation over an hour.
     private static double[][] InputsOf(RecordedRow[] rows, int ofHour)
     {
-        double[] last = [.. rows[0].Values.Select((_, field) => rows.Select(row => row.Values[field]).FirstOrDefault(double.IsFinite))];
-        var whole = Array.ConvertAll(rows, row =>
-            last = [.. row.Values.Zip(last, static (now, before) => double.IsNaN(now) ? before : now)]
-        );
-        return last.Length > 1 ? whole : [.. whole.Select((_, at) => WithPast(at))];
+        var whole = Filled(rows);
+        return whole[0].Length > 1 ? whole : [.. whole.Select((_, at) => WithPast(at))];
 
         double[] WithPast(int at)
         {

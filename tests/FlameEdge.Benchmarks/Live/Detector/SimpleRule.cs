@@ -35,7 +35,8 @@ internal sealed class SimpleRule(RecordedFleet fleet, double[] distances)
             .MaxBy(static one => one.Score.Found - one.Score.Chance);
     }
 
-    private (ReplayScore Score, int Alarms) Play(double limit)
+    /// <summary>The figures with one limit.</summary>
+    public (ReplayScore Score, int Alarms) Play(double limit)
     {
         var scores = fleet.NewScores();
         var highAt = new DateTimeOffset?[scores.Length];
