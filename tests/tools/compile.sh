@@ -3,15 +3,24 @@
 # shellcheck disable=SC2154 # ./test sets $logs and $scratch.
 
 # The native agent starts in a twentieth of the time, and tests that kill workers start hundreds.
-# On x64 it has both builds, as users get it.
+# publish_agent FOLDER PROPERTY…: on x64 it has both builds, as users get it.
 publish_agent() {
-  command -v clang >/dev/null && [ "$(uname -s)" = Linux ] || return 0
-  export FLAMEEDGE_NATIVE_AGENT=$scratch/native
   local machine
   machine=linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
-  quietly publish dotnet publish src/FlameEdge.Agent -c Release -r "$machine" -o "$FLAMEEDGE_NATIVE_AGENT" -v quiet --nologo \
-    -nodeReuse:false "$@" -p:NativeDebugSymbols=false
-  cp "$logs/publish.log" "$FLAMEEDGE_NATIVE_AGENT.log"
+  local options=(src/FlameEdge.Agent -c Release -r "$machine" -v quiet --nologo -nodeReuse:false "${@:2}" -p:NativeDebugSymbols=false)
+  quietly publish-build dotnet build "${options[@]}" -p:_IsPublishing=true
+
+  # The native compiler mostly uses one core. So both builds are compiled side by side, and the last command finds them up to date.
+  if [ "$machine" = linux-x64 ]; then
+    quietly publish-avx2 dotnet publish "${options[@]}" --no-build -o "$scratch/avx2" -p:IlcInstructionSet=x86-64-v3 \
+      -p:NativeIntermediateOutputPath=obj/Release/net10.0/linux-x64/native-avx2/ \
+      -p:NativeOutputPath=bin/Release/net10.0/linux-x64/native-avx2/ &
+    quietly publish-baseline dotnet publish "${options[@]}" --no-build -o "$scratch/baseline" -p:VectorBuild=false
+    wait $! || exit 1
+  fi
+  quietly publish dotnet publish "${options[@]}" --no-build -o "$1"
+  cat "$logs"/publish*.log | grep -vE '^ *(0 (Warning|Error)|Build succeeded|Time Elapsed|$)' >"$1.log"
+  return 0
 }
 
 # Prints the path of the ReadyToRun compiler. The SDK chooses the one that fits its runtime.
