@@ -21,6 +21,8 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     // After this many windows far from all modes, a machine is not just changing from one mode to another.
     private const int WindowsBetweenModes = 12;
 
+    private static readonly Check[] s_all = Enum.GetValues<Check>();
+
     // The checks that do not know the week.
     private static readonly Check[] s_brief = [Check.Stuck, Check.Relation, Check.Record, Check.Jump, Check.Clock, Check.Far, Check.Range];
 
@@ -35,19 +37,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     public LevelKeeper? Levels { get; set; }
 
     /// <summary>The highest score of the last window as a fraction of its limit; null while that is not known.</summary>
-    public double? OfLimit
-    {
-        get
-        {
-            var highest = double.NaN;
-            for (var check = Check.Stuck; check <= Check.Range; check++)
-            {
-                highest = double.MaxNumber(highest, ShareOf(check));
-            }
-
-            return double.IsNaN(highest) ? null : highest;
-        }
-    }
+    public double? OfLimit => HighestOf(s_all) is not double.NaN and var highest ? highest : null;
 
     /// <summary>True while a check is on or may be about to go on.</summary>
     public bool IsInDoubt => alarms.IsInDoubt || (range.HasModes && _windowsAbove > 0) || HasShifted;
@@ -66,7 +56,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     // One spike shifts the moving mean too. So on a spiky device the windows themselves must stay beyond the limit.
     private bool HasLastingShift => HasShifted && (Daily?.IsSpiky != true || _windowsAbove > UsualSpikes.LongestSpike);
 
-    private bool HasShifted => IsSlow && Daily?.HasShifted == true;
+    private bool HasShifted => IsSlow && Daily?.Bands.OfLimit(BandSignal.Level) > 1;
 
     /// <summary>Whether a check is chosen and has a limit.</summary>
     public bool IsReady(Check check) =>
@@ -121,12 +111,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     // A habit begins no alarm, and ends none. On a device that wanders, chance makes too many habits.
     private void ExcuseHabit(in Moment moment)
     {
-        var highest = 0.0;
-        foreach (var check in s_brief)
-        {
-            highest = double.MaxNumber(highest, ShareOf(check));
-        }
-
+        var highest = HighestOf(s_brief);
         if (highest > SlowEnd && Daily?.IsHabit(highest, moment) == true && !alarms.IsOn)
         {
             foreach (var check in s_brief)
@@ -154,6 +139,17 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
         }
     }
 
+    private double HighestOf(Check[] checks)
+    {
+        var highest = double.NaN;
+        foreach (var check in checks)
+        {
+            highest = double.MaxNumber(highest, ShareOf(check));
+        }
+
+        return highest;
+    }
+
     private double ShareOf(Check check) =>
         settings.Checks.Has(check) && (check != Check.Range || DoesRangeCount()) ? _ofLimit[(int)check] : double.NaN;
 
@@ -163,7 +159,7 @@ internal sealed class AlarmRule(DetectorSettings settings, UsualBehaviour range,
     // The modes learn nothing during an alarm. So `range` can wait for an ordinary score, and a fault near its limit stays one alarm.
     private double EndOf(Check check) =>
         !IsSlow ? 1
-        : check == Check.Range && range.Limit is { } limit ? Math.Clamp(range.Ordinary / limit, LowestEnd, SlowEnd)
+        : check == Check.Range && range.Limit is { } limit ? Math.Clamp(range.Days.Ordinary / limit, LowestEnd, SlowEnd)
         : SlowEnd;
 
     // Single windows of a slow device exceed the limit of `range` far too often. So `range` keeps an alarm on, but raises one only for a

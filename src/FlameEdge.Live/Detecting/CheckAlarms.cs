@@ -22,7 +22,7 @@ internal sealed class CheckAlarms
     }
 
     /// <summary>True if any check is on.</summary>
-    public bool IsOn => Array.Exists(_states, static state => state.IsOn);
+    public bool IsOn => On.Bits != 0;
 
     /// <summary>True if any check is on or about to go on.</summary>
     public bool IsInDoubt => Array.Exists(_states, static state => state.IsOn || state.IsConditionMet);
@@ -58,19 +58,7 @@ internal sealed class CheckAlarms
     public TimeSpan? ChangesAt => _states.Min(static state => state.ChangesAt);
 
     /// <summary>The checks that are on.</summary>
-    public CheckSet On
-    {
-        get
-        {
-            var bits = 0;
-            for (var check = 0; check < _states.Length; check++)
-            {
-                bits |= _states[check].IsOn ? 1 << check : 0;
-            }
-
-            return new(bits);
-        }
-    }
+    public CheckSet On { get; private set; }
 
     /// <summary>The state of one check.</summary>
     public HeldState this[Check check] => _states[(int)check];
@@ -80,7 +68,7 @@ internal sealed class CheckAlarms
     {
         var state = this[check];
         state.ClearAfter = _settings.ClearAfter ?? new(Math.Clamp(ClearWindows * step.Ticks, s_soonestClear.Ticks, s_latestClear.Ticks));
-        state.Update(isConditionMet, now);
+        On = On.With(check, state.Update(isConditionMet, now));
     }
 
     /// <summary>Turns all checks off until <see cref="Resume"/>, because the device's values have stopped.</summary>
@@ -96,7 +84,7 @@ internal sealed class CheckAlarms
     /// <summary>Resumes after a silence. A check that was on is turned on again at once if its cause is still present.</summary>
     public void Resume(Func<Check, bool> isStillSo, TimeSpan now)
     {
-        var still = _suspended.Where(check => CheckSet.Find(check.Check) is { } known && isStillSo(known));
+        var still = _suspended.IntersectBy(CheckSet.All.Each().Where(isStillSo).Select(CheckSet.KeyOf), static check => check.Check);
         Restore([.. still.Select(static check => check with { Held = check.Held with { ChangingSeconds = null } })], now);
         _suspended = [];
     }
@@ -112,16 +100,9 @@ internal sealed class CheckAlarms
     }
 
     /// <summary>The state to store for a restart.</summary>
-    public CheckMemory[] Save(TimeSpan now) =>
-        IsSuspended
-            ? _suspended
-            :
-            [
-                .. from state in _states.Index()
-                let held = state.Item.Save(now)
-                where held is not null
-                select new CheckMemory(CheckSet.KeyOf((Check)state.Index), held),
-            ];
+    public CheckMemory[] Save(TimeSpan now) => IsSuspended ? _suspended : [.. CheckSet.All.Each().SelectMany(check => Save(check, now))];
+
+    private CheckMemory[] Save(Check check, TimeSpan now) => this[check].Save(now) is { } held ? [new(CheckSet.KeyOf(check), held)] : [];
 
     private void Restore(IReadOnlyList<CheckMemory> memory, TimeSpan now)
     {
@@ -130,6 +111,7 @@ internal sealed class CheckAlarms
             var name = CheckSet.KeyOf((Check)check);
             var held = _settings.Checks.Has((Check)check) ? memory.FirstOrDefault(known => known.Check == name)?.Held : null;
             _states[check] = HeldState.Of(_settings.RaiseAfter, s_soonestClear, held, now);
+            On = On.With((Check)check, _states[check].IsOn);
         }
     }
 }

@@ -28,14 +28,11 @@ internal readonly record struct CheckSet(int Bits)
     /// <summary>The name of a check in the stored state. No two checks have the same.</summary>
     public static string KeyOf(Check check) => check == Check.Far ? "far" : NameOf(check);
 
-    /// <summary>The check with this <see cref="KeyOf">key</see>; null for an unknown one.</summary>
-    public static Check? Find(string key) =>
-        key == KeyOf(Check.Far) ? Check.Far
-        : Array.IndexOf(s_names, key) is >= 0 and var at ? (Check)at
-        : null;
-
     /// <summary>The checks of the set, in their order.</summary>
     public IEnumerable<Check> Each() => Enum.GetValues<Check>().Where(Has);
+
+    /// <summary>A copy with or without a check.</summary>
+    public CheckSet With(Check check, bool has) => new(has ? Bits | (1 << (int)check) : Bits & ~(1 << (int)check));
 
     /// <summary>True if the set contains this check.</summary>
     public bool Has(Check check) => (Bits & (1 << (int)check)) != 0;

@@ -1,3 +1,4 @@
+using FlameEdge.Live.Detecting.Daily;
 using FlameEdge.Parameters;
 
 namespace FlameEdge.Live.Detecting;
@@ -96,8 +97,7 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     {
         if (_highest > 0)
         {
-            _days.Add(Math.Log(_highest));
-            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MaxDays));
+            _days.Keep(Math.Log(_highest), LimitRule.MaxDays);
             Value = Of(_days, settings);
             Ordinary = OrdinaryOf(_days);
         }

@@ -43,7 +43,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
             // On a fast device `range` raises alarms alone. There, only a higher limit can end a false alarm after a drift.
             var isOn = alarms[Check.Range].IsOn;
             var rests = moment.Has(WindowFacts.Resting) && alarms is { IsOn: false, IsSuspended: false };
-            range.Count(found.Score, age, isOn, keepsLimit: (isOn || rests) && Rule.IsSlow);
+            range.Days.Count(found.Score, age, isOn, keepsLimit: (isOn || rests) && Rule.IsSlow);
         }
 
         Rule.Take(judged?.OfLimit, moment);

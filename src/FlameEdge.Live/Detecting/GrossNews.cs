@@ -9,6 +9,7 @@ internal sealed class GrossNews(DetectorSettings settings, bool isRestored)
 
     private readonly List<(ulong Field, HeldState State)> _fields = [];
     private bool _isRestored = isRestored;
+    private ulong _known;
 
     /// <summary>When the next field becomes news without a further window; null if none does.</summary>
     public TimeSpan? ChangesAt => _fields.Count == 0 ? null : _fields.Min(static one => one.State.IsOn ? null : one.State.ChangesAt);
@@ -17,19 +18,13 @@ internal sealed class GrossNews(DetectorSettings settings, bool isRestored)
     public ulong Update(ulong gross, TimeSpan now)
     {
         var news = 0UL;
-        var unknown = gross;
-        foreach (var (field, _) in _fields)
-        {
-            unknown &= ~field;
-        }
-
-        for (; unknown != 0; unknown &= unknown - 1)
+        for (var unknown = gross & ~_known; unknown != 0; unknown &= unknown - 1)
         {
             _fields.Add((unknown & (~unknown + 1), new(settings.RaiseAfter, settings.Hour * HoursApart, _isRestored ? now : null)));
         }
 
+        _known |= gross;
         _isRestored = false;
-
         foreach (var (field, state) in _fields)
         {
             var wasOn = state.IsOn;

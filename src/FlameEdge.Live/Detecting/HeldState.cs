@@ -6,33 +6,31 @@ namespace FlameEdge.Live.Detecting;
 /// <param name="onSince">The time since which the state is already on; null if it is off.</param>
 internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSpan? onSince = null)
 {
-    private TimeSpan? _changing;
-
     /// <summary>How long the condition must be false before the state turns off.</summary>
     public TimeSpan ClearAfter { get; set; } = clearAfter;
 
     /// <summary>True from <c>raiseAfter</c> after the condition began until <c>clearAfter</c> after it ended.</summary>
-    public bool IsOn { get; private set; } = onSince is not null;
+    public bool IsOn => Since is not null;
 
     /// <summary>The time at which the condition began, on the caller's clock; null while the state is off.</summary>
     public TimeSpan? Since { get; private set; } = onSince;
 
     /// <summary>The time since which the condition differs from the state; null while they agree.</summary>
-    public TimeSpan? ChangingSince => _changing;
+    public TimeSpan? ChangingSince { get; private set; }
 
     /// <summary>The condition at the last update.</summary>
-    public bool IsConditionMet => IsOn ? _changing is null : _changing is not null;
+    public bool IsConditionMet => IsOn ? ChangingSince is null : ChangingSince is not null;
 
     /// <summary>The time at which the state changes if the condition stays as it is; null if no change is pending.</summary>
-    public TimeSpan? ChangesAt => _changing + (IsOn ? ClearAfter : raiseAfter);
+    public TimeSpan? ChangesAt => ChangingSince + (IsOn ? ClearAfter : raiseAfter);
 
     /// <summary>Restores the state of an earlier run. Without a stored state, it is off.</summary>
     public static HeldState Of(TimeSpan raiseAfter, TimeSpan clearAfter, HeldMemory? memory, TimeSpan now) =>
-        new(raiseAfter, clearAfter, Before(now, memory?.OnSeconds)) { _changing = Before(now, memory?.ChangingSeconds) };
+        new(raiseAfter, clearAfter, Before(now, memory?.OnSeconds)) { ChangingSince = Before(now, memory?.ChangingSeconds) };
 
     /// <summary>The state to store for a restart; null if it is off and no change is pending.</summary>
     public HeldMemory? Save(TimeSpan now) =>
-        IsOn || _changing is not null ? new((now - Since)?.TotalSeconds, (now - _changing)?.TotalSeconds) : null;
+        IsOn || ChangingSince is not null ? new((now - Since)?.TotalSeconds, (now - ChangingSince)?.TotalSeconds) : null;
 
     /// <summary>
     /// Records the current condition and returns <see cref="IsOn"/>. The previous condition counts as lasting until this call.
@@ -40,18 +38,11 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
     /// <param name="now">The time on a monotonic clock.</param>
     public bool Update(bool isConditionMet, TimeSpan now)
     {
-        if (isConditionMet == IsOn)
+        ChangingSince = isConditionMet == IsOn ? null : ChangingSince ?? now;
+        if (now - ChangingSince >= (isConditionMet ? raiseAfter : ClearAfter))
         {
-            _changing = null;
-            return IsOn;
-        }
-
-        _changing ??= now;
-        if (now - _changing >= (isConditionMet ? raiseAfter : ClearAfter))
-        {
-            Since = isConditionMet ? _changing : null;
-            IsOn = isConditionMet;
-            _changing = null;
+            Since = isConditionMet ? ChangingSince : null;
+            ChangingSince = null;
         }
 
         return IsOn;
@@ -62,7 +53,7 @@ internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSp
     {
         if (!IsConditionMet)
         {
-            (IsOn, Since, _changing) = (false, null, null);
+            (Since, ChangingSince) = (null, null);
         }
     }
 

@@ -24,15 +24,6 @@ internal static class HistorySpan
         rows.Count >= FewestRows
         && (Covered(rows, day / 4, TimeSpan.Zero) >= day || rows.DistinctBy(row => row.Time.UtcTicks / day.Ticks).Count() >= EnoughDays);
 
-    private static TimeSpan Covered(IReadOnlyList<HistoryRow> rows, TimeSpan longestGap, TimeSpan forBreak)
-    {
-        var covered = TimeSpan.Zero;
-        for (var row = 1; row < rows.Count; row++)
-        {
-            var gap = rows[row].Time - rows[row - 1].Time;
-            covered += gap > longestGap ? forBreak : gap;
-        }
-
-        return covered;
-    }
+    private static TimeSpan Covered(IReadOnlyList<HistoryRow> rows, TimeSpan longestGap, TimeSpan forBreak) =>
+        new(rows.Zip(rows.Skip(1), static (row, next) => next.Time - row.Time).Sum(gap => (gap > longestGap ? forBreak : gap).Ticks));
 }

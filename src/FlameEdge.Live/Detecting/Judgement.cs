@@ -13,6 +13,12 @@ internal readonly record struct Judgement(double Score, double? OfLimit, int Mod
 /// <param name="Is">The value in the window; NaN if it is missing.</param>
 /// <param name="Low">The lower end of the usual range.</param>
 /// <param name="High">The upper end of the usual range.</param>
-/// <param name="AlarmAbove">A higher value raises an alarm if it lasts; null on the first day.</param>
-/// <param name="AlarmBelow">A lower value raises an alarm if it lasts; null on the first day.</param>
-internal readonly record struct UsualRange(int Value, double Is, double Low, double High, double? AlarmAbove, double? AlarmBelow);
+/// <param name="Limit">The limit of <c>range</c>; null on the first day.</param>
+internal readonly record struct UsualRange(int Value, double Is, double Low, double High, double? Limit)
+{
+    /// <summary>A higher value raises an alarm if it lasts.</summary>
+    public double? AlarmAbove => ((Low + High) / 2) + (Limit * ((High - Low) / 2));
+
+    /// <summary>A lower value raises an alarm if it lasts.</summary>
+    public double? AlarmBelow => ((Low + High) / 2) - (Limit * ((High - Low) / 2));
+}

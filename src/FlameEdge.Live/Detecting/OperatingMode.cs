@@ -1,32 +1,31 @@
+using System.Text.Json.Serialization;
 using FlameEdge.Parameters;
 
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>One way in which a machine runs, such as idle or load: the range in which each value of a window usually lies.</summary>
-/// <param name="lows">The lower end for each value; NaN for one that was always missing.</param>
-/// <param name="highs">The upper end, above the lower one.</param>
-/// <param name="windows">How many windows it was made from.</param>
-/// <param name="isKept">True if a person marked the mode as usual, so that it is kept.</param>
-internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bool isKept)
+[JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
+internal sealed record OperatingMode
 {
     private const double MuchSmaller = 0.2;
 
-    /// <summary>The lower end of the usual range of each value.</summary>
-    public float[] Lows => lows;
+    /// <summary>The lower end of the usual range of each value; NaN for one that was always missing.</summary>
+    public float[] Lows { get; init; } = [];
 
     /// <summary>The upper end of the usual range of each value.</summary>
-    public float[] Highs => highs;
+    public float[] Highs { get; init; } = [];
+
+    /// <summary>The <see cref="SensorStep"/> of the first values; null if none has one.</summary>
+    public float[]? Steps { get; init; }
 
     /// <summary>The number of windows that the mode was made from.</summary>
-    public int Windows => windows;
+    public int Windows { get; init; }
 
     /// <summary>True if a person marked the mode as usual, so that it is kept.</summary>
-    public bool IsKept => isKept;
-
-    /// <summary>The <see cref="SensorStep"/> of the first values; empty if none has one.</summary>
-    public float[] Steps { get; init; } = [];
+    public bool IsKept { get; init; }
 
     /// <summary>Orders the modes by when a window was last nearest to them; the highest is the latest.</summary>
+    [JsonIgnore]
     public long LastSeen { get; set; }
 
     /// <summary>Creates the mode of a set of windows.</summary>
@@ -41,9 +40,13 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     {
         var ranges = Array.ConvertAll(columns, column => RangeOf(column, (1 - usualPart) / 2));
         var steps = Array.ConvertAll(columns, static column => (float)SensorStep.Of(column));
-        return new(Array.ConvertAll(ranges, range => range.Low), Array.ConvertAll(ranges, range => range.High), windows, isKept)
+        return new()
         {
-            Steps = steps.Any(static step => step > 0) ? steps : [],
+            Lows = Array.ConvertAll(ranges, static range => range.Low),
+            Highs = Array.ConvertAll(ranges, static range => range.High),
+            Steps = steps.Any(static step => step > 0) ? steps : null,
+            Windows = windows,
+            IsKept = isKept,
         };
     }
 
@@ -53,12 +56,12 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     /// </summary>
     public OperatingMode AtLeastAsWideAs(OperatingMode other)
     {
-        var wide = new OperatingMode([.. lows], [.. highs], windows, isKept) { Steps = Steps };
-        for (var value = 0; value < lows.Length; value++)
+        var wide = this with { Lows = [.. Lows], Highs = [.. Highs] };
+        for (var value = 0; value < Lows.Length; value++)
         {
             var scale = SizeOf(value) / other.SizeOf(value) is < MuchSmaller and var part ? part : 1;
-            var missing = ((scale * ((double)other.Highs[value] - other.Lows[value])) - ((double)highs[value] - lows[value])) / 2;
-            if (float.IsNaN(lows[value]))
+            var missing = ((scale * ((double)other.Highs[value] - other.Lows[value])) - ((double)Highs[value] - Lows[value])) / 2;
+            if (float.IsNaN(Lows[value]))
             {
                 // Without a range, any number of a sensor that returns would fit this mode.
                 wide.Lows[value] = other.Lows[value];
@@ -66,8 +69,8 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
             }
             else if (missing > 0)
             {
-                wide.Lows[value] = (float)Math.Max(lows[value] - missing, float.MinValue);
-                wide.Highs[value] = (float)Math.Min(highs[value] + missing, float.MaxValue);
+                wide.Lows[value] = (float)Math.Max(Lows[value] - missing, float.MinValue);
+                wide.Highs[value] = (float)Math.Min(Highs[value] + missing, float.MaxValue);
             }
         }
 
@@ -78,10 +81,11 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     public OperatingMode With(int kept, int valueCount)
     {
         float[] missing = [.. Enumerable.Repeat(float.NaN, valueCount - kept)];
-        return new([.. lows.AsSpan(0, kept), .. missing], [.. highs.AsSpan(0, kept), .. missing], windows, isKept)
+        return this with
         {
-            LastSeen = LastSeen,
-            Steps = [.. Steps.Take(kept)],
+            Lows = [.. Lows[..kept], .. missing],
+            Highs = [.. Highs[..kept], .. missing],
+            Steps = Steps?.Take(kept).ToArray(),
         };
     }
 
@@ -90,14 +94,14 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     public double? Score(ReadOnlySpan<float> window)
     {
         var score = -1.0;
-        for (var value = 0; value < Math.Min(window.Length, lows.Length); value++)
+        for (var value = 0; value < Math.Min(window.Length, Lows.Length); value++)
         {
-            double low = lows[value],
-                high = highs[value];
+            double low = Lows[value],
+                high = Highs[value];
             var distance = Math.Abs((2 * window[value]) - low - high) / (high - low);
             if (distance > score)
             {
-                score = value < Steps.Length ? Math.Max(score, SensorStep.Forgive(distance, (high - low) / 2, Steps[value])) : distance;
+                score = value < Steps?.Length ? Math.Max(score, SensorStep.Forgive(distance, (high - low) / 2, Steps[value])) : distance;
             }
         }
 
@@ -105,38 +109,30 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     }
 
     /// <summary>How little a window resembles the mode. Each value counts at most 1, so one faulty value cannot decide.</summary>
-    public double Misfit(ReadOnlySpan<float> window)
-    {
-        var sum = 0.0;
-        for (var value = 0; value < Math.Min(window.Length, lows.Length); value++)
-        {
-            var distance = Math.Abs((2.0 * window[value]) - lows[value] - highs[value]) / ((double)highs[value] - lows[value]);
-            sum += distance > 1 ? 1 - (1 / distance) : 0;
-        }
-
-        return sum;
-    }
+    public double Misfit(ReadOnlySpan<float> window) => SumOutside(window, static distance => 1 - (1 / distance));
 
     /// <summary>The sum of the logarithms of a window's distances. A fault far from all modes adds about the same to each.</summary>
-    public double Remoteness(ReadOnlySpan<float> window)
-    {
-        var sum = 0.0;
-        for (var value = 0; value < Math.Min(window.Length, lows.Length); value++)
-        {
-            var distance = Math.Abs((2.0 * window[value]) - lows[value] - highs[value]) / ((double)highs[value] - lows[value]);
-            sum += distance > 1 ? Math.Log(Math.Min(distance, LimitRule.MaxScore)) : 0;
-        }
-
-        return sum;
-    }
+    public double Remoteness(ReadOnlySpan<float> window) => SumOutside(window, static far => Math.Log(Math.Min(far, LimitRule.MaxScore)));
 
     /// <summary>True if the ranges of two modes do not overlap in some value that the window has.</summary>
     public bool IsApartFrom(OperatingMode other, float[] window) =>
         Enumerable
-            .Range(0, Math.Min(window.Length, lows.Length))
-            .Any(value => !float.IsNaN(window[value]) && (lows[value] > other.Highs[value] || highs[value] < other.Lows[value]));
+            .Range(0, Math.Min(window.Length, Lows.Length))
+            .Any(value => !float.IsNaN(window[value]) && (Lows[value] > other.Highs[value] || Highs[value] < other.Lows[value]));
 
-    private double SizeOf(int value) => Math.Max(Math.Abs(lows[value]), Math.Abs(highs[value]));
+    private double SumOutside(ReadOnlySpan<float> window, Func<double, double> weigh)
+    {
+        var sum = 0.0;
+        for (var value = 0; value < Math.Min(window.Length, Lows.Length); value++)
+        {
+            var distance = Math.Abs((2.0 * window[value]) - Lows[value] - Highs[value]) / ((double)Highs[value] - Lows[value]);
+            sum += distance > 1 ? weigh(distance) : 0;
+        }
+
+        return sum;
+    }
+
+    private double SizeOf(int value) => Math.Max(Math.Abs(Lows[value]), Math.Abs(Highs[value]));
 
     private static (float Low, float High) RangeOf(float[] column, double outside)
     {
@@ -151,13 +147,7 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
 
         // Rare daily events, such as an opening door, lie outside the range. A part of the deviation widens the range, so that their scores
         // do not hide all other values.
-        var squares = 0.0;
-        foreach (var number in column)
-        {
-            squares += (number - middle) * (number - middle);
-        }
-
-        var deviation = Math.Sqrt(squares / column.Length);
+        var deviation = Math.Sqrt(column.Average(number => (number - middle) * (number - middle)));
         var half = Math.Max(Math.Max((high - low) / 2, deviation / 4), SensorStep.Near(middle));
         return ((float)Math.Max(middle - half, float.MinValue), (float)Math.Min(middle + half, float.MaxValue));
     }

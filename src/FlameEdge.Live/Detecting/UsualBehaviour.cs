@@ -20,7 +20,6 @@ internal sealed class UsualBehaviour
 
     private readonly DetectorSettings _settings;
     private int _valueCount;
-    private DailyLimit _limit;
     private OperatingMode[] _modes = [];
     private long _judged;
 
@@ -37,15 +36,15 @@ internal sealed class UsualBehaviour
             memory = new();
         }
 
-        _limit = new(settings, memory);
+        Days = new(settings, memory);
         Restore(memory.Modes);
     }
 
     /// <summary>The score above which a window is unusual; null on the first day, which has no such alarm.</summary>
-    public double? Limit => _limit.Value;
+    public double? Limit => Days.Value;
 
-    /// <inheritdoc cref="DailyLimit.Ordinary"/>
-    public double Ordinary => _limit.Ordinary;
+    /// <summary>Learns the limit from the scores of each day.</summary>
+    public DailyLimit Days { get; private set; }
 
     /// <summary>True if the device is known not to be spiky, so that its rare gross windows are faults.</summary>
     public bool IsCalm { get; set; }
@@ -59,15 +58,6 @@ internal sealed class UsualBehaviour
     /// <summary>True if the modes come from enough windows that scores against them may count for the limit.</summary>
     public bool HasRange => Learned >= FewestForRange;
 
-    /// <inheritdoc cref="DailyLimit.IsSettled"/>
-    public bool IsSettled => _limit.IsSettled;
-
-    /// <inheritdoc cref="DailyLimit.UntilSettling"/>
-    public TimeSpan? UntilSettling(TimeSpan age) => _limit.UntilSettling(age);
-
-    /// <inheritdoc cref="DailyLimit.ExpectedAt"/>
-    public TimeSpan ExpectedAt(TimeSpan step) => _limit.ExpectedAt(step);
-
     /// <summary>Adapts the modes to windows with other values.</summary>
     /// <param name="kept">The number of leading values that are the same as before.</param>
     /// <param name="valueCount">The new number of values.</param>
@@ -78,7 +68,7 @@ internal sealed class UsualBehaviour
         _modes = Array.ConvertAll(_modes, mode => mode.With(kept, valueCount));
         if (age is { } begun)
         {
-            _limit = new(_settings, new() { Begun = begun.TotalSeconds });
+            Days = new(_settings, new() { Begun = begun.TotalSeconds });
         }
     }
 
@@ -110,9 +100,6 @@ internal sealed class UsualBehaviour
         return new(nearest.Score, nearest.Score / Limit, nearest.Mode);
     }
 
-    /// <inheritdoc cref="DailyLimit.Count"/>
-    public void Count(double score, TimeSpan age, bool isAlarm, bool keepsLimit = false) => _limit.Count(score, age, isAlarm, keepsLimit);
-
     /// <summary>
     /// Learns the modes from the history, and after the first day also the first limit. A history that has shrunk, as after a break or
     /// a long alarm, changes nothing.
@@ -122,16 +109,16 @@ internal sealed class UsualBehaviour
     public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age)
     {
         var isEnough =
-            IsSettled && Learned > 0 ? HistorySpan.HoldsADay(rows, _settings.Day) : rows.Count >= Math.Min(FewestForRange, Learned);
+            Days.IsSettled && Learned > 0 ? HistorySpan.HoldsADay(rows, _settings.Day) : rows.Count >= Math.Min(FewestForRange, Learned);
         if (isEnough)
         {
             var step = (rows.Count / EnoughForFit) + 1;
             Fit(WithoutFaults([.. rows.Where((_, index) => index % step == 0).Select(static row => row.Values)]));
         }
 
-        if (_limit.IsToSettle(age))
+        if (Days.IsToSettle(age))
         {
-            _limit.Settle(isEnough && HistorySpan.IsEnoughForLimit(rows, _settings.Day) ? HighestOfDay(rows) : null, age);
+            Days.Settle(isEnough && HistorySpan.IsEnoughForLimit(rows, _settings.Day) ? HighestOfDay(rows) : null, age);
         }
     }
 
@@ -143,11 +130,8 @@ internal sealed class UsualBehaviour
         {
             var kept = Array.FindAll(_modes, mode => mode.IsKept);
             var found = ModeFinder.Find(history, _valueCount, MaxModes - kept.Length);
-            _modes =
-            [
-                .. kept,
-                .. found.Select(mode => OperatingMode.Of(mode.Columns, mode.Rows.Length, _settings.UsualPart, isKept: false)),
-            ];
+            var learned = found.Select(mode => OperatingMode.Of(mode.Columns, mode.Rows.Length, _settings.UsualPart, isKept: false));
+            _modes = [.. kept, .. learned];
         }
     }
 
@@ -182,15 +166,11 @@ internal sealed class UsualBehaviour
         _modes = Array.FindAll(_modes, mode => !mode.IsKept || windows.Count(window => mode.Score(window) <= 1) * 2 <= windows.Count);
 
     /// <summary>Replaces the modes by stored ones, unless those have another number of values.</summary>
-    public void Restore(ModeMemory[] modes)
+    public void Restore(OperatingMode[] modes)
     {
         if (Array.TrueForAll(modes, mode => mode.Lows.Length == _valueCount))
         {
-            _modes = Array.ConvertAll(modes, mode => new OperatingMode(mode.Lows, mode.Highs, mode.Windows, mode.IsKept)
-            {
-                LastSeen = ++_judged,
-                Steps = mode.Steps ?? [],
-            });
+            _modes = Array.ConvertAll(modes, mode => mode with { LastSeen = ++_judged });
         }
     }
 
@@ -203,22 +183,9 @@ internal sealed class UsualBehaviour
         var ranges = new List<UsualRange>();
         for (var value = 0; mode is not null && value < _valueCount; value++)
         {
-            double low = mode.Lows[value],
-                high = mode.Highs[value];
-            if (!double.IsNaN(low))
+            if (!float.IsNaN(mode.Lows[value]))
             {
-                var middle = (low + high) / 2;
-                var half = (high - low) / 2;
-                ranges.Add(
-                    new(
-                        value,
-                        value < window.Length ? window[value] : double.NaN,
-                        low,
-                        high,
-                        middle + (Limit * half),
-                        middle - (Limit * half)
-                    )
-                );
+                ranges.Add(new(value, value < window.Length ? window[value] : double.NaN, mode.Lows[value], mode.Highs[value], Limit));
             }
         }
 
@@ -239,23 +206,7 @@ internal sealed class UsualBehaviour
     }
 
     /// <summary>The learned state, for storing on disk.</summary>
-    public UsualMemory Save() =>
-        _limit.Save() with
-        {
-            Modes =
-            [
-                .. _modes
-                    .OrderBy(mode => mode.LastSeen)
-                    .Select(mode => new ModeMemory
-                    {
-                        Lows = mode.Lows,
-                        Highs = mode.Highs,
-                        Steps = mode.Steps.Length > 0 ? mode.Steps : null,
-                        Windows = mode.Windows,
-                        IsKept = mode.IsKept,
-                    }),
-            ],
-        };
+    public UsualMemory Save() => Days.Save() with { Modes = [.. _modes.OrderBy(static mode => mode.LastSeen)] };
 
     // On the first day, windows were judged by ranges that did not include the later hours yet. Those scores are too high.
     private double HighestOfDay(IReadOnlyList<HistoryRow> rows)
@@ -267,7 +218,7 @@ internal sealed class UsualBehaviour
 
         // The history has one window per minute, so a brief peak seems to last. The scores of all windows correct this, if they were
         // counted for most of the day.
-        return ofDay >= 4 * FewestForRange && _limit.Highest is { } counted ? Math.Min(highest, counted) : highest;
+        return ofDay >= 4 * FewestForRange && Days.Highest is { } counted ? Math.Min(highest, counted) : highest;
     }
 
     // The first windows of a fault come before its alarm, and would widen a range for a week. Outliers stay only if they recur, and are
@@ -293,7 +244,7 @@ internal sealed class UsualBehaviour
         return nearest;
     }
 
-    private bool IsGross(float[] window) => IsSettled && Nearest(window)?.Score > GrossLimits * Limit;
+    private bool IsGross(float[] window) => Days.IsSettled && Nearest(window)?.Score > GrossLimits * Limit;
 
     private (int Mode, double Score)? Nearest(ReadOnlySpan<float> window)
     {

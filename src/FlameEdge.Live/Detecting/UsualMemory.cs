@@ -6,7 +6,7 @@ namespace FlameEdge.Live.Detecting;
 internal sealed record UsualMemory
 {
     /// <summary>The operating modes, the one seen last at the end.</summary>
-    public ModeMemory[] Modes { get; init; } = [];
+    public OperatingMode[] Modes { get; init; } = [];
 
     /// <summary>Natural logarithms of the highest scores of the last days, the oldest first.</summary>
     public float[] Days { get; init; } = [];
@@ -58,23 +58,3 @@ internal sealed record UsualMemory
 
 /// <summary>A level, and the device's age in seconds since which its score has been at least that high.</summary>
 internal sealed record HeldScore(double Since, double Level);
-
-/// <summary>An operating mode on disk. NaN marks a value that was always missing.</summary>
-[JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
-internal sealed record ModeMemory
-{
-    /// <summary>The lower end of the usual range of each value.</summary>
-    public float[] Lows { get; init; } = [];
-
-    /// <summary>The upper end of the usual range of each value.</summary>
-    public float[] Highs { get; init; } = [];
-
-    /// <summary>The <see cref="SensorStep"/> of the first values; null if none has one.</summary>
-    public float[]? Steps { get; init; }
-
-    /// <summary>The number of windows that the mode was made from.</summary>
-    public int Windows { get; init; }
-
-    /// <summary>True if a person marked the mode as usual, so that it is kept.</summary>
-    public bool IsKept { get; init; }
-}

@@ -41,7 +41,7 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
             chosen = chosen.Take(1).Concat(FindingsOf(Check.Drift)).Concat(chosen);
         }
 
-        if (Joined != 0 && daily?.FindingsOf(Joined).ToList() is { } joined)
+        if (Joined != 0 && daily?.Bands.Findings(Check.Record, Joined).ToList() is { } joined)
         {
             chosen = chosen.Concat(joined).OrderByDescending(one => joined.Exists(gross => gross.Value == one.Value));
         }
@@ -60,7 +60,7 @@ internal sealed class AlarmReasons(MonitorRules terms, string[] names, IReadOnly
     private string UnitOf(Finding finding) =>
         finding.Check is Check.Range or Check.Record or Check.Far
         && ValueChoice.FieldOf(finding.Value) != finding.Value
-        && daily?.BandOf(finding.Value) is var (middle, half)
+        && daily?.Bands.BandOf(finding.Value) is var (middle, half)
         && Math.Abs(finding.Is - middle) > half
         && finding.High < Steady * finding.Low
         && Array.IndexOf(names, finding.Value) is >= 0 and var place

@@ -70,7 +70,7 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
     }
 
     /// <summary>The operating modes of a device; empty until its usual ranges are learned.</summary>
-    public ModeMemory[] ModesOf(string level)
+    public OperatingMode[] ModesOf(string level)
     {
         lock (gate)
         {

@@ -89,10 +89,10 @@ internal sealed class UsualWatch
     public bool IsOnlyLagging => _alarms.On.Each().All(static check => check is Check.Relation or Check.Week or Check.Drift);
 
     /// <summary>The device's modes, for <see cref="TakeBack"/>.</summary>
-    public ModeMemory[] Modes => _usual.Save().Modes;
+    public OperatingMode[] Modes => _usual.Save().Modes;
 
     /// <summary>The device's modes with a range for each value of a window.</summary>
-    public ModeMemory[] ShownModes =>
+    public OperatingMode[] ShownModes =>
         _judged.Some is null
             ? Modes
             : [.. Modes.Select(mode => mode with { Lows = _judged.Widen(mode.Lows), Highs = _judged.Widen(mode.Highs), Steps = null })];
@@ -113,7 +113,7 @@ internal sealed class UsualWatch
     public TimeSpan? ChangesAt => _news.ChangesAt is { } at && !(_alarms.ChangesAt < at) ? at : _alarms.ChangesAt;
 
     /// <summary>True while windows are above a settled limit, and during the alarm that follows.</summary>
-    public bool IsInDoubt => _usual.IsSettled && _detector.Rule.IsInDoubt;
+    public bool IsInDoubt => _usual.Days.IsSettled && _detector.Rule.IsInDoubt;
 
     /// <summary>True if the daily checks should be stored: after a day, an answer, and a check that has gone on or off.</summary>
     public bool IsSaveDue => _detector.Levels is { } levels && (_isChanged || levels.IsSaveDue);
@@ -127,7 +127,8 @@ internal sealed class UsualWatch
     /// <summary>
     /// The age at which <c>range</c> is expected to have its limit. Zero for a device so slow that its history never holds enough windows.
     /// </summary>
-    public TimeSpan LearnedAt => Step * (HistorySpan.FewestRows - 1) > LiveHistory.Remembered ? TimeSpan.Zero : _usual.ExpectedAt(Step);
+    public TimeSpan LearnedAt =>
+        Step * (HistorySpan.FewestRows - 1) > LiveHistory.Remembered ? TimeSpan.Zero : _usual.Days.ExpectedAt(Step);
 
     /// <summary>The names of the checks that can raise an alarm.</summary>
     public IReadOnlyList<string> ReadyChecks => [.. CheckSet.All.Each().Where(_detector.Rule.IsReady).Select(CheckSet.NameOf).Distinct()];
@@ -205,7 +206,7 @@ internal sealed class UsualWatch
             }
         }
 
-        Joined = _hasNews ? _news.Update(_detector.Rule.Keeps(Check.Record) ? _detector.Daily?.HugeFields ?? 0 : 0, now) : 0;
+        Joined = _hasNews ? _news.Update(_detector.Rule.Keeps(Check.Record) ? _detector.Daily?.Bands.HugeFields ?? 0 : 0, now) : 0;
         Begun = new(_alarms.On.Bits & ~before.Bits);
         _isChanged |= _alarms.On != before;
 
@@ -242,7 +243,7 @@ internal sealed class UsualWatch
     public void Confirm(bool isFault = true) => _isConfirmed = isFault;
 
     /// <summary>Returns to the modes from before an acceptance.</summary>
-    public void TakeBack(ModeMemory[] modes)
+    public void TakeBack(OperatingMode[] modes)
     {
         _usual.Restore(modes);
         _detector.Levels?.TakeBack();
@@ -262,8 +263,8 @@ internal sealed class UsualWatch
     /// <inheritdoc cref="UsualBehaviour.Learn"/>
     public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age) => _usual.Learn([.. rows.Select(ForFit)], age);
 
-    /// <inheritdoc cref="UsualBehaviour.UntilSettling"/>
-    public TimeSpan? UntilSettling(TimeSpan age) => _usual.UntilSettling(age);
+    /// <inheritdoc cref="DailyLimit.UntilSettling"/>
+    public TimeSpan? UntilSettling(TimeSpan age) => _usual.Days.UntilSettling(age);
 
     /// <summary>Accepts windows as usual, because of an answer or of <c>acceptAfter</c>.</summary>
     /// <param name="answer">Provides the period of the windows.</param>

@@ -228,7 +228,7 @@ internal sealed class WatchedDevice
     public IReadOnlyList<UsualRange> Usual => _usual.Ranges();
 
     /// <summary>Its operating modes; empty while it has no usual ranges.</summary>
-    public ModeMemory[] Modes => Usual.Count == 0 ? [] : _usual.ShownModes;
+    public OperatingMode[] Modes => Usual.Count == 0 ? [] : _usual.ShownModes;
 
     /// <summary>The values of the last window that are furthest from what is usual.</summary>
     public IReadOnlyList<LiveReason> Reasons => _usual.Reasons();

@@ -22,7 +22,7 @@ internal sealed record HourFigures(long Hour, float[] Means, ValueRanges Extreme
     public static DateTimeOffset StartOf(long hour) => DateTimeOffset.FromUnixTimeSeconds(hour * Seconds);
 
     /// <summary>The figures of each hour that has rows. The rows must be ordered by time.</summary>
-    public static IEnumerable<HourFigures> Of(IReadOnlyList<HistoryRow> rows, ModeMemory[] modes) =>
+    public static IEnumerable<HourFigures> Of(IReadOnlyList<HistoryRow> rows, OperatingMode[] modes) =>
         rows.Zip(UsualBands.Of(modes, rows))
             .GroupBy(static row => HourOf(row.First.Time))
             .Select(static hour =>

@@ -56,7 +56,7 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
         DateTimeOffset now,
         int devices,
         Func<IReadOnlyList<string>> levels,
-        Func<string, ModeMemory[]> modesOf,
+        Func<string, OperatingMode[]> modesOf,
         CancellationToken cancellationToken
     )
     {
@@ -91,7 +91,7 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
         DateTimeOffset from,
         DateTimeOffset to,
         DateTimeOffset now,
-        ModeMemory[] modes,
+        OperatingMode[] modes,
         CancellationToken cancellationToken
     )
     {
@@ -144,7 +144,7 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
     private async Task<HourIndex> ContinueAsync(
         Pass pass,
         HourIndex index,
-        Func<string, ModeMemory[]> modesOf,
+        Func<string, OperatingMode[]> modesOf,
         CancellationToken cancellationToken
     )
     {
@@ -189,7 +189,7 @@ internal sealed class HourHistory(IStateStore state, string dataset, IReadOnlyLi
         long day,
         long first,
         long end,
-        ModeMemory[] modes,
+        OperatingMode[] modes,
         CancellationToken cancellationToken
     )
     {

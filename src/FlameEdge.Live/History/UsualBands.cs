@@ -11,14 +11,10 @@ internal static class UsualBands
     private const double Near = 2;
 
     /// <summary>The usual ranges of each row, or null for a row that no mode can score. Rows of one mode share an object.</summary>
-    /// <param name="learned">The device's modes.</param>
-    public static ValueRanges?[] Of(ModeMemory[] learned, IReadOnlyList<HistoryRow> rows)
+    /// <param name="modes">The device's modes.</param>
+    public static ValueRanges?[] Of(OperatingMode[] modes, IReadOnlyList<HistoryRow> rows)
     {
-        var modes = Array.ConvertAll(learned, static mode => new OperatingMode(mode.Lows, mode.Highs, mode.Windows, mode.IsKept)
-        {
-            Steps = mode.Steps ?? [],
-        });
-        var ranges = Array.ConvertAll(learned, static mode => new ValueRanges(mode.Lows, mode.Highs));
+        var ranges = Array.ConvertAll(modes, static mode => new ValueRanges(mode.Lows, mode.Highs));
         return [.. rows.Select(row => ModeOf(modes, row.Values) is { } mode ? ranges[mode] : null)];
     }
 

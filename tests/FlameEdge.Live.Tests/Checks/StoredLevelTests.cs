@@ -31,7 +31,7 @@ public sealed class StoredLevelTests
 
         Assert.All(s_daily.Except([Check.Far]), check => Assert.True(keeper.Checks.IsReady(check), $"{check}"));
         Assert.Equal(isUnusual, keeper.Checks.OfLimit(Check.Week) > 1);
-        Assert.InRange(keeper.Checks.BandOf("current mean").Middle, 7, 7.2);
+        Assert.InRange(keeper.Checks.Bands.BandOf("current mean").Middle, 7, 7.2);
     }
 
     [Fact]

@@ -166,7 +166,7 @@ public sealed partial class UsualBehaviourTests
                 if (usual.Judge(row) is { } judgement)
                 {
                     Assert.True(double.IsFinite(judgement.Score) && judgement.Score >= 0);
-                    usual.Count(judgement.Score, TimeSpan.FromHours(20 * turn), isAlarm: false);
+                    usual.Days.Count(judgement.Score, TimeSpan.FromHours(20 * turn), isAlarm: false);
                     Assert.Equal(judgement.Score, new UsualBehaviour(s_settings, count, OnDisk(usual.Save())).Judge(row)!.Value.Score);
                 }
 
@@ -184,11 +184,11 @@ public sealed partial class UsualBehaviourTests
         for (var hour = 0; hour < 24 * 40; hour++)
         {
             var score = 3 + Math.Abs(random.Normal());
-            steady.Count(score, TimeSpan.FromHours(hour), isAlarm: false);
-            restarted.Count(score, TimeSpan.FromHours(hour), isAlarm: false);
+            steady.Days.Count(score, TimeSpan.FromHours(hour), isAlarm: false);
+            restarted.Days.Count(score, TimeSpan.FromHours(hour), isAlarm: false);
             if (hour % 24 == 13)
             {
-                restarted.Count(0, TimeSpan.FromHours(hour + 0.5), isAlarm: false);
+                restarted.Days.Count(0, TimeSpan.FromHours(hour + 0.5), isAlarm: false);
                 restarted = new(s_settings, 1, OnDisk(restarted.Save()));
             }
 
@@ -212,7 +212,7 @@ public sealed partial class UsualBehaviourTests
         usual.Fit([.. Enumerable.Repeat<float[]>([20], 100)]);
         for (var hour = 0; hour < 48; hour++)
         {
-            usual.Count(usual.Judge([20])!.Value.Score, TimeSpan.FromHours(hour), isAlarm: false);
+            usual.Days.Count(usual.Judge([20])!.Value.Score, TimeSpan.FromHours(hour), isAlarm: false);
         }
 
         Assert.True(usual.Judge([20])!.Value.OfLimit < 1);
@@ -228,11 +228,11 @@ public sealed partial class UsualBehaviourTests
             [1],
             [3],
         ]);
-        Assert.Equal(new UsualRange(0, double.NaN, 1, 3, null, null), Assert.Single(usual.Ranges([])));
+        Assert.Equal(new UsualRange(0, double.NaN, 1, 3, null), Assert.Single(usual.Ranges([])));
 
-        usual.Count(4, TimeSpan.Zero, isAlarm: false);
-        usual.Count(1, TimeSpan.FromHours(1), isAlarm: false);
-        usual.Count(1, TimeSpan.FromDays(1), isAlarm: false);
+        usual.Days.Count(4, TimeSpan.Zero, isAlarm: false);
+        usual.Days.Count(1, TimeSpan.FromHours(1), isAlarm: false);
+        usual.Days.Count(1, TimeSpan.FromDays(1), isAlarm: false);
 
         var range = Assert.Single(usual.Ranges([9]));
         Assert.Equal(9, range.Is);

@@ -8,7 +8,7 @@ namespace FlameEdge.Tests.Live.History;
 public sealed class HourHistoryTests
 {
     private static readonly DateTimeOffset s_start = new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
-    private static readonly ModeMemory[] s_modes = [new() { Lows = [0], Highs = [254] }];
+    private static readonly OperatingMode[] s_modes = [new() { Lows = [0], Highs = [254] }];
     private readonly MemoryStateStore _state = new();
     private readonly List<string> _log = [];
     private LiveHistory _windows;

@@ -8,7 +8,7 @@ namespace FlameEdge.Tests.Live.History;
 public sealed class UsualBandsTests
 {
     // The load and the vibration of a mill that runs, and of one that is idle.
-    private static readonly ModeMemory[] s_modes =
+    private static readonly OperatingMode[] s_modes =
     [
         new() { Lows = [60, 2], Highs = [70, 2.4f] },
         new() { Lows = [3, 0.1f], Highs = [5, 0.3f] },
@@ -25,7 +25,7 @@ public sealed class UsualBandsTests
     [Fact]
     public void A_fault_after_an_idle_time_gets_the_band_of_the_running_machine()
     {
-        ModeMemory[] modes = [new() { Lows = [1.7f], Highs = [1.9f] }, new() { Lows = [0.33f], Highs = [0.37f] }];
+        OperatingMode[] modes = [new() { Lows = [1.7f], Highs = [1.9f] }, new() { Lows = [0.33f], Highs = [0.37f] }];
 
         var bands = UsualBands.Of(modes, [new(default, [0.35f], IsUnusual: false), new(default, [3.96f], IsUnusual: true)]);
 

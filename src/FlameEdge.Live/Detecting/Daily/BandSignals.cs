@@ -15,7 +15,6 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
 
     // The last value still shows a fault if its distance from the mean before the alarm is at least this share of the mean's own shift.
     private const double StillAway = 0.25;
-    private readonly HourProfile _profile = new(count, settings.Day);
     private readonly double[] _means = Row.Unknown<double>(count);
 
     // The moving means before an alarm.
@@ -27,6 +26,9 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
     /// <summary>The signals of the last window, one after the other. NaN marks what is missing or not known yet.</summary>
     public ReadOnlySpan<float> Last => _last;
 
+    /// <summary>The usual level of each hour.</summary>
+    public HourProfile Hours { get; } = new(count, settings.Day);
+
     /// <summary>Takes the values of a window.</summary>
     /// <param name="wasGross">True if the window before was gross. A value that is back then makes no jump.</param>
     public void Take(ReadOnlySpan<float> values, in Moment moment, bool wasGross)
@@ -36,7 +38,7 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         var clocks = Of(BandSignal.Clock);
         var levels = Of(BandSignal.Level);
         var records = Of(BandSignal.Record);
-        _profile.At(moment.PlantTicks, clocks);
+        Hours.At(moment.PlantTicks, clocks);
         for (var value = 0; value < count; value++)
         {
             var number = values[value];
@@ -66,12 +68,6 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         }
     }
 
-    /// <summary>Notes a window for the usual level of its hour.</summary>
-    public void Note(ReadOnlySpan<float> values, in Moment moment) => _profile.Note(values, moment.PlantTicks);
-
-    /// <inheritdoc cref="HourProfile.EndDay"/>
-    public void EndDay() => _profile.EndDay();
-
     /// <inheritdoc cref="DailyChecks.Walk"/>
     public void Walk(StateWalk state)
     {
@@ -80,7 +76,7 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         state.OfValues<double>(_means);
         state.OfValues<double>(_calm);
         state.OfValues<float>(_last, Signals);
-        _profile.Walk(state);
+        Hours.Walk(state);
     }
 
     // A value that returns from a lasting or known fault makes no jump. A single spike moves the mean only by its weight. That shift stays,

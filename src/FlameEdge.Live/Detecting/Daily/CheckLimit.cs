@@ -39,8 +39,7 @@ internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
     {
         if ((_allDays == 0 && rule.CountsFirstDay) || _highest > 0)
         {
-            _days.Add(_allDays++ == 0 && rule.CountsFirstDay ? 0 : Math.Log(_highest));
-            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MaxDays));
+            _days.Keep(_allDays++ == 0 && rule.CountsFirstDay ? 0 : Math.Log(_highest), LimitRule.MaxDays);
             Fit();
         }
 

@@ -70,24 +70,16 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
     {
         var at = _start + value;
         var (middle, half) = Of(value);
-        if (ScoreOf(day.Lows, value) > Limit.Value)
+        foreach (var row in new[] { day.Lows, day.Highs }.Where(row => ScoreOf(row, value) > Limit.Value))
         {
-            day.Withhold(at, isHigh: false, Math.Clamp(day.Lows[at], middle - half, middle + half));
-        }
-
-        if (ScoreOf(day.Highs, value) > Limit.Value)
-        {
-            day.Withhold(at, isHigh: true, Math.Clamp(day.Highs[at], middle - half, middle + half));
+            day.Withhold(at, isHigh: row == day.Highs, Math.Clamp(row[at], middle - half, middle + half));
         }
     }
 
     /// <summary>Computes the bands again from the given days.</summary>
-    public void Fit(IReadOnlyList<DayExtremes> days, Resolutions resolutions)
+    public void Fit(List<DayExtremes> days, Resolutions resolutions)
     {
-        var known = Enumerable
-            .Range(_start, count)
-            .Select(at => days.Where(day => float.IsFinite(day.Highs[at] - day.Lows[at])).ToList())
-            .ToList();
+        var known = Enumerable.Range(_start, count).Select(at => days.FindAll(day => day.Has(at))).ToList();
         var allDays = known.Count == 0 ? 0 : known.Max(static own => own.Count);
         for (var value = 0; value < count; value++)
         {
@@ -104,15 +96,11 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
     }
 
     // An answer splits its day into parts of the same age.
-    private static double UsualWidthOf(List<DayExtremes> days, int value) =>
-        Quantiles.At<float>(
-            [
-                .. days.GroupBy(static day => day.DaysAgo)
-                    .Select(parts => parts.Max(day => day.Highs[value]) - parts.Min(day => day.Lows[value]))
-                    .Order(),
-            ],
-            0.5
-        );
+    private static double UsualWidthOf(List<DayExtremes> days, int at)
+    {
+        var widths = days.GroupBy(day => day.DaysAgo, (_, parts) => parts.Max(day => day.Highs[at]) - parts.Min(day => day.Lows[at]));
+        return Quantiles.At<float>([.. widths.Order()], 0.5);
+    }
 
     private static double StepOf(List<DayExtremes> days, int value) =>
         SensorStep.Of([.. days.Select(day => day.Lows[value]).Concat(days.Select(day => day.Highs[value])).Order()]);

@@ -3,7 +3,8 @@ using FlameEdge.Live.Detecting.Levels;
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The checks <c>record</c>, <c>jump</c> and <c>clock</c>: they compare a signal of each value with its last 28 days.</summary>
-internal sealed class DailyBands
+/// <param name="values">The values that they judge.</param>
+internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
 {
     private const int Signals = BandSignals.Signals;
 
@@ -19,37 +20,22 @@ internal sealed class DailyBands
     // Time accepts the gross numbers of a calm value only if it was beyond its limit for this part of the alarm.
     private const double PartOfChange = 1.0 / 3;
 
-    private readonly TimeSpan _hour;
-    private readonly ValueChoice _values;
-    private readonly int _count;
-    private readonly BandSignals _signals;
-    private readonly Resolutions _resolutions;
-    private readonly DailyBand[] _bands;
+    private readonly TimeSpan _hour = settings.Hour;
+    private readonly int _count = values.Count;
+    private readonly BandSignals _signals = new(values.Count, settings);
+    private readonly Resolutions _resolutions = new(values.Count);
+    private readonly DailyBand[] _bands = [.. Enum.GetValues<BandSignal>().Select(signal => new DailyBand(signal, values.Count, settings))];
     private readonly double[] _ofLimit = Row.Unknown<double>(Signals);
     private readonly double[] _scores = new double[Signals];
     private readonly List<DayExtremes> _days = [];
 
     // How many seconds each value has been beyond the limit of `record` today.
-    private readonly float[] _seconds;
+    private readonly float[] _seconds = new float[values.Count];
     private TimeSpan _grossToday;
     private bool _wasBeyond;
-    private DayExtremes _today;
+    private DayExtremes _today = new(Signals * values.Count);
     private int _allDays;
     private ulong _gross;
-
-    /// <param name="settings">How often a false alarm may come.</param>
-    /// <param name="names">The values of a window.</param>
-    public DailyBands(DetectorSettings settings, IReadOnlyList<string> names)
-    {
-        _hour = settings.Hour;
-        _values = ValueChoice.ForBands(names);
-        _count = _values.Names.Length;
-        _signals = new(_count, settings);
-        _resolutions = new(_count);
-        _seconds = new float[_count];
-        _bands = [.. Enum.GetValues<BandSignal>().Select(signal => new DailyBand(signal, _count, settings))];
-        _today = NewDay();
-    }
 
     /// <summary>True once a day is learned.</summary>
     public bool HasDay => _allDays > 0;
@@ -60,7 +46,7 @@ internal sealed class DailyBands
     /// <summary>The fields that are gross in the last window, as bits.</summary>
     public ulong GrossFields => _gross;
 
-    /// <summary>The calm fields that are at three times their limit in the last window, as bits.</summary>
+    /// <summary>The calm fields that are at three times their limit in the last window, as bits. None in the first week.</summary>
     public ulong HugeFields { get; private set; }
 
     /// <summary>True if the last window is beyond the limit of <c>record</c>, and no check should learn from it yet.</summary>
@@ -75,10 +61,10 @@ internal sealed class DailyBands
     /// <summary>True after the device's first week.</summary>
     public bool KnowsWeek { get; private set; }
 
-    /// <summary>True if the last window is gross, and the device is past its first week.</summary>
-    public bool IsGross => KnowsWeek && GrossFields != 0;
-
     private DailyBand Record => _bands[(int)BandSignal.Record];
+
+    /// <summary>The signal of one of the three checks, which are in the same order.</summary>
+    public static BandSignal SignalOf(Check check) => (BandSignal)(check - Check.Record);
 
     /// <summary>Whether a signal can raise an alarm.</summary>
     public bool IsReady(BandSignal signal) =>
@@ -89,17 +75,17 @@ internal sealed class DailyBands
 
     /// <summary>The usual band of a value, by its name; NaN while it has none.</summary>
     public (double Middle, double Half) BandOf(string name) =>
-        Array.IndexOf(_values.Names, name) is >= 0 and var value ? Record.Of(value) : (double.NaN, double.NaN);
+        Array.IndexOf(values.Names, name) is >= 0 and var value ? Record.Of(value) : (double.NaN, double.NaN);
 
     /// <summary>The <see cref="SensorStep"/> of a value, by its name; 0 for none.</summary>
-    public double StepOf(string name) => Array.IndexOf(_values.Names, name) is >= 0 and var value ? Record.StepOf(value) : 0;
+    public double StepOf(string name) => Array.IndexOf(values.Names, name) is >= 0 and var value ? Record.StepOf(value) : 0;
 
     /// <summary>Judges a window.</summary>
     public void Judge(ReadOnlySpan<float> window, in Moment moment)
     {
         _wasBeyond = _ofLimit[(int)BandSignal.Record] > 1;
         KnowsWeek = moment.Age >= _hour * PastHours.Week;
-        _signals.Take(_values.Pick(window), moment, GrossFields != 0);
+        _signals.Take(values.Pick(window), moment, GrossFields != 0);
         for (var signal = 0; signal < Signals; signal++)
         {
             (var score, _scores[signal]) = _bands[signal].Score(_signals.Last);
@@ -113,8 +99,8 @@ internal sealed class DailyBands
         for (var value = 0; isBeyond && value < _count; value++)
         {
             var score = Record.ScoreOf(_signals.Last, value) / Record.Limit.Value;
-            _gross |= score > DailyBand.GrossLimits && !Spikes(value) ? _values.Fields[value] : 0;
-            HugeFields |= score > UsualBehaviour.GrossLimits && Record.IsCalm(value) ? _values.Fields[value] : 0;
+            _gross |= score > DailyBand.GrossLimits && !Spikes(value) ? values.Fields[value] : 0;
+            HugeFields |= score > UsualBehaviour.GrossLimits && KnowsWeek && Record.IsCalm(value) ? values.Fields[value] : 0;
             IsWithheld |= score > 1 && Withholds(value);
         }
 
@@ -147,7 +133,7 @@ internal sealed class DailyBands
     }
 
     /// <summary>Notes the last window for the usual level of its hour.</summary>
-    public void LearnHour(in Moment moment) => _signals.Note(_signals.Last[.._count], moment);
+    public void LearnHour(in Moment moment) => _signals.Hours.Note(_signals.Last[.._count], moment.PlantTicks);
 
     /// <summary>Learns the day, if it had windows.</summary>
     public void EndDay()
@@ -164,7 +150,7 @@ internal sealed class DailyBands
         _allDays++;
         _days.ForEach(static day => day.Age());
         _resolutions.EndDay();
-        _signals.EndDay();
+        _signals.Hours.EndDay();
         KeepToday();
         Fit();
         Array.ForEach(Array.FindAll(_bands, static band => band.IsKnown), static band => band.Limit.EndDay());
@@ -183,7 +169,7 @@ internal sealed class DailyBands
         }
 
         // A fault of another value may have come on the same day, or briefly during the alarm.
-        var rows = change.Windows.Select(window => _values.Pick(window).ToArray()).ToList();
+        var rows = change.Windows.Select(window => values.Pick(window).ToArray()).ToList();
         int[] beyond = [.. Enumerable.Range(0, _count).Select(value => rows.Count(row => Record.ScoreOf(row, value) > Record.Limit.Value))];
         var fewest = change.IsByTime ? rows.Count * PartOfChange : Math.Min(rows.Count, 1);
         _days
@@ -208,25 +194,18 @@ internal sealed class DailyBands
         Fit();
     }
 
-    /// <summary>The values of the last window that are outside their band, the furthest first.</summary>
-    public IEnumerable<Finding> Findings(BandSignal signal, Check check)
-    {
-        var band = _bands[(int)signal];
-        return from value in Enumerable.Range(0, _count)
-            let score = band.ScoreOf(_signals.Last, value)
-            where score > 1
-            orderby score descending
-            select FindingOf(signal, check, value);
-    }
-
-    /// <summary>The findings of <c>record</c> in these fields.</summary>
-    public IEnumerable<Finding> FindingsOf(ulong fields) =>
-        Findings(BandSignal.Record, Check.Record).Where(found => (fields & _values.Fields[Array.IndexOf(_values.Names, found.Value)]) != 0);
+    /// <summary>The values of these fields that are outside their band, the furthest first.</summary>
+    public IEnumerable<Finding> Findings(Check check, ulong fields = ulong.MaxValue) =>
+        from value in Enumerable.Range(0, _count)
+        let score = _bands[(int)SignalOf(check)].ScoreOf(_signals.Last, value)
+        where score > 1 && (fields & values.Fields[value]) != 0
+        orderby score descending
+        select FindingOf(SignalOf(check), check, value);
 
     /// <inheritdoc cref="DailyChecks.Walk"/>
     public void Walk(StateWalk state)
     {
-        var isSame = state.Values(_values.Names);
+        var isSame = state.Values(values.Names);
         state.Number(ref _allDays);
         _signals.Walk(state);
         _resolutions.Walk(state);
@@ -274,15 +253,14 @@ internal sealed class DailyBands
 
     private void KeepToday()
     {
-        _days.Add(_today);
-        _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MaxDays));
+        _days.Keep(_today, LimitRule.MaxDays);
         _today = NewDay();
     }
 
     private void Fit() => Array.ForEach(_bands, band => band.Fit(_days, _resolutions));
 
     private bool Holds(DayExtremes day, float[] window) =>
-        !_values.Pick(window).ToArray().Where((number, value) => number < day.Lows[value] || number > day.Highs[value]).Any();
+        !values.Pick(window).ToArray().Where((number, value) => number < day.Lows[value] || number > day.Highs[value]).Any();
 
     private Finding FindingOf(BandSignal signal, Check check, int value)
     {
@@ -291,7 +269,7 @@ internal sealed class DailyBands
         double number = _signals.Last[value];
         var expected = number - _signals.Last[((int)signal * _count) + value];
         middle += expected;
-        return new(check, _values.Names[value], number, middle - half, middle + half)
+        return new(check, values.Names[value], number, middle - half, middle + half)
         {
             Expected = signal == BandSignal.Record ? null : expected,
             AlarmBelow = middle - (band.LimitOf(value) * half),

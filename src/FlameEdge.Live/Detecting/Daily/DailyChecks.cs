@@ -4,7 +4,7 @@ namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>The checks of one device that learn once a day, from all windows of that day. Not thread-safe.</summary>
 /// <remarks>A window allocates nothing. Missing values (NaN) are neither judged nor learned.</remarks>
-internal sealed class DailyChecks
+internal sealed class DailyChecks(DetectorSettings settings, ValueChoice values, ValueChoice meanValues, string sampling)
 {
     /// <summary>The first version of the binary state that has the weeks.</summary>
     public const int WithWeeks = 2;
@@ -24,38 +24,21 @@ internal sealed class DailyChecks
 
     // On the first day after a start, the state is also stored after each quarter, because a gateway may lose its power every evening.
     private const int Quarters = 4;
-    private readonly DetectorSettings _settings;
-    private readonly string _sampling;
-    private readonly ValueChoice _means;
-    private readonly DayCover _cover;
-    private readonly DailyBands _bands;
-    private readonly StuckValues _stuck;
-    private readonly Relation? _relation;
-    private readonly PlantClock _clock;
-    private readonly WeeklyChecks _weeks;
+    private readonly DayCover _cover = new(settings.Day);
+    private readonly StuckValues _stuck = new(settings, meanValues.Names);
+    private readonly Relation? _relation = meanValues.Count > 0 ? new(settings, meanValues.Names, settings.HasPeers ? 2 : 1) : null;
+    private readonly PlantClock _clock = new(settings.Zone);
+    private readonly WeeklyChecks _weeks = new(settings, meanValues.Names, new(meanValues.Count));
     private DateTimeOffset _utc;
     private long _quarter;
     private long _quartersOfRun;
     private bool _isSeasonal;
 
-    private DailyChecks(DetectorSettings settings, IReadOnlyList<string> names, string sampling)
-    {
-        _settings = settings;
-        _sampling = sampling;
-        _means = ValueChoice.Means(names);
-        _cover = new(settings.Day);
-        _bands = new(settings, names);
-        _stuck = new(settings, _means.Names);
-        _clock = new(settings.Zone);
-        _weeks = new(settings, _means.Names);
-        _relation = _means.Names.Length > 0 ? new(settings, _means.Names) : null;
-    }
-
     /// <summary>True if the state should be stored.</summary>
     public bool IsSaveDue { get; private set; }
 
-    /// <summary>True if the moving mean of a value is beyond its limit.</summary>
-    public bool HasShifted => _bands.OfLimit(BandSignal.Level) > 1;
+    /// <summary>The checks <c>record</c>, <c>jump</c> and <c>clock</c>.</summary>
+    public DailyBands Bands { get; } = new(settings, values);
 
     /// <summary>True if the stored state could not be read, so that the checks have started without it.</summary>
     public bool IsDamaged { get; set; }
@@ -63,14 +46,11 @@ internal sealed class DailyChecks
     /// <inheritdoc cref="FarMisses.IsSpiky"/>
     public bool IsSpiky => _relation?.Far.IsSpiky == true;
 
-    /// <inheritdoc cref="DailyBands.HugeFields"/>
-    public ulong HugeFields => _bands.KnowsWeek ? _bands.HugeFields : 0;
-
-    /// <inheritdoc cref="DailyBands.IsGross"/>
-    public bool IsGross => _bands.IsGross || (_bands.KnowsWeek && OfLimit(Check.Far) > 1);
+    /// <summary>True if the last window is gross, and the device is past its first week.</summary>
+    public bool IsGross => Bands.KnowsWeek && (Bands.GrossFields != 0 || OfLimit(Check.Far) > 1);
 
     /// <summary>How large the last window's deviation is, whatever the limits are. Above 1 it is large.</summary>
-    public double Largeness => double.MaxNumber((_relation?.Far.Largest ?? 0) / LargeMiss, _bands.RecordScore / LargeRecord);
+    public double Largeness => double.MaxNumber((_relation?.Far.Largest ?? 0) / LargeMiss, Bands.RecordScore / LargeRecord);
 
     /// <summary>A drift that has ended at a new level during the present alarm; null for none.</summary>
     public Finding? Settled =>
@@ -96,7 +76,7 @@ internal sealed class DailyChecks
         IReadOnlyCollection<string>? forgotten = null
     )
     {
-        var checks = new DailyChecks(settings, names, sampling);
+        var checks = new DailyChecks(settings, ValueChoice.ForBands(names), ValueChoice.Means(names), sampling);
         try
         {
             if (state is not null)
@@ -108,7 +88,7 @@ internal sealed class DailyChecks
         }
         catch (InvalidDataException)
         {
-            return new(settings, names, sampling) { IsDamaged = true };
+            return new(settings, ValueChoice.ForBands(names), ValueChoice.Means(names), sampling) { IsDamaged = true };
         }
     }
 
@@ -121,7 +101,7 @@ internal sealed class DailyChecks
             Check.Week => _weeks.Week.IsReady,
             Check.Far => _relation?.Far.IsReady == true,
             Check.Drift => KnowsDrifts,
-            _ => _bands.IsReady(SignalOf(check)),
+            _ => Bands.IsReady(DailyBands.SignalOf(check)),
         };
 
     /// <summary>A check's score after the last window, as a fraction of its limit; NaN if that is not known.</summary>
@@ -131,12 +111,12 @@ internal sealed class DailyChecks
             Check.Stuck => _stuck.OfLimit,
             Check.Relation => _relation?.IsReady == true ? _relation.OfLimit : double.NaN,
             Check.Week => _weeks.Week.OfLimit,
-            Check.Clock when _weeks.Week.IsAsOtherWeeks => Math.Min(_bands.OfLimit(BandSignal.Clock), 0.5),
+            Check.Clock when _weeks.Week.IsAsOtherWeeks => Math.Min(Bands.OfLimit(BandSignal.Clock), 0.5),
             Check.Far => _relation?.Far.OfLimit ?? double.NaN,
             Check.Drift => IsDrifting ? OfDrift
             : KnowsDrifts ? Math.Min(double.MaxNumber(_weeks.Drift.OfLimit, 0), 0.5)
             : double.NaN,
-            _ => _bands.OfLimit(SignalOf(check)),
+            _ => Bands.OfLimit(DailyBands.SignalOf(check)),
         };
 
     /// <summary>The values of the last window that a check finds unusual, the furthest first.</summary>
@@ -145,17 +125,11 @@ internal sealed class DailyChecks
         {
             Check.Stuck => _stuck.Findings(),
             Check.Relation => _relation?.Findings() ?? [],
-            Check.Week => _weeks.Week.Findings(TimeZoneInfo.ConvertTime(_utc, _settings.Zone).DayOfWeek),
+            Check.Week => _weeks.Week.Findings(TimeZoneInfo.ConvertTime(_utc, settings.Zone).DayOfWeek),
             Check.Far => _relation?.FarFindings() ?? [],
             Check.Drift => _weeks.Drift.Findings().Concat(_relation?.DriftFindings() ?? []),
-            _ => _bands.Findings(SignalOf(check), check),
+            _ => Bands.Findings(check),
         };
-
-    /// <inheritdoc cref="DailyBands.FindingsOf"/>
-    public IEnumerable<Finding> FindingsOf(ulong fields) => _bands.FindingsOf(fields);
-
-    /// <inheritdoc cref="DailyBands.BandOf"/>
-    public (double Middle, double Half) BandOf(string name) => _bands.BandOf(name);
 
     /// <summary>Judges a window. At the first window of a day, the checks learn from the previous day.</summary>
     /// <param name="peers">The peers' median of each mean; empty without peers.</param>
@@ -165,37 +139,37 @@ internal sealed class DailyChecks
         _utc = moment.Utc;
         if (!moment.Has(WindowFacts.AfterAlarm | WindowFacts.Resting))
         {
-            EndDrifts(static held => held.HasSettled);
+            EndDrifts(onlySettled: true);
         }
 
-        _bands.IsSpiky = IsSpiky;
-        Advance(moment.Age.Ticks / (_settings.Day.Ticks / Quarters));
-        var means = _means.Pick(window);
-        _bands.Judge(window, moment);
-        moment = moment.With(WindowFacts.Gross, _bands.IsWithheld);
+        Bands.IsSpiky = IsSpiky;
+        Advance(moment.Age.Ticks / (settings.Day.Ticks / Quarters));
+        var means = meanValues.Pick(window);
+        Bands.Judge(window, moment);
+        moment = moment.With(WindowFacts.Gross, Bands.IsWithheld);
         _stuck.Judge(means, moment);
-        _relation?.Judge(means, peers, moment, _bands.IsAllowed && moment.Teaches(Lesson.Bands));
+        _relation?.Judge(means, peers, moment, Bands.IsAllowed && moment.Teaches(Lesson.Bands));
         _weeks.Take(means, moment.With(WindowFacts.Wandering, _isSeasonal || IsSpiky));
         Learn(means, moment);
     }
 
     /// <inheritdoc cref="WeeklyHabits.Take"/>
-    public bool IsHabit(double ofLimit, in Moment moment) => _weeks.Habits.Take(ofLimit, _bands.GrossFields, moment.Teaches(Lesson.Habits));
+    public bool IsHabit(double ofLimit, in Moment moment) => _weeks.Habits.Take(ofLimit, Bands.GrossFields, moment.Teaches(Lesson.Habits));
 
     /// <summary>Handles an alarm that counts as usual. Only a person can accept a stuck value, or let <c>relation</c> start again.</summary>
     public void Accept(AcceptedChange change)
     {
-        _bands.Accept(change);
+        Bands.Accept(change);
         _weeks.Week.Accept();
         if (change.On.Has(Check.Drift))
         {
             _weeks.Drift.Accept();
-            EndDrifts(static _ => true);
+            EndDrifts(onlySettled: false);
         }
 
         foreach (var window in change.Windows)
         {
-            _relation?.Allow(_means.Pick(window));
+            _relation?.Allow(meanValues.Pick(window));
         }
 
         if (change.IsByTime)
@@ -214,16 +188,16 @@ internal sealed class DailyChecks
     /// <inheritdoc cref="DailyBands.Reject"/>
     public void Reject(DateTimeOffset from, DateTimeOffset to, IReadOnlyList<float[]> windows)
     {
-        _bands.Reject(from, to, windows);
+        Bands.Reject(from, to, windows);
         _weeks.Reject(_clock.TicksAt(from), _clock.TicksAt(to));
-        _stuck.Reject(windows.Select(window => _means.Pick(window).ToArray()));
+        _stuck.Reject(windows.Select(window => meanValues.Pick(window).ToArray()));
         _relation?.Far.Allowed.Clear();
     }
 
     /// <summary>Forgets the days of an alarm whose accepted level has passed.</summary>
     public void Drop(DateTimeOffset from, DateTimeOffset to)
     {
-        _bands.Reject(from, to, []);
+        Bands.Reject(from, to, []);
         _weeks.Drop(_clock.TicksAt(from), _clock.TicksAt(to));
         _relation?.Far.Allowed.Clear();
     }
@@ -259,14 +233,14 @@ internal sealed class DailyChecks
     internal void Walk(StateWalk state)
     {
         state.Version = state.Count(WithFields, WithFields);
-        if (state.Version == 0 || !state.Values([_sampling]))
+        if (state.Version == 0 || !state.Values([sampling]))
         {
             return;
         }
 
         state.Number(ref _quarter);
         _cover.Walk(state);
-        _bands.Walk(state);
+        Bands.Walk(state);
         _stuck.Walk(state);
         if (state.Version >= WithWeeks)
         {
@@ -281,26 +255,17 @@ internal sealed class DailyChecks
         }
     }
 
-    private static BandSignal SignalOf(Check check) =>
-        check switch
-        {
-            Check.Record => BandSignal.Record,
-            Check.Jump => BandSignal.Jump,
-            Check.Clock => BandSignal.Clock,
-            _ => throw new ArgumentOutOfRangeException(nameof(check)),
-        };
-
     private void Learn(ReadOnlySpan<float> means, in Moment moment)
     {
         if (moment.Teaches(Lesson.Bands))
         {
-            _bands.Learn(moment);
+            Bands.Learn(moment);
             _cover.Note(moment.Age);
         }
 
         if (moment.Teaches(Lesson.Hours))
         {
-            _bands.LearnHour(moment);
+            Bands.LearnHour(moment);
         }
 
         if (moment.Teaches(Lesson.Stillness))
@@ -323,20 +288,13 @@ internal sealed class DailyChecks
     private void Review()
     {
         _isSeasonal = _relation?.Drift.IsSeasonal == true;
-        _relation?.Far.Steps = Array.ConvertAll(_means.Names, _bands.StepOf);
+        _relation?.Far.Steps = Array.ConvertAll(meanValues.Names, Bands.StepOf);
     }
 
-    private void EndDrifts(Func<HeldDrift, bool> isOver)
+    private void EndDrifts(bool onlySettled)
     {
-        if (isOver(_weeks.Drift.Held))
-        {
-            _weeks.Drift.Held.Clear();
-        }
-
-        if (_relation?.Drift.Held is { } held && isOver(held))
-        {
-            held.Clear();
-        }
+        _weeks.Drift.Held.Clear(onlySettled);
+        _relation?.Drift.Held.Clear(onlySettled);
     }
 
     private void Advance(long quarter)
@@ -350,10 +308,10 @@ internal sealed class DailyChecks
         var isNewDay = quarter / Quarters > _quarter / Quarters;
         IsSaveDue |= isNewDay || _quartersOfRun++ < Quarters;
         _quarter = quarter;
-        if (isNewDay && (_bands.HasDay ? _cover.IsDay : _cover.IsFirstDay))
+        if (isNewDay && (Bands.HasDay ? _cover.IsDay : _cover.IsFirstDay))
         {
             _cover.EndDay();
-            _bands.EndDay();
+            Bands.EndDay();
             _stuck.EndDay();
             _weeks.EndDay();
             _relation?.EndDay();

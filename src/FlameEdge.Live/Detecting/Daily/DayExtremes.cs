@@ -38,6 +38,9 @@ internal sealed class DayExtremes(int length)
     /// <summary>True before the day's first window.</summary>
     public bool IsEmpty => _fromTicks > _toTicks;
 
+    /// <summary>True if a signal of a value has come on this day.</summary>
+    public bool Has(int at) => float.IsFinite(Highs[at] - Lows[at]);
+
     /// <summary>Notes the signals of a window.</summary>
     public void Note(ReadOnlySpan<float> signals, DateTimeOffset utc)
     {

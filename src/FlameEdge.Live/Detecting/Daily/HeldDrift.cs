@@ -41,8 +41,8 @@ internal sealed class HeldDrift
     /// <summary>A change as a part of the largest one.</summary>
     public double PartOf(double change) => change / _largest;
 
-    /// <summary>Forgets the drift.</summary>
-    public void Clear() => _number = 0;
+    /// <summary>Forgets the drift, or only one that has ended at a new level.</summary>
+    public void Clear(bool onlySettled = false) => _number = onlySettled && !HasSettled ? _number : 0;
 
     /// <inheritdoc cref="DailyChecks.Walk"/>
     /// <param name="count">The number of values; 0 to forget the stored drift.</param>

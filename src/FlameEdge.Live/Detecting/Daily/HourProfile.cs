@@ -45,17 +45,11 @@ internal sealed class HourProfile(int count, TimeSpan day)
     {
         for (var value = 0; value < count; value++)
         {
-            double sum = 0,
-                windows = 0;
-            for (var at = value; at < _sums.Length; at += count)
+            var hours = Enumerable.Sequence(value, _sums.Length - 1, count);
+            var ofDay = hours.Sum(at => _sums[at]) / hours.Sum(at => _counts[at]);
+            foreach (var at in hours)
             {
-                sum += _sums[at];
-                windows += _counts[at];
-            }
-
-            for (var at = value; at < _sums.Length; at += count)
-            {
-                _means[at] = (float)(_counts[at] > 0 ? _sums[at] / _counts[at] : sum / windows);
+                _means[at] = (float)(_counts[at] > 0 ? _sums[at] / _counts[at] : ofDay);
                 _sums[at] *= Fade;
                 _counts[at] *= Fade;
             }

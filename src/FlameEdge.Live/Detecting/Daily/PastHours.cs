@@ -31,13 +31,7 @@ internal sealed class PastHours(int count)
     }
 
     /// <summary>Takes the memory. Until then nothing is kept, so a device that leaves on its first day costs little.</summary>
-    public void Open()
-    {
-        if (_numbers.Length == 0)
-        {
-            _numbers = Row.Unknown<float>(Length * count);
-        }
-    }
+    public void Open() => _numbers = _numbers.Length == 0 ? Row.Unknown<float>(Length * count) : _numbers;
 
     /// <summary>Moves to another hour. The hours between are unknown, also if the clock was set back.</summary>
     public void MoveTo(long hour)

@@ -1,11 +1,11 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>
 /// The check <c>relation</c>. It finds a mean that has differed for hours from what the other means and the peers predict.
 /// </summary>
-internal sealed class Relation
+/// <param name="names">The device's means.</param>
+/// <param name="rows">2 if the peers' medians are inputs too, else 1.</param>
+internal sealed class Relation(DetectorSettings settings, string[] names, int rows)
 {
     // A miss of three deviations adds 1 to the score in this many hours.
     private const int Hours = 6;
@@ -23,52 +23,30 @@ internal sealed class Relation
 
     // An accepted miss raises an alarm again when it is this many times as large.
     private const double TimesAccepted = 2;
-    private readonly DetectorSettings _settings;
-    private readonly string[] _names;
-    private readonly int _rows;
-    private readonly RelationInputs _inputs;
-    private readonly Resolutions _resolutions;
-    private readonly float[] _window;
+    private readonly RelationInputs _inputs = new(names.Length, rows * names.Length);
+    private readonly Resolutions _resolutions = new(rows * names.Length);
+    private readonly float[] _window = new float[rows * names.Length];
 
     // The last window that had all inputs. An unused input is 0.
-    private readonly double[] _whole;
-    private readonly double[] _misses;
-    private readonly MissSum[] _sums;
-    private readonly bool[] _isTolerated;
+    private readonly double[] _whole = new double[rows * names.Length];
+    private readonly double[] _misses = new double[names.Length];
+    private readonly MissSum[] _sums = new MissSum[names.Length];
+    private readonly bool[] _isTolerated = new bool[names.Length];
 
     // The moving mean of each miss, and what that was at an acceptance.
-    private readonly double[] _recent;
-    private readonly double[] _accepted;
+    private readonly double[] _recent = new double[names.Length];
+    private readonly double[] _accepted = new double[names.Length];
     private bool _isKnownFault;
     private bool _isWhole;
-    private RelationModel _model;
-    private CheckLimit _limit;
-    private DayCover _cover;
-
-    /// <param name="settings">How often a false alarm may come, and whether there are peers.</param>
-    /// <param name="names">The device's means.</param>
-    public Relation(DetectorSettings settings, string[] names)
-    {
-        _settings = settings;
-        _names = names;
-        _rows = settings.HasPeers ? 2 : 1;
-        _window = new float[_rows * names.Length];
-        _whole = new double[_window.Length];
-        _inputs = new(names.Length, _window.Length);
-        _resolutions = new(_window.Length);
-        _misses = new double[names.Length];
-        _sums = new MissSum[names.Length];
-        _isTolerated = new bool[names.Length];
-        _recent = new double[names.Length];
-        _accepted = new double[names.Length];
-        Restart();
-    }
+    private RelationModel _model = new(names.Length, rows * names.Length);
+    private CheckLimit _limit = new(LimitRule.Relation, settings);
+    private DayCover _cover = new(settings.Day);
 
     /// <summary>Judges single windows.</summary>
-    public FarMisses Far { get; private set; }
+    public FarMisses Far { get; private set; } = new(names.Length, settings);
 
     /// <summary>Judges the last weeks.</summary>
-    public RelationDrift Drift { get; private set; }
+    public RelationDrift Drift { get; private set; } = new(names.Length, rows * names.Length, settings);
 
     /// <summary>True if the other inputs explain a value.</summary>
     public bool IsReady => Array.Exists(_sums, static sum => sum.Deviation > 0);
@@ -196,14 +174,13 @@ internal sealed class Relation
     }
 
     /// <summary>Discards all that the check has learned.</summary>
-    [MemberNotNull(nameof(_model), nameof(_limit), nameof(_cover), nameof(Far), nameof(Drift))]
     public void Restart()
     {
-        _model = new(_names.Length, _window.Length);
-        _limit = new(LimitRule.Relation, _settings);
-        _cover = new(_settings.Day);
-        Far = new(_names.Length, _settings);
-        Drift = new(_names.Length, _window.Length, _settings);
+        _model = new(names.Length, _window.Length);
+        _limit = new(LimitRule.Relation, settings);
+        _cover = new(settings.Day);
+        Far = new(names.Length, settings);
+        Drift = new(names.Length, _window.Length, settings);
         Array.Clear(_sums);
     }
 
@@ -211,7 +188,7 @@ internal sealed class Relation
     public IEnumerable<Finding> Findings()
     {
         _model.Misses(_whole, _misses);
-        return from value in Enumerable.Range(0, _names.Length)
+        return from value in Enumerable.Range(0, names.Length)
             where !_isTolerated[value] && _sums[value].Highest > 0 && 2 * _sums[value].Highest >= Score - 1
             orderby Math.Abs(_sums[value].Distance(_misses[value])) descending
             select FindingOf(value);
@@ -229,7 +206,7 @@ internal sealed class Relation
     {
         if (Drift.Held.Value is >= 0 and var value && Drift.Levels() is var (level, expected))
         {
-            yield return new(Check.Drift, _names[value], level, expected, expected) { Expected = expected, From = SourcesOf(value) };
+            yield return new(Check.Drift, names[value], level, expected, expected) { Expected = expected, From = SourcesOf(value) };
         }
     }
 
@@ -239,7 +216,7 @@ internal sealed class Relation
     /// </summary>
     public void Walk(StateWalk state)
     {
-        if (!state.Values(_names) || state.Count(_rows, int.MaxValue) != _rows)
+        if (!state.Values(names) || state.Count(rows, int.MaxValue) != rows)
         {
             return;
         }
@@ -247,7 +224,7 @@ internal sealed class Relation
         state.Numbers<double>(_whole);
         state.Numbers<MissSum>(_sums);
         _inputs.Walk(state);
-        _resolutions.Walk(state, _rows);
+        _resolutions.Walk(state, rows);
         _model.Walk(state);
         _limit.Walk(state);
         _cover.Walk(state);
@@ -267,19 +244,16 @@ internal sealed class Relation
     private void AddMisses(in Moment moment)
     {
         _model.Misses(_whole, _misses);
-        var weight = moment.Passed / (_settings.Hour * Hours);
+        var weight = moment.Passed / (settings.Hour * Hours);
         for (var value = 0; value < _sums.Length; value++)
         {
             _sums[value].Add(_misses[value], weight, (MaxOfLimit * Limit) - 1);
             _recent[value] += Math.Min(1, weight) * (_misses[value] - _recent[value]);
-            if (_isTolerated[value])
-            {
-                _isTolerated[value] =
-                    _sums[value].Highest > 0 && !(Math.Abs(_recent[value] - _sums[value].Mean) > TimesAccepted * _accepted[value]);
-            }
+            var hasDoubled = Math.Abs(_recent[value] - _sums[value].Mean) > TimesAccepted * _accepted[value];
+            _isTolerated[value] &= _sums[value].Highest > 0 && !hasDoubled;
         }
 
-        Drift.Take(_whole, moment.Passed / _settings.Day);
+        Drift.Take(_whole, moment.Passed / settings.Day);
     }
 
     private void Fit(bool areMissesNew)
@@ -308,7 +282,7 @@ internal sealed class Relation
         var expected = _whole[value] - _misses[value];
         var middle = expected + _sums[value].Mean;
         var half = MissSum.Slack * _sums[value].Deviation;
-        return new(Check.Relation, _names[value], _whole[value], middle - half, middle + half)
+        return new(Check.Relation, names[value], _whole[value], middle - half, middle + half)
         {
             Expected = expected,
             From = SourcesOf(value),
@@ -319,7 +293,7 @@ internal sealed class Relation
     {
         var isExplained = _sums[value].Deviation > 0 && _window[value] == _whole[value];
         var (expected, spread) = isExplained ? (_whole[value] - _misses[value], _model.SpreadOf(value)) : _model.LevelOf(value);
-        return new(Check.Far, _names[value], _window[value], expected - (MissSum.Slack * spread), expected + (MissSum.Slack * spread))
+        return new(Check.Far, names[value], _window[value], expected - (MissSum.Slack * spread), expected + (MissSum.Slack * spread))
         {
             Expected = expected,
             From = isExplained ? SourcesOf(value) : [],
@@ -327,5 +301,5 @@ internal sealed class Relation
     }
 
     private (string, bool)[] SourcesOf(int value) =>
-        [.. _model.Sources(value).Take(MaxSources).Select(input => (_names[input % _names.Length], input >= _names.Length))];
+        [.. _model.Sources(value).Take(MaxSources).Select(input => (names[input % names.Length], input >= names.Length))];
 }

@@ -1,3 +1,4 @@
+using System.Numerics.Tensors;
 using FlameEdge.Parameters;
 
 namespace FlameEdge.Live.Detecting.Daily;
@@ -62,11 +63,7 @@ internal sealed class RelationDrift(int own, int inputs, DetectorSettings settin
     public void Take(ReadOnlySpan<double> window, double partOfDay)
     {
         _windows++;
-        for (var input = 0; input < inputs; input++)
-        {
-            _sums[input] += window[input];
-        }
-
+        TensorPrimitives.Add(_sums, window, _sums);
         if (Held.IsOn)
         {
             _recent += Math.Min(1, partOfDay / RecentDays) * (_copies[0].MissOf(Held.Value, window) - _recent);
@@ -98,8 +95,7 @@ internal sealed class RelationDrift(int own, int inputs, DetectorSettings settin
             return;
         }
 
-        _days.Add(Array.ConvertAll(_sums, sum => sum / _windows));
-        _days.RemoveRange(0, Math.Max(0, _days.Count - Days));
+        _days.Keep(Array.ConvertAll(_sums, sum => sum / _windows), Days);
         Array.Clear(_sums);
         _windows = 0;
         if (Held.IsOn)
@@ -113,14 +109,12 @@ internal sealed class RelationDrift(int own, int inputs, DetectorSettings settin
 
         if (Held.Value < 0 && _copies.Count > 0 && _days.Count >= DaysOfLevel)
         {
-            _largest.Add((float)Enumerable.Range(0, own).Select(SizeOf).Aggregate(0.0, double.MaxNumber));
-            _largest.RemoveRange(0, Math.Max(0, _largest.Count - OrdinaryDays - DaysOfCopy));
+            _largest.Keep((float)Enumerable.Range(0, own).Select(SizeOf).Aggregate(0.0, double.MaxNumber), OrdinaryDays + DaysOfCopy);
         }
 
         if (Held.Value < 0 && model.Days % DaysOfCopy == 0)
         {
-            _copies.Add(OldRelation.Of(model, own, inputs));
-            _copies.RemoveRange(0, Math.Max(0, _copies.Count - 2));
+            _copies.Keep(OldRelation.Of(model, own, inputs), 2);
         }
     }
 
@@ -139,11 +133,8 @@ internal sealed class RelationDrift(int own, int inputs, DetectorSettings settin
     private void Find()
     {
         var least = Math.Max(LeastSize - Math.Log10(Math.Min(1, settings.FalseAlarmsPerWeek)), TimesOrdinary * Ordinary);
-        var found = Enumerable
-            .Range(0, own)
-            .Where(value => SizeOf(value) > least && Grows(value) && IsAlone(value))
-            .OrderByDescending(SizeOf);
-        if (found.ToList() is [var drifting, ..])
+        var found = Enumerable.Range(0, own).Where(value => SizeOf(value) > least && Grows(value) && IsAlone(value));
+        if (found.OrderByDescending(SizeOf).ToList() is [var drifting, ..])
         {
             _recent = LevelOf(drifting, daysAgo: 0);
             Held.Begin(drifting, _recent);

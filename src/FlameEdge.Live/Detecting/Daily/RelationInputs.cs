@@ -7,13 +7,13 @@ internal sealed class RelationInputs(int own, int count)
 {
     // All peers may be idle for a weekend or a calm week.
     private const int DaysWithoutPeers = 7;
-    private readonly byte[] _isLeftOut = new byte[count];
+    private readonly bool[] _isLeftOut = new bool[count];
     private readonly long[] _seen = new long[count];
     private readonly int[] _missedDays = new int[count];
     private long _windows;
 
     /// <summary>Whether the relation uses an input.</summary>
-    public bool IsUsed(int input) => _isLeftOut[input] == 0;
+    public bool IsUsed(int input) => !_isLeftOut[input];
 
     /// <summary>Notes which inputs a window has; true if it has all that are used.</summary>
     public bool Note(ReadOnlySpan<float> inputs)
@@ -43,7 +43,7 @@ internal sealed class RelationInputs(int own, int count)
                 IsUsed(input) && isFitted ? _missedDays[input] < (input < own ? 1 : DaysWithoutPeers) : 2 * _seen[input] >= _windows;
             hasLost |= IsUsed(input) && !isUsed;
             hasGained |= !IsUsed(input) && isUsed;
-            _isLeftOut[input] = isUsed ? default : (byte)1;
+            _isLeftOut[input] = !isUsed;
         }
 
         Array.Clear(_seen);
@@ -55,7 +55,7 @@ internal sealed class RelationInputs(int own, int count)
     public void Walk(StateWalk state)
     {
         state.Number(ref _windows);
-        state.Numbers<byte>(_isLeftOut);
+        state.Numbers<bool>(_isLeftOut);
         state.Numbers<long>(_seen);
         state.Numbers<int>(_missedDays);
     }

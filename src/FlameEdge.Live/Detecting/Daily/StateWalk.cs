@@ -6,30 +6,19 @@ namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>Writes or reads the binary state of the daily checks. A check lists its fields once, for both directions.</summary>
 /// <remarks>Numbers are little-endian. A reader throws <see cref="InvalidDataException"/> before it allocates for a wrong length.</remarks>
-internal sealed class StateWalk
+/// <param name="state">The bytes to read; null for a writer.</param>
+/// <param name="forgotten">Values that count as new, although they are stored.</param>
+internal sealed class StateWalk(byte[]? state = null, IReadOnlyCollection<string>? forgotten = null)
 {
     private readonly List<byte> _written = [];
-    private readonly IReadOnlyCollection<string> _forgotten = [];
-    private ReadOnlyMemory<byte> _left;
+    private ReadOnlyMemory<byte> _left = state;
 
     // For each value its place among the stored ones, or -1.
     private int[] _places = [];
     private int _storedValues;
 
-    /// <summary>Makes a writer.</summary>
-    public StateWalk() { }
-
-    /// <summary>Makes a reader.</summary>
-    /// <param name="forgotten">Values that count as new, although they are stored.</param>
-    public StateWalk(ReadOnlyMemory<byte> state, IReadOnlyCollection<string>? forgotten = null)
-    {
-        _left = state;
-        _forgotten = forgotten ?? [];
-        IsReading = true;
-    }
-
     /// <summary>True for a reader.</summary>
-    public bool IsReading { get; }
+    public bool IsReading { get; } = state is not null;
 
     /// <summary>The version of the state.</summary>
     public int Version { get; set; }
@@ -94,31 +83,24 @@ internal sealed class StateWalk
     /// <summary>Writes or reads bytes of any length.</summary>
     public void Bytes(ref byte[] bytes)
     {
-        var length = Count(bytes.Length, int.MaxValue);
-        if (IsReading)
-        {
-            bytes = Take(length).ToArray();
-        }
-        else
-        {
-            _written.AddRange(bytes);
-        }
+        var length = Count(bytes.Length, IsReading ? _left.Length : int.MaxValue);
+        bytes = IsReading ? new byte[length] : bytes;
+        Numbers<byte>(bytes);
     }
 
     /// <summary>Names the values for the calls of <see cref="OfValues"/> that follow. True if the stored names are the same.</summary>
     public bool Values(string[] names)
     {
         var text = Encoding.UTF8.GetBytes(string.Concat(names.Select(static name => $"{name}\0")));
-        var length = Count(text.Length, int.MaxValue);
+        Bytes(ref text);
         if (!IsReading)
         {
-            _written.AddRange(text);
             return true;
         }
 
-        var stored = Encoding.UTF8.GetString(Take(length)).Split('\0')[..^1];
+        var stored = Encoding.UTF8.GetString(text).Split('\0')[..^1];
         var known = stored.Index().DistinctBy(static name => name.Item).ToDictionary(static name => name.Item, static name => name.Index);
-        _places = Array.ConvertAll(names, name => _forgotten.Contains(name) ? -1 : known.GetValueOrDefault(name, -1));
+        _places = Array.ConvertAll(names, name => forgotten?.Contains(name) == true ? -1 : known.GetValueOrDefault(name, -1));
         _storedValues = stored.Length;
         return stored.SequenceEqual(names) && !_places.Contains(-1);
     }
@@ -141,10 +123,7 @@ internal sealed class StateWalk
             for (var value = 0; value < _places.Length; value++)
             {
                 ref var number = ref numbers[(row * _places.Length) + value];
-                if (!(_places[value] < 0))
-                {
-                    number = stored[_places[value]];
-                }
+                number = _places[value] < 0 ? number : stored[_places[value]];
             }
         }
     }

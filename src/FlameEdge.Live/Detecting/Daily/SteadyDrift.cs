@@ -111,14 +111,8 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
         }
     }
 
-    private static double ScoreOf(ReadOnlySpan<float> days)
+    private static double ScoreOf(ReadOnlySpan<float> days, ReadOnlySpan<float> weeks)
     {
-        Span<float> weeks = stackalloc float[Weeks];
-        for (var week = 0; week < Weeks; week++)
-        {
-            weeks[week] = MiddleOf(days.Slice(week * LimitRule.DaysOfWeek, LimitRule.DaysOfWeek));
-        }
-
         var drift = weeks[0] - weeks[^1];
         var isSteady = (days[0] - weeks[2]) / drift > 0.5;
         for (var week = 1; week < Weeks; week++)
@@ -126,20 +120,19 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
             isSteady &= (weeks[week - 1] - weeks[week]) / drift > PartOfWeek;
         }
 
-        var least = Math.Max(LeastPart * Math.Min(Math.Abs(weeks[0]), Math.Abs(weeks[^1])), TimesNoise * NoiseOf(days));
+        var least = Math.Max(LeastPart * Math.Min(Math.Abs(weeks[0]), Math.Abs(weeks[^1])), TimesNoise * NoiseOf(days, drift));
         return isSteady ? Math.Abs(drift) / least : 0;
     }
 
     // The median change from one day to the next, without the drift.
-    private static double NoiseOf(ReadOnlySpan<float> days)
+    private static double NoiseOf(ReadOnlySpan<float> days, float drift)
     {
         Span<float> changes = stackalloc float[days.Length - 1];
         var count = 0;
-        var drift =
-            (MiddleOf(days[..LimitRule.DaysOfWeek]) - MiddleOf(days[^LimitRule.DaysOfWeek..])) / (days.Length - LimitRule.DaysOfWeek);
+        var ofDay = drift / (days.Length - LimitRule.DaysOfWeek);
         for (var day = 0; day < changes.Length; day++)
         {
-            if (Math.Abs(days[day] - days[day + 1] - drift) is not float.NaN and var change)
+            if (Math.Abs(days[day] - days[day + 1] - ofDay) is not float.NaN and var change)
             {
                 changes[count++] = change;
             }
@@ -153,6 +146,7 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
     {
         _judgedAt = hours.Present / HoursApart;
         OfLimit = double.NaN;
+        Span<float> weeks = stackalloc float[Weeks];
         Span<float> days = stackalloc float[Weeks * LimitRule.DaysOfWeek];
         for (var value = 0; value < names.Length; value++)
         {
@@ -161,18 +155,14 @@ internal sealed class SteadyDrift(string[] names, PastHours hours)
                 days[day] = LevelOf(value, day);
             }
 
-            var level = MiddleOf(days[..LimitRule.DaysOfWeek]);
-            var before = MiddleOf(days[^LimitRule.DaysOfWeek..]);
-            var isJudged =
-                2 * Math.Min(_rises[value], _falls[value]) > Math.Max(_rises[value], _falls[value])
-                && hours.Present >= _acceptedUntil[value];
-            _found[value] = (
-                float.IsNaN(level - before) ? double.NaN
-                : isJudged ? ScoreOf(days)
-                : 0,
-                level,
-                before
-            );
+            for (var week = 0; week < Weeks; week++)
+            {
+                weeks[week] = MiddleOf(days.Slice(week * LimitRule.DaysOfWeek, LimitRule.DaysOfWeek));
+            }
+
+            var turns = 2 * Math.Min(_rises[value], _falls[value]) > Math.Max(_rises[value], _falls[value]);
+            var score = turns && hours.Present >= _acceptedUntil[value] ? ScoreOf(days, weeks) : 0;
+            _found[value] = (float.IsNaN(weeks[0] - weeks[^1]) ? double.NaN : score, weeks[0], weeks[^1]);
             OfLimit = double.MaxNumber(OfLimit, _found[value].Score);
         }
     }

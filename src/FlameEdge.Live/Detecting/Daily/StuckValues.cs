@@ -15,8 +15,8 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
     private readonly double[] _runs = new double[names.Length];
     private readonly double[] _limits = Row.Unknown<double>(names.Length);
 
-    // A run is a time in which a value stays the same. This is 1 while a run that people have marked as usual continues.
-    private readonly byte[] _accepted = new byte[names.Length];
+    // A run is a time in which a value stays the same. This is true while a run that people have marked as usual continues.
+    private readonly bool[] _accepted = new bool[names.Length];
 
     // The number of the last run that passed its limit and then ended, and a number at which that has happened twice.
     // A machine rests at that number, as at 0 on weekends.
@@ -29,7 +29,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
     private double _step;
 
     /// <summary>True if at least one value changes often enough to be checked.</summary>
-    public bool IsReady { get; private set; }
+    public bool IsReady => !Array.TrueForAll(_limits, double.IsNaN);
 
     /// <summary>The longest current run as a fraction of its limit; NaN if no lively value has arrived.</summary>
     public double OfLimit { get; private set; } = double.NaN;
@@ -55,12 +55,8 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
 
             _last[value] = means[value];
             _runs[value] = isSame && means[value] != _rests[value] ? _runs[value] + moment.Passed.TotalSeconds : 0;
-            if (!isSame)
-            {
-                _accepted[value] = default;
-            }
-
-            if (_accepted[value] == 1)
+            _accepted[value] &= isSame;
+            if (_accepted[value])
             {
                 CountRun(value);
             }
@@ -85,28 +81,19 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
     {
         for (var value = 0; value < names.Length; value++)
         {
-            if (_today[value] > _limits[value])
-            {
-                _today[value] = 0;
-            }
+            _today[value] = _today[value] > _limits[value] ? 0 : _today[value];
         }
 
         if (!Array.TrueForAll(_today, float.IsNaN))
         {
-            _days.Add(_today);
-            _days.RemoveRange(0, Math.Max(0, _days.Count - LimitRule.MaxDays));
+            _days.Keep(_today, LimitRule.MaxDays);
             _today = Row.Unknown<float>(names.Length);
         }
 
         for (var value = 0; value < names.Length; value++)
         {
-            if (!(_runs[value] > _limits[value]))
-            {
-                _limits[value] = LimitOf(value);
-            }
+            _limits[value] = _runs[value] > _limits[value] ? _limits[value] : LimitOf(value);
         }
-
-        NoteLimits();
     }
 
     /// <summary>Handles an alarm that a person marked as usual. Runs beyond their limit are learned for as long as they continue.</summary>
@@ -116,12 +103,10 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         {
             if (_runs[value] > _limits[value] || _today[value] > _limits[value])
             {
-                _accepted[value] = 1;
+                _accepted[value] = true;
                 CountRun(value);
             }
         }
-
-        NoteLimits();
     }
 
     /// <summary>Handles the means of windows that people have marked as unusual. No machine rests at these numbers.</summary>
@@ -151,7 +136,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         state.OfValues<float>(_last);
         state.OfValues<double>(_runs);
         state.OfValues<double>(_limits);
-        state.OfValues<byte>(_accepted);
+        state.OfValues<bool>(_accepted);
         state.OfValues<float>(_today);
         state.List(_days, LimitRule.MaxDays, () => Row.Unknown<float>(names.Length), day => state.OfValues<float>(day));
         if (state.Version >= DailyChecks.WithFar)
@@ -159,8 +144,6 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
             state.OfValues<float>(_ended);
             state.OfValues<float>(_rests);
         }
-
-        NoteLimits();
     }
 
     private static TimeSpan TimeOf(double seconds) => TimeSpan.FromSeconds(int.CreateSaturating(seconds));
@@ -171,8 +154,6 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         _limits[value] = double.NaN;
         _today[value] = float.MaxNumber(_today[value], (float)_runs[value]);
     }
-
-    private void NoteLimits() => IsReady = !Array.TrueForAll(_limits, double.IsNaN);
 
     private double Longest(int value) => _days.Aggregate(0f, (longest, day) => float.MaxNumber(longest, day[value]));
 

@@ -25,6 +25,9 @@ internal sealed class ValueChoice
     /// <summary>The names of the chosen values.</summary>
     public string[] Names { get; }
 
+    /// <summary>The number of chosen values.</summary>
+    public int Count => _places.Length;
+
     /// <summary>The field of each chosen value, as a bit.</summary>
     public ulong[] Fields { get; }
 

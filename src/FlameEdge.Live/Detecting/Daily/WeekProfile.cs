@@ -33,16 +33,7 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
     private readonly float[] _misses = Row.Unknown<float>(JudgedHours * names.Length);
     private readonly Tally[] _values = new Tally[names.Length];
     private readonly CheckLimit _hourLimit = new(LimitRule.Band, settings with { RaiseAfter = TimeSpan.Zero });
-
-    // What earlier weeks and days expect of the present hour, its mean so far, and its last window.
-    private readonly (float Low, float Usual, float High, float OfDays, float Mean, float Last)[] _hour = new (
-        float,
-        float,
-        float,
-        float,
-        float,
-        float
-    )[names.Length];
+    private readonly Hour[] _hour = new Hour[names.Length];
 
     // What was expected of the hours of known faults; infinite if nothing was. `drift` needs their real means.
     private readonly PastHours _instead = new(names.Length);
@@ -73,7 +64,7 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
             var days = MiddlesOf(value, PastHours.Day, LimitRule.DaysOfWeek, 0);
             var lowest = Math.Min(low, Math.Min(before.Low, after.Low));
             var highest = Math.Max(high, Math.Max(before.High, after.High));
-            _hour[value] = (lowest, (low + high) / 2, highest, (days.Low + days.High) / 2, float.NaN, float.NaN);
+            _hour[value] = new(lowest, (low + high) / 2, highest, (days.Low + days.High) / 2, float.NaN, float.NaN);
         }
     }
 
@@ -300,6 +291,10 @@ internal sealed class WeekProfile(DetectorSettings settings, string[] names, Pas
         room[..count].Sort();
         return room[..count];
     }
+
+    // What earlier weeks and days expect of the present hour, its mean so far, and its last window.
+    [StructLayout(LayoutKind.Auto)]
+    private record struct Hour(float Low, float Usual, float High, float OfDays, float Mean, float Last);
 
     // This is stored as it lies in memory, so its members keep their order.
     [StructLayout(LayoutKind.Sequential)]

@@ -1,36 +1,24 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>Keeps the mean of each hour of four weeks, and runs the checks that need them.</summary>
-internal sealed class WeeklyChecks
+/// <param name="names">The means.</param>
+/// <param name="hours">Takes the mean of each hour.</param>
+internal sealed class WeeklyChecks(DetectorSettings settings, string[] names, PastHours hours)
 {
-    private readonly long _hourTicks;
-    private readonly string[] _names;
-    private readonly PastHours _hours;
-    private readonly double[] _sums;
-    private readonly double[] _counts;
+    private readonly long _hourTicks = settings.Hour.Ticks;
+    private readonly double[] _sums = new double[names.Length];
+    private readonly double[] _counts = new double[names.Length];
 
-    /// <param name="names">The means.</param>
-    public WeeklyChecks(DetectorSettings settings, string[] names)
-    {
-        _hourTicks = settings.Hour.Ticks;
-        _names = names;
-        _hours = new(names.Length);
-        _sums = new double[names.Length];
-        _counts = new double[names.Length];
-        Week = new(settings, names, _hours);
-        Drift = new(names, _hours);
-    }
+    public WeekProfile Week { get; } = new(settings, names, hours);
 
-    public WeekProfile Week { get; }
-
-    public SteadyDrift Drift { get; }
+    public SteadyDrift Drift { get; } = new(names, hours);
 
     public WeeklyHabits Habits { get; } = new();
 
     /// <summary>Takes the means of a window.</summary>
     public void Take(ReadOnlySpan<float> means, in Moment moment)
     {
-        if (moment.PlantTicks / _hourTicks is var hour && hour != _hours.Present)
+        if (moment.PlantTicks / _hourTicks is var hour && hour != hours.Present)
         {
             Begin(hour, moment);
         }
@@ -57,7 +45,7 @@ internal sealed class WeeklyChecks
     /// <summary>Learns the day.</summary>
     public void EndDay()
     {
-        _hours.Open();
+        hours.Open();
         Habits.Open();
         Week.EndDay();
     }
@@ -66,23 +54,23 @@ internal sealed class WeeklyChecks
     public void Reject(long from, long to)
     {
         Habits.Forget(from / _hourTicks, to / _hourTicks);
-        Week.Reject(_hours.Present - (from / _hourTicks) + WeekProfile.JudgedHours, _hours.Present - (to / _hourTicks));
+        Week.Reject(hours.Present - (from / _hourTicks) + WeekProfile.JudgedHours, hours.Present - (to / _hourTicks));
     }
 
     /// <summary>Forgets the means and habits of some hours. The times are ticks of the <see cref="PlantClock"/>.</summary>
     public void Drop(long from, long to)
     {
-        _hours.Forget(from / _hourTicks, to / _hourTicks);
+        hours.Forget(from / _hourTicks, to / _hourTicks);
         Habits.Forget(from / _hourTicks, to / _hourTicks);
     }
 
     /// <inheritdoc cref="DailyChecks.Walk"/>
     public void Walk(StateWalk state)
     {
-        var isSame = state.Values(_names);
+        var isSame = state.Values(names);
         state.OfValues<double>(_sums);
         state.OfValues<double>(_counts);
-        _hours.Walk(state);
+        hours.Walk(state);
         Week.Walk(state);
         Drift.Walk(state, isSame);
         Habits.Walk(state);
@@ -90,9 +78,9 @@ internal sealed class WeeklyChecks
 
     private void Begin(long hour, in Moment moment)
     {
-        for (var value = 0; value < _names.Length; value++)
+        for (var value = 0; value < names.Length; value++)
         {
-            _hours[0, value] = (float)(_sums[value] / _counts[value]);
+            hours[0, value] = (float)(_sums[value] / _counts[value]);
         }
 
         Array.Clear(_sums);
@@ -100,12 +88,12 @@ internal sealed class WeeklyChecks
         Week.EndHour(moment.Age);
 
         // Summer time skips one hour.
-        if (hour - _hours.Present is not (1 or 2))
+        if (hour - hours.Present is not (1 or 2))
         {
             Week.Interrupt();
         }
 
-        _hours.MoveTo(hour);
+        hours.MoveTo(hour);
         Week.BeginHour();
         Habits.MoveTo(hour);
         Drift.BeginHour(moment);

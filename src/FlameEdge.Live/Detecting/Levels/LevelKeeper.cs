@@ -85,7 +85,7 @@ internal sealed class LevelKeeper(DetectorSettings settings, string[] names, str
     /// <param name="age">How long the device has been watched.</param>
     public void Accept(AcceptedChange change, TimeSpan age)
     {
-        var level = change.On.Bits == 0 ? null : NewLevel.Of(Checks, names, change);
+        var level = change.On.Bits == 0 ? null : NewLevel.Of(Checks.Bands, names, change);
         var isKnown = level is not null && !HasMoved && _level?.IsLike(level) == true;
 
         // A device may have been watched on a holiday first. Its old level counts only after some days.

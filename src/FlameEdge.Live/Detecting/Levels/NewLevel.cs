@@ -38,23 +38,21 @@ internal sealed class NewLevel
     public IReadOnlyCollection<string> Moved => _moved;
 
     /// <summary>The level of the value that has moved furthest; null if most windows were within all bands.</summary>
-    /// <param name="checks">The checks before the acceptance.</param>
+    /// <param name="bands">The bands before the acceptance.</param>
     /// <param name="names">The values of a window.</param>
     /// <param name="change">What was accepted.</param>
-    public static NewLevel? Of(DailyChecks checks, IReadOnlyList<string> names, AcceptedChange change)
+    public static NewLevel? Of(DailyBands bands, IReadOnlyList<string> names, AcceptedChange change)
     {
         // The older windows may belong to another fault of the same value.
         float[][] windows = [.. change.Windows.Skip(change.Windows.Count / 2)];
-        var levels = names.Select((name, place) => Of(place, checks.BandOf(name), windows)).ToList();
-        if (
-            levels.Where(static level => Math.Abs(level.Distance) > 1).OrderByDescending(static level => Math.Abs(level.Distance)).ToList()
-            is not [var furthest, ..]
-        )
+        var levels = names.Select((name, place) => Of(place, bands.BandOf(name), windows)).ToList();
+        var furthest = levels.DefaultIfEmpty().MaxBy(static level => Math.Abs(level.Distance));
+        if (Math.Abs(furthest.Distance) <= 1)
         {
             return null;
         }
 
-        var (middle, half) = checks.BandOf(names[furthest.Place]);
+        var (middle, half) = bands.BandOf(names[furthest.Place]);
         return new()
         {
             _place = furthest.Place,
@@ -116,26 +114,11 @@ internal sealed class NewLevel
     private static DateTimeOffset TimeOf(long ticks) => new(Math.Clamp(ticks, 0, DateTimeOffset.MaxValue.UtcTicks), TimeSpan.Zero);
 
     // The distance is that of the median, in halves of the band.
-    private static (int Place, double Distance, bool IsApart) Of(
-        int place,
-        (double Middle, double Half) band,
-        IReadOnlyList<float[]> windows
-    )
+    private static (int Place, double Distance, bool IsApart) Of(int place, (double Middle, double Half) band, float[][] windows)
     {
-        double[] distances =
-        [
-            .. windows
-                .Where(window => place < window.Length)
-                .Select(window => (window[place] - band.Middle) / band.Half)
-                .Where(double.IsFinite)
-                .Order(),
-        ];
-        return distances.Length == 0
-            ? (place, 0, false)
-            : (
-                place,
-                Quantiles.At<double>(distances, 0.5),
-                Quantiles.At<double>(distances, Outside) > 1 || Quantiles.At<double>(distances, 1 - Outside) < -1
-            );
+        var distances = windows.Where(window => place < window.Length).Select(window => (window[place] - band.Middle) / band.Half);
+        double[] sorted = [.. distances.Where(double.IsFinite).DefaultIfEmpty().Order()];
+        var isApart = Quantiles.At<double>(sorted, Outside) > 1 || Quantiles.At<double>(sorted, 1 - Outside) < -1;
+        return (place, Quantiles.At<double>(sorted, 0.5), isApart);
     }
 }

@@ -28,11 +28,7 @@ internal sealed class Wandering(DetectorSettings settings)
     }
 
     /// <summary>Counts an alarm.</summary>
-    public void NoteAlarm(TimeSpan age)
-    {
-        _alarms.RemoveRange(0, Math.Max(0, _alarms.Count + 1 - MaxAlarms));
-        _alarms.Add(age.Ticks);
-    }
+    public void NoteAlarm(TimeSpan age) => _alarms.Keep(age.Ticks, MaxAlarms);
 
     /// <summary>Counts an alarm that was held back, at most one a day. Otherwise holding back would end itself.</summary>
     public void NoteHeld(TimeSpan age)

@@ -6,4 +6,4 @@ namespace FlameEdge.Live.Devices.Alarms;
 /// <param name="Id">The id of its alarm, and of the question that remains.</param>
 /// <param name="Series">Its values and its time.</param>
 /// <param name="Modes">The device's modes before it.</param>
-internal sealed record AcceptedLevel(string Id, UnusualSeries Series, ModeMemory[] Modes);
+internal sealed record AcceptedLevel(string Id, UnusualSeries Series, OperatingMode[] Modes);
