@@ -381,13 +381,13 @@ public sealed class Intake(
         }
     }
 
-    private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper)
+    private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper, DateTimeOffset? expires = null)
     {
         var origin = new PacketOrigin(
             helper,
             PacketWriter.ContentHash(bytes),
             knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash,
-            packet.ExpiresAfter(clock.GetUtcNow())
+            expires ?? packet.ExpiresAfter(clock.GetUtcNow())
         );
         return new(packet, knowledge, origin, bytes);
     }
@@ -408,7 +408,11 @@ public sealed class Intake(
     void IRemembered.Write(SnapshotWriter writer)
     {
         writer.Random(_random);
-        writer.Items(_waiting, arrival => Write(writer, arrival.Bytes, arrival.Origin.Helper, arrival.Knowledge.LabelId));
+        writer.Expiring(
+            _waiting,
+            static arrival => arrival.Origin.Expires,
+            arrival => Write(writer, arrival.Bytes, arrival.Origin.Helper, arrival.Knowledge.LabelId)
+        );
         writer.Items(_known, entry =>
         {
             writer.Hash(entry.Content);
@@ -425,7 +429,7 @@ public sealed class Intake(
     {
         reader.Random(_random);
         _waiting.Clear();
-        _waiting.AddRange(reader.Items(() => ReadArrival(reader)));
+        _waiting.AddRange(reader.Expiring(expires => ReadArrival(reader, expires)));
         _known.Clear();
         _known.UnionWith(reader.Items(() => (reader.Hash(), reader.Hash())));
         foreach (var stage in reader.Items(() => ReadStage(reader)))
@@ -469,7 +473,7 @@ public sealed class Intake(
         writer.Hash(label);
     }
 
-    private Arrival ReadArrival(SnapshotReader reader)
+    private Arrival ReadArrival(SnapshotReader reader, DateTimeOffset? expires = null)
     {
         var bytes = reader.Blob();
         var helper = reader.Text();
@@ -477,7 +481,7 @@ public sealed class Intake(
         var packet = PacketReader.Read(bytes).Knowledge;
         var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
         SnapshotReader.Require(knowledge is not null, "a packet lacks its class");
-        return ArrivalOf(packet!, knowledge!, bytes, helper); // Require has checked both for null.
+        return ArrivalOf(packet!, knowledge!, bytes, helper, expires); // Require has checked both for null.
     }
 
     private Stage ReadStage(SnapshotReader reader)

@@ -3,6 +3,7 @@ using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Directory;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
+using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using Microsoft.Extensions.Time.Testing;
@@ -175,8 +176,10 @@ public class SiteTests
         Assert.Equal(0u, PacketReader.Read(target.Help(request with { Target = "third" })!).Knowledge!.Classes[0].Origin);
     }
 
-    [Fact]
-    public void A_packet_from_the_future_or_for_ever_lasts_a_week_at_most()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_packet_from_the_future_or_for_ever_lasts_a_week_at_most(bool restarts)
     {
         var target = Learned("target", [0, 1]);
         var helper = Learned("helper", [0, 1, 2]);
@@ -185,9 +188,28 @@ public class SiteTests
 
         target.Deliver(PacketWriter.Write(future), "helper");
         target.Deliver(PacketWriter.Write(packet with { LifetimeSeconds = int.MaxValue }), "other");
-        _clock.Advance(TimeSpan.FromDays(8));
+        _clock.Advance(TimeSpan.FromDays(6));
+        if (restarts)
+        {
+            var writer = new SnapshotWriter();
+            ((IRemembered)target).Write(writer);
+            target = new(Setup("target"), DenseNetwork.Drawn(1, [2, 24, 12, 3]), new CanoeSettings(), _clock);
+            ((IRemembered)target).Read(new(writer.Bytes.First));
+        }
+
+        _clock.Advance(TimeSpan.FromDays(2));
 
         Assert.Equal([Refusal.Expired, Refusal.Expired], Batch(target, [0, 1, 2]).Verdicts.Select(verdict => verdict.Refusal));
+    }
+
+    [Fact]
+    public void The_waiting_packets_of_a_release_are_read_without_times()
+    {
+        var writer = new SnapshotWriter();
+        writer.Items(["a", "b"], writer.Text);
+        var reader = new SnapshotReader(writer.Bytes.First);
+
+        Assert.Equal([(null, "a"), (null, "b")], reader.Expiring(expires => (expires, reader.Text())).ToList());
     }
 
     [Fact]

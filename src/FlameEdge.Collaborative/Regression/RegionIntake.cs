@@ -189,12 +189,16 @@ internal sealed class RegionIntake(
 
     void IRemembered.Write(SnapshotWriter writer)
     {
-        writer.Items(_waiting, arrival =>
-        {
-            writer.Blob(arrival.Bytes);
-            writer.Text(arrival.Origin.Helper);
-            writer.Hash(arrival.Knowledge.LabelId);
-        });
+        writer.Expiring(
+            _waiting,
+            static arrival => arrival.Origin.Expires,
+            arrival =>
+            {
+                writer.Blob(arrival.Bytes);
+                writer.Text(arrival.Origin.Helper);
+                writer.Hash(arrival.Knowledge.LabelId);
+            }
+        );
         writer.Items(ensemble.Stages, stage => Write(writer, stage));
         writer.Items(Revoked, writer.Hash);
     }
@@ -202,7 +206,7 @@ internal sealed class RegionIntake(
     void IRemembered.Read(SnapshotReader reader)
     {
         _waiting.Clear();
-        _waiting.AddRange(reader.Items(() => ReadArrival(reader)));
+        _waiting.AddRange(reader.Expiring(expires => ReadArrival(reader, expires)));
         foreach (var stage in reader.Items(() => ReadStage(reader)))
         {
             ensemble.Add(stage);
@@ -246,7 +250,7 @@ internal sealed class RegionIntake(
         return new RegionStage(region, network, origin) { Gain = reader.Number() };
     }
 
-    private Arrival ReadArrival(SnapshotReader reader)
+    private Arrival ReadArrival(SnapshotReader reader, DateTimeOffset? expires)
     {
         var bytes = reader.Blob();
         var helper = reader.Text();
@@ -254,12 +258,17 @@ internal sealed class RegionIntake(
         var packet = PacketReader.Read(bytes).Knowledge;
         var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
         SnapshotReader.Require(knowledge?.Value is not null, "a packet lacks its region");
-        return ArrivalOf(packet!, knowledge!, bytes, helper); // Require has checked both for null.
+        return ArrivalOf(packet!, knowledge!, bytes, helper, expires); // Require has checked both for null.
     }
 
-    private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper)
+    private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper, DateTimeOffset? expires = null)
     {
-        var origin = new PacketOrigin(helper, PacketWriter.ContentHash(bytes), packet.ModelHash, packet.ExpiresAfter(clock.GetUtcNow()));
+        var origin = new PacketOrigin(
+            helper,
+            PacketWriter.ContentHash(bytes),
+            packet.ModelHash,
+            expires ?? packet.ExpiresAfter(clock.GetUtcNow())
+        );
         return new(knowledge, packet, origin, bytes);
     }
 

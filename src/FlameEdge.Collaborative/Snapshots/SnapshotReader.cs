@@ -42,6 +42,16 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
         }
     }
 
+    /// <summary>Reads items with the times at which they expire. The time is null in the state of a release.</summary>
+    public IEnumerable<T> Expiring<T>(Func<DateTimeOffset?, T> read)
+    {
+        long count = Whole();
+        for (var left = Math.Abs(count); left > 0; left--)
+        {
+            yield return read(count < 0 ? new(Math.Clamp(Long(), 0, DateTimeOffset.MaxValue.UtcTicks), TimeSpan.Zero) : null);
+        }
+    }
+
     /// <summary>Reads floats into <paramref name="into"/>. Throws if their number differs from its length.</summary>
     public void Floats(Span<float> into)
     {

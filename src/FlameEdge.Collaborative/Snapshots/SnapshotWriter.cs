@@ -55,6 +55,17 @@ internal sealed class SnapshotWriter
         _buffer.Write(bytes);
     }
 
+    /// <summary>Writes items with the times at which they expire. The count is negative, because releases wrote no times.</summary>
+    public void Expiring<T>(IReadOnlyCollection<T> items, Func<T, DateTimeOffset> expiryOf, Action<T> write)
+    {
+        Whole(-items.Count);
+        foreach (var item in items)
+        {
+            Long(expiryOf(item).UtcTicks);
+            write(item);
+        }
+    }
+
     public void Random(PortableRandom random)
     {
         var (first, second, third, fourth) = random.State;

@@ -92,8 +92,10 @@ public class RegionSiteTests
         Assert.Equal(Refusal.Revoked, Assert.Single(Batch(target, isWhole: true).Verdicts).Refusal);
     }
 
-    [Fact]
-    public void A_packet_from_the_future_or_for_ever_lasts_a_week_at_most()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_packet_from_the_future_or_for_ever_lasts_a_week_at_most(bool restarts)
     {
         var target = Learned("target", isWhole: false);
         var helper = Learned("helper", isWhole: true);
@@ -101,7 +103,16 @@ public class RegionSiteTests
 
         target.Deliver(PacketWriter.Write(packet with { CreatedMilliseconds = packet.CreatedMilliseconds * 3 }), "helper");
         target.Deliver(PacketWriter.Write(packet with { LifetimeSeconds = int.MaxValue }), "other");
-        _clock.Advance(TimeSpan.FromDays(8));
+        _clock.Advance(TimeSpan.FromDays(6));
+        if (restarts)
+        {
+            var writer = new SnapshotWriter();
+            ((IRemembered)target).Write(writer);
+            target = new(Setup("target"), s_regions, DenseNetwork.Drawn(1, [2, 24, 12, 1]), new CanoeSettings(), _clock);
+            ((IRemembered)target).Read(new(writer.Bytes.First));
+        }
+
+        _clock.Advance(TimeSpan.FromDays(2));
 
         Assert.Equal([Refusal.Expired, Refusal.Expired], Batch(target, isWhole: true).Verdicts.Select(verdict => verdict.Refusal));
     }
