@@ -41,7 +41,8 @@ internal static class PolicyText
     {
         try
         {
-            return JsonNode.Parse(text) as JsonObject ?? throw new JsonException("it is not a mapping");
+            return JsonNode.Parse(text, documentOptions: new() { AllowDuplicateProperties = false }) as JsonObject
+                ?? throw new JsonException("it is not a mapping");
         }
         catch (Exception exception) when (exception is JsonException or ArgumentException)
         {

@@ -1,5 +1,4 @@
 using System.IO.Enumeration;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
@@ -32,11 +31,7 @@ internal sealed record AgentPolicy
     public bool RequireSigned { get; init; }
 
     /// <summary>Upper limits on the agent's resources, which its configuration cannot raise.</summary>
-    public AgentLimits Most
-    {
-        get;
-        init => field = value ?? new();
-    } = new(); // The generated reader sets null if the file lacks the key.
+    public AgentLimits Most { get; init; } = new();
 
     /// <summary>Keys of the configuration that operators may set through the broker, such as <c>labels.*</c>.</summary>
     public IReadOnlyList<string>? ConfigKeys { get; init; }
@@ -78,24 +73,12 @@ internal sealed record AgentPolicy
     /// </exception>
     public static AgentPolicy Read(string path)
     {
-        try
-        {
-            var text = JsonFile.ReadStrict(path);
-            JsonKeys.RequireKnown(text, PolicyJson.Default.AgentPolicy);
-            var policy = JsonKeys.Read(text, PolicyJson.Default.AgentPolicy) ?? throw new JsonException("the file holds only null.");
-            return policy is { RequireSigned: true, Controllers: null } or { RequireSigned: true, Operators: null }
-                ? throw new JsonException(
-                    "'requireSigned' needs the names whose signatures are accepted: list 'controllers' and 'operators'."
-                )
-                : policy;
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
-        {
-            throw new TopologyException(
-                $"{path} is not a valid policy: {error.Message.ReplaceLineEndings(" ")} docs/reference/configuration.md lists its keys.",
-                error
+        var problems = new SpecProblems();
+        return PolicyReader.Read(path, problems)
+            ?? throw new TopologyException(
+                $"{path} is not a valid policy: {string.Join("; ", problems.All.Select(SettingsItem.TextOf))}. "
+                    + "docs/reference/configuration.md lists its keys."
             );
-        }
     }
 
     /// <summary>Checks that a policy that requires signatures has a certificate authority to verify them.</summary>
@@ -114,16 +97,3 @@ internal sealed record AgentPolicy
     public static bool Allows(IReadOnlyList<string>? patterns, string name) =>
         patterns is null || patterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false));
 }
-
-/// <summary>
-/// The source-generated JSON context for policies. An unknown key is an error, because it would be a limit that is not enforced.
-/// </summary>
-[JsonSourceGenerationOptions(
-    GenerationMode = JsonSourceGenerationMode.Metadata,
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    RespectNullableAnnotations = true,
-    UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
-    NumberHandling = JsonNumberHandling.AllowReadingFromString
-)]
-[JsonSerializable(typeof(AgentPolicy))]
-internal sealed partial class PolicyJson : JsonSerializerContext;
