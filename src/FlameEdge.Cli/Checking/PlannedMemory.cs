@@ -28,7 +28,7 @@ internal sealed class PlannedMemory
         var shape = model.Input ?? SampleLayout.StatedBy(model);
         if (shape is null || shape.Contains(0))
         {
-            Unknown = model.Kind == "onnx" ? "it needs the model's file on this machine, and model.input for open sizes" : null;
+            Unknown = model.Kind == "onnx" ? "it needs the model's file, readable on this machine, and model.input for open sizes" : null;
             return;
         }
 
