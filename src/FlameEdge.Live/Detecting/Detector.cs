@@ -36,7 +36,6 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         var moment = MomentOf(age, utc, facts);
         window = Levels is null ? window : Levels.Spikes.Take(window, age);
         Levels?.Take(window, peers, moment);
-        range.IsCalm = Daily?.IsReady(Check.Far) == true;
         var judged = range.Judge(window);
         if (judged is { } found && moment.Teaches(Lesson.RangeLimit) && range.HasRange)
         {

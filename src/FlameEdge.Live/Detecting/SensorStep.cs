@@ -3,11 +3,9 @@ namespace FlameEdge.Live.Detecting;
 /// <summary>Estimates the resolution of a sensor from its numbers.</summary>
 internal static class SensorStep
 {
-    /// <summary>Sensors hardly resolve less than this part of a value.</summary>
-    public const double LeastPart = 3e-3;
-
-    /// <summary>The same for a value of 0. It is a little above a float's resolution near 1.</summary>
-    public const double Least = 3e-6;
+    // Sensors hardly resolve less than this part of a value. For a value of 0, it is a little above a float's resolution near 1.
+    private const double LeastPart = 3e-3;
+    private const double Least = 3e-6;
 
     // A larger step is a change of the machine, such as from 0 to 1.
     private const double LargestPart = 0.1;

@@ -46,9 +46,6 @@ internal sealed class UsualBehaviour
     /// <summary>Learns the limit from the scores of each day.</summary>
     public DailyLimit Days { get; private set; }
 
-    /// <summary>True if the device is known not to be spiky, so that its rare gross windows are faults.</summary>
-    public bool IsCalm { get; set; }
-
     /// <summary>True if the device has more than one mode.</summary>
     public bool HasModes => _modes.Length > 1;
 
@@ -221,14 +218,12 @@ internal sealed class UsualBehaviour
         return ofDay >= 4 * FewestForRange && Days.Highest is { } counted ? Math.Min(highest, counted) : highest;
     }
 
-    // The first windows of a fault come before its alarm, and would widen a range for a week. Outliers stay only if they recur, and are
-    // enough for a mode.
+    // The first windows of a fault come before its alarm, and would widen a range for a week. Outliers stay only if they recur.
     private List<float[]> WithoutFaults(List<float[]> windows)
     {
         var isGross = windows.ConvertAll(IsGross);
         var stretches = isGross.Where((gross, at) => gross && (at == 0 || !isGross[at - 1])).Count();
-        var areRare = IsCalm && isGross.Count(static gross => gross) < ModeFinder.LeastPart * windows.Count;
-        return stretches == 1 || areRare ? [.. windows.Where((_, at) => !isGross[at])] : windows;
+        return stretches == 1 ? [.. windows.Where((_, at) => !isGross[at])] : windows;
     }
 
     private OperatingMode Likest(ReadOnlySpan<float> window, OperatingMode nearest)

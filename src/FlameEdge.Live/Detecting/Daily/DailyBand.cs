@@ -77,7 +77,7 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
     }
 
     /// <summary>Computes the bands again from the given days.</summary>
-    public void Fit(List<DayExtremes> days, Resolutions resolutions)
+    public void Fit(List<DayExtremes> days)
     {
         var known = Enumerable.Range(_start, count).Select(at => days.FindAll(day => day.Has(at))).ToList();
         var allDays = known.Count == 0 ? 0 : known.Max(static own => own.Count);
@@ -90,7 +90,7 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
             _isCalm[value] =
                 signal == BandSignal.Record && wholeDays >= DaysForCalm && 2 * half < TimesUsualDay * UsualWidthOf(known[value], value);
             _steps[value] = StepOf(known[value], value);
-            _least[value] = resolutions[value];
+            _least[value] = wholeDays > 0 ? SensorStep.Near(UsualSizeOf(known[value], value)) : double.NaN;
             _halves[value] = Math.Max(half, _least[value]) * (1 + (1.0 / wholeDays)) / (1 + (1.0 / allDays));
         }
     }
@@ -101,6 +101,9 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
         var widths = days.GroupBy(day => day.DaysAgo, (_, parts) => parts.Max(day => day.Highs[at]) - parts.Min(day => day.Lows[at]));
         return Quantiles.At<float>([.. widths.Order()], 0.5);
     }
+
+    private static double UsualSizeOf(List<DayExtremes> days, int value) =>
+        Quantiles.At<double>([.. days.Select(day => (Math.Abs((double)day.Lows[value]) + Math.Abs(day.Highs[value])) / 2).Order()], 0.5);
 
     private static double StepOf(List<DayExtremes> days, int value) =>
         SensorStep.Of([.. days.Select(day => day.Lows[value]).Concat(days.Select(day => day.Highs[value])).Order()]);

@@ -23,7 +23,6 @@ internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
     private readonly TimeSpan _hour = settings.Hour;
     private readonly int _count = values.Count;
     private readonly BandSignals _signals = new(values.Count, settings);
-    private readonly Resolutions _resolutions = new(values.Count);
     private readonly DailyBand[] _bands = [.. Enum.GetValues<BandSignal>().Select(signal => new DailyBand(signal, values.Count, settings))];
     private readonly double[] _ofLimit = Row.Unknown<double>(Signals);
     private readonly double[] _scores = new double[Signals];
@@ -32,7 +31,6 @@ internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
     // How many seconds each value has been beyond the limit of `record` today.
     private readonly float[] _seconds = new float[values.Count];
     private TimeSpan _grossToday;
-    private bool _wasBeyond;
     private DayExtremes _today = new(Signals * values.Count);
     private int _allDays;
     private ulong _gross;
@@ -83,7 +81,6 @@ internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
     /// <summary>Judges a window.</summary>
     public void Judge(ReadOnlySpan<float> window, in Moment moment)
     {
-        _wasBeyond = _ofLimit[(int)BandSignal.Record] > 1;
         KnowsWeek = moment.Age >= _hour * PastHours.Week;
         _signals.Take(values.Pick(window), moment, GrossFields != 0);
         for (var signal = 0; signal < Signals; signal++)
@@ -120,15 +117,13 @@ internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
 
         if (_ofLimit[(int)BandSignal.Record] > 1)
         {
-            // On a device that wanders, each stretch adds an hour. A value that flickers all day is then learned too.
-            _grossToday += moment.Passed + (!_wasBeyond && moment.Has(WindowFacts.Wandering) ? _hour : default);
+            _grossToday += moment.Passed;
             for (var value = 0; value < _count; value++)
             {
                 _seconds[value] += Record.ScoreOf(_signals.Last, value) > Record.Limit.Value ? (float)moment.Passed.TotalSeconds : 0;
             }
         }
 
-        _resolutions.Note(_signals.Last[.._count]);
         _today.Note(_signals.Last, moment.Utc);
     }
 
@@ -149,7 +144,6 @@ internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
         _days.ForEach(day => day.Release(Spikes));
         _allDays++;
         _days.ForEach(static day => day.Age());
-        _resolutions.EndDay();
         _signals.Hours.EndDay();
         KeepToday();
         Fit();
@@ -208,7 +202,7 @@ internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
         var isSame = state.Values(values.Names);
         state.Number(ref _allDays);
         _signals.Walk(state);
-        _resolutions.Walk(state);
+        state.SkipResolutions(rows: 1);
         _today.Walk(state, isSame);
         state.List(_days, LimitRule.MaxDays, NewDay, day => day.Walk(state, isSame));
         Array.ForEach(_bands, band => band.Limit.Walk(state));
@@ -257,7 +251,7 @@ internal sealed class DailyBands(DetectorSettings settings, ValueChoice values)
         _today = NewDay();
     }
 
-    private void Fit() => Array.ForEach(_bands, band => band.Fit(_days, _resolutions));
+    private void Fit() => Array.ForEach(_bands, band => band.Fit(_days));
 
     private bool Holds(DayExtremes day, float[] window) =>
         !values.Pick(window).ToArray().Where((number, value) => number < day.Lows[value] || number > day.Highs[value]).Any();

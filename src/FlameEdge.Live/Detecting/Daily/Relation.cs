@@ -24,7 +24,6 @@ internal sealed class Relation(DetectorSettings settings, string[] names, int ro
     // An accepted miss raises an alarm again when it is this many times as large.
     private const double TimesAccepted = 2;
     private readonly RelationInputs _inputs = new(names.Length, rows * names.Length);
-    private readonly Resolutions _resolutions = new(rows * names.Length);
     private readonly float[] _window = new float[rows * names.Length];
 
     // The last window that had all inputs. An unused input is 0.
@@ -79,7 +78,6 @@ internal sealed class Relation(DetectorSettings settings, string[] names, int ro
         means.CopyTo(_window);
         _window.AsSpan(means.Length).Fill(float.NaN);
         peers.CopyTo(_window.AsSpan(means.Length));
-        _resolutions.Note(_window);
         _isKnownFault = moment.Has(WindowFacts.KnownFault);
         _isWhole = _inputs.Note(_window);
         for (var input = 0; _isWhole && input < _whole.Length; input++)
@@ -142,7 +140,6 @@ internal sealed class Relation(DetectorSettings settings, string[] names, int ro
     /// <summary>Learns the day. If a missing input has returned, the check learns again from the start.</summary>
     public void EndDay()
     {
-        _resolutions.EndDay();
         var (hasLost, hasGained) = _inputs.EndDay(_model.IsFitted);
         if (hasGained || (hasLost && !_model.IsFitted))
         {
@@ -224,7 +221,7 @@ internal sealed class Relation(DetectorSettings settings, string[] names, int ro
         state.Numbers<double>(_whole);
         state.Numbers<MissSum>(_sums);
         _inputs.Walk(state);
-        _resolutions.Walk(state, rows);
+        state.SkipResolutions(rows);
         _model.Walk(state);
         _limit.Walk(state);
         _cover.Walk(state);
@@ -258,7 +255,7 @@ internal sealed class Relation(DetectorSettings settings, string[] names, int ro
 
     private void Fit(bool areMissesNew)
     {
-        double[] least = [.. _whole.Select((_, input) => _inputs.IsUsed(input) ? _resolutions[input] / PartsOfResolution : double.NaN)];
+        double[] least = [.. _whole.Select((_, at) => _inputs.IsUsed(at) ? _model.ResolutionOf(at) / PartsOfResolution : double.NaN)];
         _model.Fit(least);
         for (var value = 0; value < _sums.Length; value++)
         {

@@ -52,6 +52,10 @@ internal sealed class RelationModel(int own, int inputs)
     /// <summary>The usual level of an input, and its deviation.</summary>
     public (double Mean, double Deviation) LevelOf(int input) => (_origin[input] + _means[input], _scales[input]);
 
+    /// <summary>The smallest meaningful difference of an input.</summary>
+    public double ResolutionOf(int input) =>
+        SensorStep.Near(double.Hypot(_origin[input] + _moments.Mean(input), _moments.Deviation(input)));
+
     /// <summary>The weights of all inputs in the miss of a value. Its own weight is 1.</summary>
     public ReadOnlySpan<double> WeightsOf(int value) => _weights.AsSpan(value * inputs, inputs);
 

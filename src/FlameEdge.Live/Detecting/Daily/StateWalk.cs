@@ -128,6 +128,9 @@ internal sealed class StateWalk(byte[]? state = null, IReadOnlyCollection<string
         }
     }
 
+    /// <summary>Skips three numbers for each value, which older versions have stored about its resolution.</summary>
+    public void SkipResolutions(int rows) => Take(Version < DailyChecks.WithFields ? 3L * rows * _storedValues * sizeof(double) : 0);
+
     private ReadOnlySpan<byte> Take(long length)
     {
         var taken = length <= _left.Length ? _left[..(int)length] : throw new InvalidDataException("The state ends too early.");
