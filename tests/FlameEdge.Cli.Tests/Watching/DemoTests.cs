@@ -23,7 +23,10 @@ public sealed class DemoTests : IDisposable
     [Trait("group", "all")]
     public async Task The_demo_prints_what_the_readme_shows()
     {
-        var shown = DocumentationPage.Read("README.md").Blocks.Last(static block => block.Mark == "shows").Lines;
+        var blocks = DocumentationPage
+            .Read("README.md")
+            .Blocks.SkipWhile(static block => !block.Lines.Contains("./flame-edge watch --demo"));
+        var shown = blocks.First(static block => block.Mark == "shows").Lines;
 
         await PlayAsync(patience: TimeSpan.FromMinutes(10));
 

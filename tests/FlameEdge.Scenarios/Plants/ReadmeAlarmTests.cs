@@ -15,11 +15,11 @@ public sealed class ReadmeAlarmTests
     {
         var rows = await MeasureAsync("probes");
 
+        var rule = rows.Single(static row => row["detector"] == "z-score");
         var claim = string.Create(
             CultureInfo.InvariantCulture,
-            $"found {rows[0]["found"]} of {rows[0]["faults"]} faults with {Number(rows[0]["false alarms"]):0.0} false alarms a week; "
-                + $"a z-score found {rows[1]["found"]} with {Number(rows[1]["false alarms"]):0.0}, "
-                + $"and a Mahalanobis distance {rows[2]["found"]} with {Number(rows[2]["false alarms"]):0.0}."
+            $"| {rows[0]["found"]} of {rows[0]["faults"]} faults, {Number(rows[0]["false alarms"]):0.0} false alarms a week. "
+                + $"A z-score: {rule["found"]} and {Number(rule["false alarms"]):0.0} |"
         );
         Assert.Contains(claim, _readme, StringComparison.Ordinal);
     }
@@ -31,7 +31,7 @@ public sealed class ReadmeAlarmTests
 
         var found = string.Join(" and ", rows.Select(static row => $"{row["found"]} of {row["faults"]}"));
         var percent = Math.Round(rows.Max(static row => Number(row["sound time in alarm"])));
-        Assert.Contains($"found {found}, and were on for up to {percent} %", _readme, StringComparison.Ordinal);
+        Assert.Contains($"| {found} faults, falsely on for up to {percent} %", _readme, StringComparison.Ordinal);
     }
 
     private static double Number(string cell) => double.Parse(cell.TrimEnd('%'), CultureInfo.InvariantCulture);
