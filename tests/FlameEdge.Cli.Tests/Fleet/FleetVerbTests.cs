@@ -320,7 +320,7 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     }
 
     [Theory]
-    [InlineData("""{ "controllers": ["boss", null] }""", "holds null")]
+    [InlineData("""{ "controllers": ["boss", null] }""", "controllers[1] is nothing")]
     [InlineData("""{ "controllers": ["boss*"] }""", "'boss*' is not the name")]
     [InlineData("""{ "operators": ["desk"] }""", "lists no controllers")]
     [InlineData("""{ "controllers": ["boss"], "requireSigned": true }""", "list 'controllers' and 'operators'")]
