@@ -85,5 +85,7 @@ internal sealed class FeedQueue
         }
     }
 
-    private static long BytesOf(TopicMessage message) => Overhead + (message.Topic.Length * sizeof(char)) + message.Payload.Length;
+    // Only an empty queue takes a file that is larger than the queue. It does not count, or the files after it would be refused.
+    private long BytesOf(TopicMessage message) =>
+        Overhead + (message.Topic.Length * sizeof(char)) + (KeepsSmall && message.Payload.Length > MaxBytes ? 0 : message.Payload.Length);
 }

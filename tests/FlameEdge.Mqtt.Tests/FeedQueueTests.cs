@@ -41,6 +41,17 @@ public sealed class FeedQueueTests
     }
 
     [Fact]
+    public void An_oversized_file_costs_no_picture_after_it()
+    {
+        var queue = new FeedQueue(null) { KeepsSmall = true };
+        var oversized = new byte[19 << 20];
+        queue.Add(new TopicMessage("line", oversized));
+
+        Assert.False(queue.Refuses(5 << 20));
+        Assert.True(queue.Refuses(oversized.Length));
+    }
+
+    [Fact]
     public void Pictures_on_the_topics_of_another_dataset_wait_in_bounded_memory()
     {
         var queue = new FeedQueue(null);
