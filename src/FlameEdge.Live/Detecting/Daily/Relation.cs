@@ -18,7 +18,7 @@ internal sealed class Relation(DetectorSettings settings, string[] names, int ro
     private const int PartsOfResolution = 3;
     private const int MaxSources = 2;
 
-    // The misses of a value have at least this many times the model's least deviation. Nobody can act on less than 0.8 % of a value.
+    // A miss below 0.8 % of a value raises no alarm. So the deviation of misses is at least this many times the model's least one.
     private const int LeastMiss = 4;
 
     // An accepted miss raises an alarm again when it is this many times as large.
