@@ -46,7 +46,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         endpoint = endpoint with { Placement = _placement = new PlacementDictionary(endpoint.Placement) };
         var logger = session.Loggers.CreateLogger<Exchange>();
         _exchange = new(endpoint, this, session.Options.Transfer, session.NextMessageId, session.Time, logger) { UnseenRun = NoteUnseen };
-        _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, _exchange.Arrived, _exchange.Departed);
+        _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, Arrived, _exchange.Departed);
         _direct = isDirect ? new DirectSender(session, endpoint, _presence, () => _exchange.Peers) : null;
         _hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
         _dataFilters = session.Topics.DataFilters(endpoint);
@@ -305,6 +305,16 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             _session.Control.UnsubscribeAsync(ofPresence, cancellationToken),
             _session.Bulk.UnsubscribeAsync(_dataFilters, cancellationToken)
         );
+
+    // A cluster can acknowledge a retained note and lose it. The new peer has subscribed by now, so it gets a repeat in any case.
+    private void Arrived(Peer peer)
+    {
+        _exchange.Arrived(peer);
+        if (_session.Options.IsCluster)
+        {
+            _session.RepeatSoon(_hereTopic);
+        }
+    }
 
     private void NotifyPresenceChanged()
     {

@@ -19,6 +19,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
     // Each topic with an oversized message is logged once, up to this number of topics.
     private const int MaxSkipped = 100;
 
+    // A cluster that lacks a node also closes connections, but only after it has waited for that node.
+    private static readonly TimeSpan s_waitForNode = TimeSpan.FromSeconds(2);
+
     // The pauses are long, because a refused message may have to wait for a quota.
     private static readonly TimeSpan s_messageAgain = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_messageAtMost = TimeSpan.FromMinutes(5);
@@ -294,26 +297,14 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private async Task UntilDoneAsync(Func<MqttConnection, Task> action, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _tasks.Stopping);
-        for (var attempt = 1; ; attempt++)
+        for (var hangUps = 0; ; )
         {
             var connection = await _current.WaitAsync(either.Token);
+            var asked = _time.GetTimestamp();
             try
             {
                 await action(connection).WaitAsync(either.Token);
                 return;
-            }
-            catch (Exception exception)
-                when (attempt == HangUpsThatRefuse
-                    && connection.IsOldVersion
-                    && !either.IsCancellationRequested
-                    && ConnectionTrouble.Is(exception)
-                )
-            {
-                throw new ChannelException(
-                    $"the broker at {_options.Host}:{_options.Port} closed the connection of client {_clientId} {attempt} times in a "
-                        + "row after the same request. With MQTT 3.1.1 some brokers refuse in this way: check its access rights",
-                    exception
-                );
             }
             catch (MqttRefusedException exception)
             {
@@ -331,6 +322,17 @@ internal sealed partial class MqttLink : IAsyncDisposable
             }
             catch (Exception exception) when (ConnectionTrouble.Is(exception))
             {
+                var mayRefuse = connection.IsOldVersion && !(_options.IsCluster && _time.GetElapsedTime(asked) >= s_waitForNode);
+                hangUps = mayRefuse ? hangUps + 1 : 0;
+                if (hangUps == HangUpsThatRefuse)
+                {
+                    throw new ChannelException(
+                        $"the broker at {_options.Host}:{_options.Port} closed the connection of client {_clientId} {hangUps} times in a "
+                            + "row after the same request. With MQTT 3.1.1 some brokers refuse in this way: check its access rights",
+                        exception
+                    );
+                }
+
                 await LetGoAsync(connection, exception);
             }
         }

@@ -26,6 +26,7 @@ internal sealed partial class RetainedPoster
     private readonly ILogger _logger;
     private readonly Channel<(string Topic, bool IsOwn)> _repeats = Queues.DropNewest<(string, bool)>(RepeatCapacity, "notices");
     private readonly RetryLater _refused;
+    private readonly RetryLater _doubtful;
     private readonly TaskGroup _tasks;
 
     /// <param name="originals">The retained messages that this agent has published.</param>
@@ -45,6 +46,7 @@ internal sealed partial class RetainedPoster
         _logger = logger;
         _tasks = tasks;
         _refused = new RetryLater(s_refusedAgain, s_refusedAtMost, TryRefusedAsync, time, tasks);
+        _doubtful = new RetryLater(RetainedRefresh.After, RetainedRefresh.After, TryRefusedAsync, time, tasks);
     }
 
     /// <summary>Starts the loop that repeats messages. Call it once.</summary>
@@ -97,6 +99,9 @@ internal sealed partial class RetainedPoster
 
     /// <summary>Queues this agent's message for publishing again.</summary>
     public void Repeat(string topic) => _repeats.Writer.TryWrite((topic, false));
+
+    /// <summary>Posts a topic's message once more in a few seconds. Further calls until then add nothing.</summary>
+    public void RepeatSoon(string topic) => _doubtful.Add(topic);
 
     /// <summary>Publishes this agent's message again if the received one differs.</summary>
     /// <param name="found">The received message.</param>

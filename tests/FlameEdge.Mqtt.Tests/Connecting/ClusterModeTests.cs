@@ -96,6 +96,55 @@ public sealed class ClusterModeTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Workers_meet_although_the_cluster_has_lost_the_note_of_the_first()
+    {
+        var fleet = new Fleet(1, "lost-note");
+        var end = fleet.AggregatorEnd();
+        await using var hub = await MqttSession.ConnectAsync(Options(), end.Agent, _clock, _log, Token);
+        await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), end);
+        await using var device = await MqttSession.ConnectAsync(Direct(), fleet.TrainerEnd(0).Agent, cancellationToken: Token);
+
+        // The hub must not see the deletion, or it would correct it.
+        await _clock.SkipPausesAsync(TimeSpan.Zero, static () => true);
+        _nodes[0].Drop(PacketType.Publish);
+        await device.PublishAsync(hub.Topics.Here(end, end.Agent, end.Self), ReadOnlyMemory<byte>.Empty, retain: true, Token);
+
+        await using var trainer = await Seat.TakeAsync(new MqttChannelBackend(device), fleet.TrainerEnd(0));
+        await aggregator.MeetsAsync(fleet.TrainerEnd(0).Self);
+        Assert.Empty(trainer.Channel.Peers);
+        await _clock.SkipPausesAsync(RetainedRefresh.After, () => trainer.Channel.Peers.Count > 0);
+
+        Assert.Equal(end.Self, Assert.Single(trainer.Channel.Peers).Worker);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(2, false)]
+    public async Task Five_closed_connections_are_a_refusal_only_if_the_node_has_not_waited(int seconds, bool isRefusal)
+    {
+        const int HangUps = 5;
+        var options = Options();
+        options.Protocol = "3.1.1";
+        await using var session = await ConnectAsync(options);
+        var node = _nodes[0];
+        var answers = node.Count(PacketType.PubAck);
+        node.Drop(PacketType.PubAck, times: HangUps);
+
+        var sending = session.PublishAsync("plant/press", "1"u8.ToArray(), retain: false, Token);
+        for (var count = 1; count <= HangUps; count++)
+        {
+            await _clock.SkipPausesAsync(s_quickPause, () => node.Count(PacketType.PubAck) == answers + count);
+            _clock.Advance(TimeSpan.FromSeconds(seconds));
+            node.EndOne(node.Connects - 1);
+        }
+
+        await _clock.SkipPausesAsync(s_quickPause, () => sending.IsCompleted);
+        var error = await Record.ExceptionAsync(() => sending);
+        Assert.Equal(isRefusal, error is not null);
+        Assert.True(error is null || error.Message.Contains("5 times in a row", StringComparison.Ordinal), error?.Message);
+    }
+
+    [Fact]
     public async Task A_program_starts_although_the_first_node_is_away()
     {
         _nodes[0].IsRefusing = true;

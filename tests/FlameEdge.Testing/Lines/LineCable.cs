@@ -6,8 +6,6 @@ namespace FlameEdge.Testing.Lines;
 /// <summary>One connection over a <see cref="LineProxy"/>.</summary>
 internal sealed class LineCable
 {
-    private const int Message = 3;
-
     private readonly Socket _client;
     private readonly Socket _broker;
 
@@ -117,7 +115,7 @@ internal sealed class LineCable
                     continue;
                 }
 
-                var isMessage = packet[0] >> 4 == Message;
+                var isMessage = packet[0] >> 4 == (int)PacketType.Publish;
                 if (line.HoldsRetained && isMessage && (packet[0] & 1) != 0)
                 {
                     held.Add(passed);

@@ -6,6 +6,9 @@ public enum PacketType
     /// <summary>Answers a connect.</summary>
     ConnAck = 2,
 
+    /// <summary>Carries a message.</summary>
+    Publish = 3,
+
     /// <summary>Acknowledges a message.</summary>
     PubAck = 4,
 
