@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Collections.Concurrent;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using FlameEdge.Topology;
 
@@ -9,7 +10,7 @@ namespace FlameEdge.State;
 public sealed class MemoryStateStore : IStateStore
 {
     private readonly Lock _gate = new();
-    private readonly SortedDictionary<(string Collection, string Key), byte[]> _documents = [];
+    private readonly Dictionary<string, Dictionary<string, byte[]>> _collections = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<WorkerId, MemoryBlobStore> _blobs = new();
 
     /// <inheritdoc/>
@@ -20,7 +21,7 @@ public sealed class MemoryStateStore : IStateStore
     {
         lock (_gate)
         {
-            return new(_documents.GetValueOrDefault((collection, key)));
+            return new(DocumentsOf(collection).GetValueOrDefault(key));
         }
     }
 
@@ -29,11 +30,7 @@ public sealed class MemoryStateStore : IStateStore
     {
         lock (_gate)
         {
-            return new([
-                .. _documents
-                    .Where(pair => pair.Key.Collection == collection)
-                    .Select(pair => KeyValuePair.Create(pair.Key.Key, pair.Value)),
-            ]);
+            return new([.. DocumentsOf(collection).OrderBy(static pair => pair.Key, StringComparer.Ordinal)]);
         }
     }
 
@@ -46,11 +43,11 @@ public sealed class MemoryStateStore : IStateStore
             {
                 if (change.Document is { } document)
                 {
-                    _documents[(change.Collection, change.Key)] = document.ToArray();
+                    DocumentsOf(change.Collection)[change.Key] = document.ToArray();
                 }
                 else
                 {
-                    _documents.Remove((change.Collection, change.Key));
+                    DocumentsOf(change.Collection).Remove(change.Key);
                 }
             }
         }
@@ -60,6 +57,9 @@ public sealed class MemoryStateStore : IStateStore
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+    private Dictionary<string, byte[]> DocumentsOf(string collection) =>
+        CollectionsMarshal.GetValueRefOrAddDefault(_collections, collection, out _) ??= new(StringComparer.Ordinal);
 
     private sealed class MemoryBlobStore : IBlobStore
     {
