@@ -251,9 +251,9 @@ workbook_memory() {
   local program='' verb format seconds words
   local -A peak
   read_options --program '' "$@"
-  require /usr/bin/time jq python3
+  require /usr/bin/time jq /usr/bin/python3
   [ -n "$program" ] || build src/FlameEdge.Cli
-  python3 tests/tools/write-pump.py "$work" 500000 || exit 1
+  /usr/bin/python3 tests/tools/write-pump.py "$work" 500000 || exit 1
   table_row command file 'peak memory, MB' 'CPU seconds'
   for verb in watch run; do
     words=(watch --file)
