@@ -24,6 +24,7 @@ internal sealed class PlayedAgent
     private TelemetryIntake _intake;
     private IntakeStore _store;
     private MonitorRun _run;
+    private (string? Json, LiveAlarm? Alarm) _lastRead;
 
     public PlayedAgent(
         TelemetrySettings dataset,
@@ -67,10 +68,7 @@ internal sealed class PlayedAgent
 
     private Func<IWindowClassifier>? Model { get; }
 
-    public LiveAlarm? Alarm(string level) =>
-        Board.Retained.TryGetValue((level, LiveKind.Alarm), out var json)
-            ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm)
-            : null;
+    public LiveAlarm? Alarm(string level) => Board.Retained.TryGetValue((level, LiveKind.Alarm), out var json) ? AlarmOf(json) : null;
 
     public LiveState? Shown(string level) =>
         Board.Retained.TryGetValue((level, LiveKind.State), out var json)
@@ -157,6 +155,17 @@ internal sealed class PlayedAgent
         return (new(_dataset, Time, Log.Add) { Observer = monitor }, new(monitor, host));
     }
 
+    // Tests ask for the alarm after every row, and it seldom changes.
+    private LiveAlarm? AlarmOf(string json)
+    {
+        if (!ReferenceEquals(json, _lastRead.Json))
+        {
+            _lastRead = (json, JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm));
+        }
+
+        return _lastRead.Alarm;
+    }
+
     private void Note(LiveTopic topic, string? json)
     {
         if (topic.Kind != LiveKind.Alarm)
@@ -170,11 +179,7 @@ internal sealed class PlayedAgent
         {
             Ended.Add((Time.Elapsed, topic.Device));
         }
-        else if (
-            json is not null
-            && JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) is { } alarm
-            && (!isOn || raised[^1].Alarm.Time != alarm.Time)
-        )
+        else if (json is not null && AlarmOf(json) is { } alarm && (!isOn || raised[^1].Alarm.Time != alarm.Time))
         {
             Raised.Add((Time.Elapsed, topic.Device, alarm));
         }

@@ -7,14 +7,15 @@ namespace FlameEdge.Testing;
 /// <summary>Finds out whether other threads of this process work, or those of its servers.</summary>
 public static class ProcessThreads
 {
-    private static readonly ConcurrentDictionary<int, bool> s_servers = new();
+    private static readonly ConcurrentDictionary<int, ThreadStates> s_servers = new();
+    private static readonly ThreadStates s_own = new(Environment.ProcessId);
 
     /// <summary>Makes test clocks wait for a server until it ends. On loopback, a sender wakes the receiver before it sleeps.</summary>
     public static void IncludeServer(int processId)
     {
         if (ProcessRest.IsTestAlone)
         {
-            s_servers[processId] = true;
+            s_servers.GetOrAdd(processId, static id => new(id));
         }
     }
 
@@ -31,40 +32,24 @@ public static class ProcessThreads
     {
         if (OperatingSystem.IsLinux())
         {
-            return !s_servers.Keys.Any(IsServerRunning)
-                && !Directory.EnumerateDirectories("/proc/self/task").Where(IsRunning).Skip(1).Any();
+            return !s_servers.Any(static server => IsServerRunning(server.Key, server.Value)) && !s_own.AreRunning(2);
         }
 
         using var process = Process.GetCurrentProcess();
         return process.Threads.Cast<ProcessThread>().Count(static thread => thread.ThreadState != ThreadState.Wait) <= 1;
     }
 
-    private static bool IsServerRunning(int processId)
+    private static bool IsServerRunning(int processId, ThreadStates threads)
     {
         try
         {
-            return Directory.EnumerateDirectories($"/proc/{processId}/task").Any(IsRunning);
+            return threads.AreRunning(1);
         }
         catch (IOException)
         {
             s_servers.TryRemove(processId, out _); // The server has ended.
+            threads.Dispose();
             return false;
-        }
-    }
-
-    // The file begins with "ID (NAME) STATE". Process.Threads would read and parse much more.
-    private static bool IsRunning(string thread)
-    {
-        try
-        {
-            using var file = File.OpenHandle($"{thread}/stat");
-            Span<byte> start = stackalloc byte[48];
-            RandomAccess.Read(file, start, 0);
-            return start[start.LastIndexOf((byte)')') + 2] is (byte)'R' or (byte)'D' or (byte)'T';
-        }
-        catch (IOException)
-        {
-            return false; // The thread has ended.
         }
     }
 }
