@@ -9,6 +9,9 @@ switch (args)
     case ["targets"]:
         Console.WriteLine(string.Join('\n', AllTargets.Names));
         return 0;
+    case ["seeds", var repository]:
+        Environment.CurrentDirectory = repository;
+        return SeedCheck.Run();
     case ["shares", var target, var seconds]:
         var shares = AllTargets.Of(target).Select(static parser => parser.Share).ToList();
         Console.WriteLine(string.Join('\n', shares.Select(share => Math.Ceiling(double.Parse(seconds) * share / shares.Sum()))));

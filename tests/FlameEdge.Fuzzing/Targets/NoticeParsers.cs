@@ -69,7 +69,12 @@ internal static class NoticeParsers
         yield return new(
             "slice of a job",
             "Control.Jobs.Slices.JobSlice Control.Jobs.Slices.SliceJson",
-            () => [Parts.Of("{'slice':{'quorum':2,'parts':[{'groups':{'p':'g'},'workers':[['trainer_1','b','d-1','d']],'like':'d-0'}]}}")],
+            () =>
+                [
+                    Parts.Of(
+                        "{'slice':{'quorum':2,'parts':[{'groups':{'param':'g'},'workers':[['trainer_1','b','d-1','d']],'like':'d-0'}]}}"
+                    ),
+                ],
             ReadSlice,
             typeof(TopologyException)
         );
