@@ -41,7 +41,7 @@ public sealed class ReadmeAlarmTests
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var program = BuiltProgram.Of("tests/FlameEdge.Benchmarks", "FlameEdge.Benchmarks.dll");
-        await using var run = RunningProgram.Start(program, ["detector", SharedData.Path("data"), .. sets]);
+        await using var run = RunningProgram.Start(program, ["detector-brief", SharedData.Path("data"), .. sets]);
         var (code, output, error) = await run.EndAsync(TestContext.Current.CancellationToken);
         Assert.True(code == 0, error);
 

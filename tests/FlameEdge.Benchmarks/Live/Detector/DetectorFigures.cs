@@ -23,7 +23,8 @@ internal static class DetectorFigures
     /// <param name="error">Receives what is wrong.</param>
     /// <param name="data">The folder with the folders <c>machines</c>, <c>nab</c>, <c>real-faults</c> and <c>skab</c>.</param>
     /// <param name="names">The sets; empty for all.</param>
-    public static async Task<bool> RunAsync(TextWriter output, TextWriter error, string data, string[] names)
+    /// <param name="isBrief">True to leave out the table with <c>acceptAfter</c>, which plays each set again.</param>
+    public static async Task<bool> RunAsync(TextWriter output, TextWriter error, string data, string[] names, bool isBrief)
     {
         if (await ChooseAsync(error, data, names) is not { } sets)
         {
@@ -53,7 +54,11 @@ internal static class DetectorFigures
         }
 
         await output.WriteLineAsync(string.Concat(remarks.Select(static remark => $"\n- {remark}")));
-        await WriteAcceptingAsync(output, sets, data);
+        if (!isBrief)
+        {
+            await WriteAcceptingAsync(output, sets, data);
+        }
+
         if (own.Count > 0)
         {
             await output.WriteLineAsync($"\n| set | the benchmark's own score |\n|---|---|\n{string.Join('\n', own)}");
