@@ -5,6 +5,8 @@
 # The native agent starts in a twentieth of the time, and tests that kill workers start hundreds.
 # publish_agent FOLDER PROPERTY…: on x64 it has both builds, as users get it.
 publish_agent() {
+  # With its own settings, the native compiler spends a fifth of its time collecting garbage.
+  local -x DOTNET_gcConcurrent=0 DOTNET_GCDynamicAdaptationMode=0 DOTNET_GCgen0size=0x8000000
   local machine
   machine=linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
   local options=(src/FlameEdge.Agent -c Release -r "$machine" -v quiet --nologo -nodeReuse:false "${@:2}" -p:NativeDebugSymbols=false)
