@@ -59,6 +59,26 @@ public class HostileModelTests
     public void A_graph_that_asks_for_too_much_is_refused(string name) =>
         AssertRefused(ModelBytes.Of(["N", 4], (w, x) => w.Op("Gemm", s_graphs[name](w, x), ModelBytes.Weight(w, 4, 3))).ToByteArray());
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(4)]
+    public void A_split_needs_an_output_for_each_part(int parts)
+    {
+        var model = ModelBytes.Of(
+            ["N", 4],
+            (w, x) => w.Op("Split", 3, [x], Attributes.Of("axis", 1), Attributes.Of("num_outputs", parts))[0],
+            opset: 18
+        );
+
+        ModelBytes.WithFile(model, path =>
+            Assert.Contains(
+                $"num_outputs is {parts}",
+                Assert.Throws<ModelMismatchException>(() => Open(path)).Message,
+                StringComparison.Ordinal
+            )
+        );
+    }
+
     [Fact]
     public void Deep_nesting_is_refused()
     {

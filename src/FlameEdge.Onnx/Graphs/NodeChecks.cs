@@ -74,6 +74,12 @@ internal static class NodeChecks
             throw Damaged(node, where, $"{attribute.Name} has {attribute.Ints.Count} entries");
         }
 
+        // With other outputs than it has parts, the runtime ends the process.
+        if (attribute.Name == "num_outputs" && attribute.I > 0 && attribute.I != node.Output.Count)
+        {
+            throw Damaged(node, where, $"num_outputs is {attribute.I}, but the node has {node.Output.Count}");
+        }
+
         var least = s_counts.Contains(attribute.Name) ? 1 : -int.MaxValue;
         if (s_counts.Contains(attribute.Name) || s_lists.Contains(attribute.Name))
         {
