@@ -21,11 +21,7 @@ internal static class ReportKeys
     public static Dictionary<string, TelemetryOfflineRule>? Read(FieldValue? value) =>
         value
             ?.Mapping(null, $$"""a mapping such as { "mixer": {{Example}} }""")
-            ?.Values.ToDictionary(
-                static device => device.Key,
-                static device => RuleOf(device, ["topic", "field", "is", "others", "mode"]),
-                StringComparer.Ordinal
-            );
+            ?.Values.ToDictionary(static device => device.Key, static device => RuleOf(device, isFirst: true), StringComparer.Ordinal);
 
     /// <summary>All reports of an entry of <c>offlineWhen</c>.</summary>
     public static IEnumerable<TelemetryOfflineRule> ReportsOf(TelemetryOfflineRule rule) => (rule.Others ?? []).Prepend(rule);
@@ -64,19 +60,26 @@ internal static class ReportKeys
         }
     }
 
-    private static TelemetryOfflineRule RuleOf(FieldValue value, string[] keys) =>
-        value.Mapping(keys, $"a mapping such as {Example}") is not { } fields
-            ? new()
-            : new()
-            {
-                Topic = fields.Given("topic")?.Quoted("a topic such as gateway/status") ?? string.Empty,
-                Field = fields.Value("field")?.Quoted(),
-                Is = fields.Given("is")?.Texts("""["bad"]""") ?? [],
-                Others = fields
-                    .Value("others")
-                    ?.Items($"a list such as [{Example}]")
-                    ?.Select(static one => RuleOf(one, ["topic", "field", "is"]))
-                    .ToList(),
-                Mode = fields.Value("mode")?.OneOf(["all", "any", "latest"]),
-            };
+    private static TelemetryOfflineRule RuleOf(FieldValue value, bool isFirst)
+    {
+        string[] keys = isFirst ? ["topic", "field", "is", "others", "mode"] : ["topic", "field", "is"];
+        if (value.Mapping(keys, $"a mapping such as {Example}") is not { } fields)
+        {
+            return new();
+        }
+
+        var first = isFirst ? fields : null;
+        return new()
+        {
+            Topic = fields.Given("topic")?.Quoted("a topic such as gateway/status") ?? string.Empty,
+            Field = fields.Value("field")?.Quoted(),
+            Is = fields.Given("is")?.Texts("""["bad"]""") ?? [],
+            Others = first
+                ?.Value("others")
+                ?.Items($"a list such as [{Example}]")
+                ?.Select(static one => RuleOf(one, isFirst: false))
+                .ToList(),
+            Mode = first?.Value("mode")?.OneOf(["all", "any", "latest"]),
+        };
+    }
 }
