@@ -38,16 +38,13 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
                     // This gateway must not win the vote against one that can store the jobs.
                     Warn(fault);
                 }
-                else if (
-                    (await ObstacleAsync(session, jobs, cancellationToken) ?? await VoteAsync(session, jobs, cancellationToken)) is
-                    { } obstacle
-                )
+                else if (await ObstacleAsync(session, jobs, cancellationToken) is { } obstacle)
                 {
                     Report(obstacle);
                 }
                 else
                 {
-                    await ControlAsync(cancellationToken);
+                    await VoteAndControlAsync(session, jobs, cancellationToken);
                 }
             }
             catch (ChannelException error)
@@ -93,16 +90,24 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
     }
 
     // A gateway with jobs needs no vote, because the other gateways leave the controller to it.
-    private async Task<string?> VoteAsync(OperatorSession session, IJobFolders jobs, CancellationToken cancellationToken)
+    private async Task VoteAndControlAsync(OperatorSession session, IJobFolders jobs, CancellationToken cancellationToken)
     {
-        if (await HasJobsAsync(cancellationToken))
+        var vote = new ControllerVote(session.Bulletin, session.Self, time);
+        var needsVote = !await HasJobsAsync(cancellationToken);
+        if (needsVote && !await vote.WinsAsync(cancellationToken))
         {
-            return null;
+            Report(ControllerChoice.Elsewhere);
+            return;
         }
 
-        return await new ControllerVote(session.Bulletin, session.Self, time).WinsAsync(cancellationToken)
-            ? await ObstacleAsync(session, jobs, cancellationToken)
-            : ControllerChoice.Elsewhere;
+        await using var announcement = vote.AnnounceWinner();
+        if (needsVote && await ObstacleAsync(session, jobs, cancellationToken) is { } obstacle)
+        {
+            Report(obstacle);
+            return;
+        }
+
+        await ControlAsync(cancellationToken);
     }
 
     private async Task<string?> ObstacleAsync(OperatorSession session, IJobFolders jobs, CancellationToken cancellationToken)

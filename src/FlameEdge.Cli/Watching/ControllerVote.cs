@@ -12,37 +12,47 @@ namespace FlameEdge.Cli.Watching;
 /// <param name="self">The name of this candidate. The name that comes first in the alphabet wins.</param>
 internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvider time)
 {
-    /// <summary>
-    /// The duration of a vote. It is longer than a winner needs to connect its controller, so a later candidate finds that controller.
-    /// </summary>
-    public static readonly TimeSpan Length = TimeSpan.FromSeconds(3);
-
     private const string Candidate = "candidate";
+    private const string Winner = "winner";
+    private static readonly TimeSpan s_length = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_repeat = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>True if no candidate with an alphabetically earlier name appears during the vote.</summary>
+    // A slow gateway needs far longer than a vote until its controller answers.
+    private static readonly TimeSpan s_longestStart = TimeSpan.FromSeconds(30);
+
+    /// <summary>True if neither a winner nor a candidate with an alphabetically earlier name appears during the vote.</summary>
     public async Task<bool> WinsAsync(CancellationToken cancellationToken) =>
         !await Deadline.TryAsync(
-            Length,
+            s_length,
             time,
-            token => TaskGroup.RunAsync(token, UntilBeatenAsync, AnnounceCandidateAsync),
+            token => TaskGroup.RunAsync(token, UntilBeatenAsync, inner => AnnounceAsync(Candidate, inner)),
             cancellationToken
         );
 
-    private Task<Bulletin> UntilBeatenAsync(CancellationToken cancellationToken) =>
-        bulletin
-            .WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken)
-            .FirstAsync(IsEarlier, cancellationToken)
-            .AsTask();
+    /// <summary>Makes later candidates lose while this gateway's controller starts. Disposing the result ends that.</summary>
+    public IAsyncDisposable AnnounceWinner()
+    {
+        // A lost broker must not stop the controller, which reports the loss itself.
+        var work = new TaskGroup(static _ => { });
+        work.Add(token => Deadline.TryAsync(s_longestStart, time, inner => AnnounceAsync(Winner, inner), token));
+        return work;
+    }
 
-    private bool IsEarlier(Bulletin notice) =>
-        FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetQuestion) is { Ask: Candidate }
-        && string.CompareOrdinal(notice.Topic.Agent?.Value, self.Value) < 0;
+    private Task<Bulletin> UntilBeatenAsync(CancellationToken cancellationToken) =>
+        bulletin.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken).FirstAsync(Beats, cancellationToken).AsTask();
+
+    private bool Beats(Bulletin notice) =>
+        FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetQuestion)?.Ask switch
+        {
+            Winner => true,
+            Candidate => string.CompareOrdinal(notice.Topic.Agent?.Value, self.Value) < 0,
+            _ => false,
+        };
 
     // The message is not retained, so it is repeated for candidates that come later.
-    private async Task AnnounceCandidateAsync(CancellationToken cancellationToken)
+    private async Task AnnounceAsync(string word, CancellationToken cancellationToken)
     {
-        var json = FleetJson.Write(new FleetQuestion { Ask = Candidate }, FleetJson.Default.FleetQuestion);
+        var json = FleetJson.Write(new FleetQuestion { Ask = word }, FleetJson.Default.FleetQuestion);
         while (true)
         {
             await bulletin.PostAsync(BulletinTopic.OfFleet(self, BulletinKind.Event), json, cancellationToken);
