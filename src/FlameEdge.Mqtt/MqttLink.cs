@@ -297,7 +297,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private async Task UntilDoneAsync(Func<MqttConnection, Task> action, CancellationToken cancellationToken)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _tasks.Stopping);
-        for (var hangUps = 0; ; )
+        for (int attempt = 1, hangUps = 0; ; attempt++)
         {
             var connection = await _current.WaitAsync(either.Token);
             var asked = _time.GetTimestamp();
@@ -331,6 +331,11 @@ internal sealed partial class MqttLink : IAsyncDisposable
                             + "row after the same request. With MQTT 3.1.1 some brokers refuse in this way: check its access rights",
                         exception
                     );
+                }
+
+                if (attempt == HangUpsThatRefuse && connection.IsOldVersion)
+                {
+                    LogSlowHangUps(_clientId, attempt);
                 }
 
                 await LetGoAsync(connection, exception);
@@ -385,6 +390,13 @@ internal sealed partial class MqttLink : IAsyncDisposable
         Message = "The broker refuses client {Client} {Cause}. {Remedy}; further refusals are not logged."
     )]
     private partial void LogRefused(string client, string cause, string remedy);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The cluster has closed the connection of {Client} {Count} times during one request, which is tried again. "
+            + "If all its nodes run, check the client's access rights."
+    )]
+    private partial void LogSlowHangUps(string client, int count);
 
     [LoggerMessage(
         Level = LogLevel.Warning,

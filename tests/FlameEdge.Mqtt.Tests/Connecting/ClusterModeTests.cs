@@ -142,6 +142,10 @@ public sealed class ClusterModeTests : IAsyncLifetime
         var error = await Record.ExceptionAsync(() => sending);
         Assert.Equal(isRefusal, error is not null);
         Assert.True(error is null || error.Message.Contains("5 times in a row", StringComparison.Ordinal), error?.Message);
+        Assert.Equal(
+            isRefusal ? 0 : 1,
+            _log.Warnings.Count(static line => line.Contains("If all its nodes run", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
