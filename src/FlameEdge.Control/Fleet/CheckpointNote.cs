@@ -7,5 +7,8 @@ namespace FlameEdge.Control.Fleet;
 /// <param name="Run">Name of the run. It stays the same after a restart.</param>
 public sealed record CheckpointNote(string Worker, string Hash, int Round, string Run)
 {
+    /// <summary>The generation of the job, in an offer to the controller; otherwise null.</summary>
+    public string? Generation { get; init; }
+
     internal bool IsValid() => Round >= 0 && Hash.Length == 64 && Hash.All(char.IsAsciiHexDigitLower);
 }

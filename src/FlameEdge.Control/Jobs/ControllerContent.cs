@@ -94,7 +94,10 @@ internal sealed class ControllerContent : IAsyncDisposable
         {
             life.IsCheckpointArriving = true;
             _arriving.Add(note.Hash);
-            _work.Start(name, token => FetchCheckpointAsync(job, agent, note, token));
+
+            // Earlier releases name no generation, and the job may be replaced during the fetch.
+            var offer = note with { Generation = life.Record.Generation };
+            _work.Start(name, token => FetchCheckpointAsync(job, agent, offer, token));
         }
     }
 
@@ -116,7 +119,7 @@ internal sealed class ControllerContent : IAsyncDisposable
             life?.IsCheckpointArriving = false;
             if (fault is null && life?.Wants(note, agent) == true)
             {
-                life.Keep(note);
+                life.Keep(note with { Generation = null });
             }
         }
     }

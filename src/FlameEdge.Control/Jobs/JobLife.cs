@@ -125,9 +125,11 @@ internal sealed class JobLife
         Record.Round = Math.Max(Record.Round, checkpoint.Round);
     }
 
-    /// <summary>True if a checkpoint is new, and comes from the agent that has the aggregator.</summary>
+    /// <summary>True if a checkpoint is new, is of this generation, and comes from the agent that has the aggregator.</summary>
     public bool Wants(CheckpointNote offered, string agent) =>
-        Record.Workers.Exists(worker => worker.Id == offered.Worker && worker.Agent == agent) && Record.Lacks(offered);
+        (offered.Generation is null || offered.Generation == Record.Generation)
+        && Record.Workers.Exists(worker => worker.Id == offered.Worker && worker.Agent == agent)
+        && Record.Lacks(offered);
 
     /// <summary>Notes that an agent has restarted or has new data. It may then get the workers that it refused or failed before.</summary>
     public void Forget(string agent) => _restarted.Add(agent);

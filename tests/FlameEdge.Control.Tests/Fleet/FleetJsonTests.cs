@@ -244,8 +244,8 @@ public sealed class FleetJsonTests
             },
             {
                 FleetJson.Default.CheckpointNote,
-                new CheckpointNote("w_0", Hash, 3, "run"),
-                """{"worker":"w_0","hash":"ab12","round":3,"run":"run"}""",
+                new CheckpointNote("w_0", Hash, 3, "run") { Generation = "g1" },
+                """{"worker":"w_0","hash":"ab12","round":3,"run":"run","generation":"g1"}""",
                 """{"worker":"w_0","hash":"ab12","round":3,"run":"run"}"""
             },
             {

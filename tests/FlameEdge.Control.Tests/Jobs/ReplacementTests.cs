@@ -46,6 +46,8 @@ public class ReplacementTests
         var home = JobLifeTests.AgentOf(fleet, "aggregator_0");
         var note = new CheckpointNote("aggregator_0", new string('c', 64), 3, "run1");
         Assert.True(fleet.Core.Lives["demo"].Wants(note, home));
+        Assert.True(fleet.Core.Lives["demo"].Wants(note with { Generation = fleet.Core.Lives["demo"].Record.Generation }, home));
+        Assert.False(fleet.Core.Lives["demo"].Wants(note with { Generation = "0123456789ab" }, home));
         fleet.Core.Lives["demo"].Keep(note);
         fleet.Lose(home);
         fleet.Pass(12);

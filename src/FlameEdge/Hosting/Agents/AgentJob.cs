@@ -108,7 +108,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
     /// <summary>Notifies the controller of a snapshot.</summary>
     /// <exception cref="ChannelException">The controller is offline.</exception>
     public Task OfferCheckpointAsync(CheckpointNote note, CancellationToken cancellationToken) =>
-        _content?.OfferCheckpointAsync(note, cancellationToken)
+        _content?.OfferCheckpointAsync(note with { Generation = Key.Generation }, cancellationToken)
         ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
 
     /// <summary>Stops the job. Its folder stays, so it continues when the task is read again.</summary>

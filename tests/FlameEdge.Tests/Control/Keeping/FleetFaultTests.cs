@@ -8,7 +8,8 @@ namespace FlameEdge.Tests.Control.Keeping;
 public sealed class FleetFaultTests
 {
     // In seed 1422 an aggregator dismisses the trainers under a restored controller.
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 30), 1422];
+    // In seed 1001862 an aggregator offers a restored controller the checkpoint of a run that it does not know.
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 30), 1422, 1001862];
 
     [Theory]
     [MemberData(nameof(Seeds))]
