@@ -109,8 +109,6 @@ class Fleet:
         tool("fleet", "init", "--agents", ",".join(SITES), "--broker", f"mqtts://localhost:{port}")
         self.folder = Path("fleet").resolve()
         self.running: dict[str, subprocess.Popen[bytes]] = {}
-        settings = self.folder / "broker" / "mosquitto.conf"
-        settings.write_text("user root\n" + settings.read_text().replace(f"listener {port}", f"listener {port} 127.0.0.1"))
         for site in SITES:
             path = self.folder / site / "agent.json"
             commands = [{"name": name, "command": [sys.executable, str(script)]} for name, script in trainers.items()]
