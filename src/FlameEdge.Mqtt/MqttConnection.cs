@@ -32,6 +32,7 @@ internal sealed class MqttConnection : IAsyncDisposable
     private readonly RefusedTopics _refused;
     private readonly LineSpeed _speed;
     private readonly TaskGroup _tasks;
+    private readonly AsyncLock _nextToSend = new();
     private SemaphoreSlim _underWay = new(1);
     private MqttQualityOfServiceLevel _subscribedQos = MqttQualityOfServiceLevel.AtLeastOnce;
     private Task _asking = Task.CompletedTask;
@@ -249,6 +250,7 @@ internal sealed class MqttConnection : IAsyncDisposable
 
     /// <summary>
     /// Publishes with QoS 1 and waits for the broker's acknowledgement. That does not mean that any subscriber has the packet.
+    /// Packets are sent in the order of the calls.
     /// </summary>
     /// <exception cref="MqttRefusedException">The broker refuses it, or has lately refused another on the same topic.</exception>
     public async Task PublishAsync(MqttApplicationMessage message)
@@ -258,16 +260,20 @@ internal sealed class MqttConnection : IAsyncDisposable
             throw new MqttRefusedException(known) { IsKnown = true };
         }
 
-        await _underWay.WaitAsync(Lost);
-        _speed.Sends();
+        Task<MqttClientPublishResult> sent;
+
+        // Without the lock, publishes that get their places at the same time overtake each other.
+        using (await _nextToSend.EnterAsync(Lost))
+        {
+            await _underWay.WaitAsync(Lost);
+            _speed.Sends();
+            sent = SendAsync(message);
+        }
+
         long acknowledged = 0;
         try
         {
-            _traffic.CountSent(message);
-            NoteSize(message.Payload.Length);
-
-            // The publish cannot be cancelled, because a partly written packet would corrupt the stream.
-            var answer = await AnswerAsync(_client.PublishAsync(message, CancellationToken.None), CancellationToken.None);
+            var answer = await sent;
             acknowledged = message.Payload.Length;
             if (answer.ReasonCode is not (MqttClientPublishReasonCode.Success or MqttClientPublishReasonCode.NoMatchingSubscribers))
             {
@@ -337,6 +343,15 @@ internal sealed class MqttConnection : IAsyncDisposable
                 or MqttClientConnectResultCode.QuotaExceeded
                 or MqttClientConnectResultCode.ConnectionRateExceeded
                 or (MqttClientConnectResultCode)3;
+
+    private async Task<MqttClientPublishResult> SendAsync(MqttApplicationMessage message)
+    {
+        _traffic.CountSent(message);
+        NoteSize(message.Payload.Length);
+
+        // The publish cannot be cancelled, because a partly written packet would corrupt the stream.
+        return await AnswerAsync(_client.PublishAsync(message, CancellationToken.None), CancellationToken.None);
+    }
 
     private MqttRefusedException Refused(string topic, MqttClientPublishReasonCode code)
     {
