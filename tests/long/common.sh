@@ -102,6 +102,13 @@ use_native() {
   program=$work/native/$2
 }
 
+# Does that for the agent. FLAMEEDGE_NATIVE_AGENT can name a folder with a native agent, so that several checks need one build.
+use_agent() {
+  [ -n "$program" ] || program=${FLAMEEDGE_NATIVE_AGENT:+$FLAMEEDGE_NATIVE_AGENT/flame-edge-agent}
+  [ -n "$program" ] || require clang
+  use_native src/FlameEdge.Agent flame-edge-agent
+}
+
 # run_tests PROJECT [OPTION…]: PROJECT is what follows "tests/FlameEdge.". Fails also if a test is skipped, or if none has run.
 run_tests() {
   dotnet "tests/FlameEdge.$1/bin/Release/net10.0/FlameEdge.$1.dll" -noColor -failSkips -result-xml "$work/tests.xml" "${@:2}" || return

@@ -10,7 +10,7 @@ agent_figures() {
   local runs=9 program='' run
   read_options '--runs --program' '' "$@"
   require mosquitto mosquitto_sub
-  use_native src/FlameEdge.Agent flame-edge-agent
+  use_agent
   write_small_job
   start_broker "$(random_port)"
   for run in $(seq "$runs"); do
@@ -108,7 +108,7 @@ fleet_figures() {
   read_options '--runs --program --agents --rounds' '' "$@"
   require mosquitto mosquitto_sub
   allow_many_connections
-  use_native src/FlameEdge.Agent flame-edge-agent
+  use_agent
   build tests/FlameEdge.Benchmarks
   build src/FlameEdge.Cli
   load=$(load_average)

@@ -3,12 +3,10 @@
 # shellcheck source=tests/long/common.sh
 . tests/long/common.sh
 
-# The native agent is what users run, and it starts in a twentieth of the time. FLAMEEDGE_NATIVE_AGENT can name its folder.
+# The native agent is what users run, and it starts in a twentieth of the time.
 use_native_agent() {
   local program=''
-  [ -z "${FLAMEEDGE_NATIVE_AGENT:-}" ] || return 0
-  require clang
-  use_native src/FlameEdge.Agent flame-edge-agent
+  use_agent
   export FLAMEEDGE_NATIVE_AGENT=${program%/*}
 }
 

@@ -280,7 +280,7 @@ cameras() {
   require mosquitto "$python"
   require_data
   build src/FlameEdge.Cli
-  use_native src/FlameEdge.Agent flame-edge-agent
+  use_agent
   # shellcheck disable=SC2086 # Each part is an argument.
   "$python" -B tests/python/cameras.py "$root/${tool_dll%.dll}" "$program" "$work" "$shared" $parts
 }
@@ -294,7 +294,7 @@ own_loops() {
   read_options '--program --parts' '' "$@"
   require mosquitto "$python"
   build src/FlameEdge.Cli
-  use_native src/FlameEdge.Agent flame-edge-agent
+  use_agent
   # shellcheck disable=SC2086 # Each part is an argument.
   "$python" tests/python/own_loops.py "$root/${tool_dll%.dll}" "$program" "$work" $parts
 }

@@ -37,7 +37,7 @@ live_figures() {
   require mosquitto mosquitto_pub
   build tests/FlameEdge.Benchmarks
   make_memory_group
-  use_native src/FlameEdge.Agent flame-edge-agent
+  use_agent
   learn_two_classes
   start_broker "$(random_port)" 'max_queued_messages 0'
   serve_in_memory_group >"$work/agent.log" 2>&1 &
@@ -384,7 +384,7 @@ live_speed() {
   [ -x "$other" ] || usage
   require mosquitto mosquitto_pub
   build tests/FlameEdge.Benchmarks
-  use_native src/FlameEdge.Agent flame-edge-agent
+  use_agent
   learn_two_classes
   start_broker "$(random_port)" 'max_queued_messages 0'
   taskset -c 0 "$other" serve --name other --state "$work/other" --data "$work/data" --broker "$url" >"$work/other.log" 2>&1 &
@@ -463,7 +463,7 @@ journal_figures() {
   read_options --program '' "$@"
   require mosquitto mosquitto_pub mosquitto_sub
   build tests/FlameEdge.Benchmarks
-  use_native src/FlameEdge.Agent flame-edge-agent
+  use_agent
   start_broker "$(random_port)"
   mosquitto_pub -p "$port" -r -t flameedge/fleet/line/config \
     -m "{\"telemetry\":[$(telemetry_dataset first 1)],\"monitors\":[{\"dataset\":\"first\"}]}"
