@@ -37,10 +37,10 @@ sites_released() {
     run_sites "$release-stored" "$old" "$old" "$old" --set canoe.batches=5
     cp -r "$work/$release-stored" "$work/$release-borrows"
     cp -r "$work/$release-stored" "$work/$release-lends"
-    run_sites "$release-lends" "$new" "$old" "$old" --resume
-    require_help "$release-lends"
 
-    # A released site does not wait for its help.
+    # A released directory does not wait for a helper, and a released site does not wait for its help. So the sites get a pace.
+    run_sites "$release-lends" "$new" "$old" "$old" --resume --set canoe.batchesPerSecond=5
+    require_help "$release-lends"
     run_sites "$release-borrows" "$old" "$new" "$new" --resume --set canoe.batchesPerSecond=5
     require_help "$release-borrows"
   done
