@@ -14,6 +14,7 @@ cd "$work" || exit 1
 fail() {
   echo "$1"
   journalctl --no-pager -n 40 -u 'flame-edge*'
+  echo "The webhook has received: $(tail -c 4000 webhook 2>&1)"
   exit 1
 }
 
@@ -50,9 +51,19 @@ start_plant() {
   send_pumps 2 -u plant -P secret-word -h 127.0.0.1
 }
 
+# Confirms a request only when it has the body, however slow the guest is.
+take_request() {
+  local line bytes=0
+  while IFS= read -r line && [ "$line" != $'\r' ]; do
+    [[ ${line,,} != content-length:* ]] || bytes=${line//[!0-9]/}
+  done
+  head -c "$bytes" >>webhook && cat reply
+}
+
 start_webhook() {
   printf 'HTTP/1.0 200 OK\r\nContent-Length: 0\r\n\r\n' >reply
-  socat -t 5 TCP-LISTEN:9000,bind=127.0.0.1,fork,reuseaddr SYSTEM:'timeout 2 cat >>webhook; cat reply' &
+  export -f take_request
+  socat -t 60 TCP-LISTEN:9000,bind=127.0.0.1,fork,reuseaddr EXEC:'bash -c take_request' &
 }
 
 shows() {
