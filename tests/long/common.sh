@@ -102,7 +102,7 @@ use_native() {
   program=$work/native/$2
 }
 
-# Does that for the agent. FLAMEEDGE_NATIVE_AGENT can name a folder with a native agent, so that several checks need one build.
+# Makes $program the path of a native agent. FLAMEEDGE_NATIVE_AGENT can name a folder with one, so that several checks need one build.
 use_agent() {
   [ -n "$program" ] || program=${FLAMEEDGE_NATIVE_AGENT:+$FLAMEEDGE_NATIVE_AGENT/flame-edge-agent}
   [ -n "$program" ] || require clang
