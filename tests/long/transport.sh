@@ -244,7 +244,7 @@ line_target() {
 
 # ./test long fuzz [SECONDS [TARGET…]]
 # Fuzzes the parsers of each target for SECONDS in all, on one core; the default is 180. Then it runs the kept inputs again.
-# The targets are packets, codecs, canoe, state, notices, settings, data, samples, onnx and weights.
+# The targets are packets, codecs, canoe, state, notices, settings, data, samples, media, onnx and weights.
 # Only a run of all writes artifacts/reports/fuzz.md.
 # The inputs stay in FUZZ_FOLDER, by default artifacts/fuzz. With 0 seconds, it only runs those again: use this after a mend.
 # Fails if an input gives a finding. The folder "open" of its parser then has the input and the exception.
@@ -283,14 +283,14 @@ fuzz_step() {
   "$work/$1/FlameEdge.Fuzzing" "${@:2}"
 }
 
-# fuzz_parser TARGET NUMBER FOLDER SECONDS
+# fuzz_parser TARGET NUMBER FOLDER SECONDS: AFL++ ends a process that hangs for a minute. ParserRun finds the slow inputs.
 fuzz_parser() {
   rm -rf "${3:?}"
   fuzz_step plain seed "${@:1:3}" || exit 1
   echo "$commit | $4" >"$3/origin"
   # These switches leave the settings of the system as they are, and let AFL++ accept a program that it has not compiled.
   AFL_SKIP_BIN_CHECK=1 AFL_SKIP_CPUFREQ=1 AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1 AFL_NO_AFFINITY=1 AFL_NO_UI=1 AFL_FAST_CAL=1 \
-    AFL_FORKSRV_INIT_TMOUT=120000 afl-fuzz -i "$3/seeds" -o "$3/afl" -x "$3/dictionary" -t 5000 -G 65536 -V "$4" \
+    AFL_FORKSRV_INIT_TMOUT=120000 afl-fuzz -i "$3/seeds" -o "$3/afl" -x "$3/dictionary" -t 60000 -G 65536 -V "$4" \
     -- "$work/edges/FlameEdge.Fuzzing" fuzz "${@:1:3}" >"$3/log" 2>&1 || fail "AFL++ has failed: see $3/log"
 }
 
@@ -305,7 +305,7 @@ replay_parser() {
   for input in "$3"/afl/default/{crashes,hangs}/id*; do
     [ -f "$input" ] || continue
     found=$((found + 1))
-    timeout 5 "$work/plain/FlameEdge.Fuzzing" try "$@" "$input" || cp "$3/tried.content" "$3/open/stop-$found.content"
+    timeout 60 "$work/plain/FlameEdge.Fuzzing" try "$@" "$input" || cp "$3/tried.content" "$3/open/stop-$found.content"
   done
   open=$(find "$3/open" -name '*.content' | wc -l)
   table_row "$1" "$cells" "$(cat "$3/origin")" "$found" "$open" | tee -a "$work/table"

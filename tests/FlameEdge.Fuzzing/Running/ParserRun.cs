@@ -10,6 +10,9 @@ internal sealed class ParserRun(Parser parser, ParserFolder folder, string findi
     // One byte can be a row, a node or a message of its own, each with its objects.
     private const long BytesPerByte = 2048;
 
+    // AFL++ cannot check this limit, because its time for an input can include the start of a new process.
+    private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(5);
+
     private readonly byte[][] _seeds = folder.Seeds;
     private readonly string[] _words = folder.Words;
     private readonly Findings _findings = new(folder[findings]);
@@ -17,7 +20,7 @@ internal sealed class ParserRun(Parser parser, ParserFolder folder, string findi
     /// <summary>Runs until AFL++ ends. After a hang or a crash of the process, SharpFuzz starts another.</summary>
     public void ServeAfl()
     {
-        // The first run compiles the parser, which AFL++ could take for a hang.
+        // The first run compiles the parser, which must not count as the time of an input.
         parser.Read([.. _seeds[0]]);
         Fuzzer.OutOfProcess.Run(stream =>
         {
@@ -39,10 +42,21 @@ internal sealed class ParserRun(Parser parser, ParserFolder folder, string findi
         var most = parser.SpareBytes + (BytesPerByte * content.Length);
         try
         {
-            // Pools and tables fill once, so only a second excess counts.
-            if (AllocatedBy(content) > most && AllocatedBy(content) is var bytes && bytes > most)
+            // Code is compiled once, and pools and tables fill once, so only a second excess counts.
+            var cost = CostOf(content);
+            if (cost.Bytes > most || cost.Time > s_longest)
             {
-                _findings.Add("too much memory", $"{bytes} bytes for an input of {content.Length}", input, content);
+                cost = CostOf(content);
+            }
+
+            if (cost.Bytes > most)
+            {
+                _findings.Add("too much memory", $"{cost.Bytes} bytes for an input of {content.Length}", input, content);
+            }
+
+            if (cost.Time > s_longest)
+            {
+                _findings.Add("too slow", $"{cost.Time.TotalSeconds:F1} s for an input of {content.Length}", input, content);
             }
         }
         catch (Exception error)
@@ -59,8 +73,9 @@ internal sealed class ParserRun(Parser parser, ParserFolder folder, string findi
             .Select(static method => $"{method!.DeclaringType!.Name}.{method.Name}")
             .FirstOrDefault("a library");
 
-    private long AllocatedBy(byte[] content)
+    private (long Bytes, TimeSpan Time) CostOf(byte[] content)
     {
+        var start = Stopwatch.GetTimestamp();
         var before = GC.GetTotalAllocatedBytes();
         try
         {
@@ -71,6 +86,6 @@ internal sealed class ParserRun(Parser parser, ParserFolder folder, string findi
             // The parser has rejected the input in the way that it documents.
         }
 
-        return GC.GetTotalAllocatedBytes() - before;
+        return (GC.GetTotalAllocatedBytes() - before, Stopwatch.GetElapsedTime(start));
     }
 }
