@@ -203,7 +203,7 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
             _ when !terms.SendsHistory => HistoryIsOff,
             null => Usage,
             _ when meant.Count > 1 => "ask one device for its history, not all",
-            var request => HistoryRequests.TryAdd(request)
+            var request => HistoryRequests.TryAddOnce(request)
                 ? null
                 : $"{MaxHistoryRequests} others wait for a history; ask again in a moment",
         };

@@ -41,6 +41,24 @@ internal sealed class RequestQueue<T>(int most)
         }
     }
 
+    /// <summary>Adds a request unless an equal one is waiting. Returns false if there is no room.</summary>
+    public bool TryAddOnce(T request)
+    {
+        lock (_gate)
+        {
+            return _waiting.Contains(request) || TryAdd(request);
+        }
+    }
+
+    /// <summary>Returns the oldest request without removing it. Returns false if none is waiting.</summary>
+    public bool TryPeek([MaybeNullWhen(false)] out T request)
+    {
+        lock (_gate)
+        {
+            return _waiting.TryPeek(out request);
+        }
+    }
+
     /// <summary>Removes the oldest request. Returns false if none is waiting.</summary>
     public bool TryTake([MaybeNullWhen(false)] out T request)
     {

@@ -27,9 +27,17 @@ internal sealed class HistoryReplies(
     /// <summary>Sends what is due.</summary>
     public async Task SendAsync(CancellationToken cancellationToken)
     {
-        if (_waiting.Count == 0 && monitor.Requests.HistoryRequests.TryTake(out var request))
+        if (_waiting.Count == 0 && monitor.Requests.HistoryRequests.TryPeek(out var request))
         {
-            await ReadAsync(request, cancellationToken);
+            // Clients repeat a request until its reply arrives. It stays queued during a slow read, so that the repeats add no work.
+            try
+            {
+                await ReadAsync(request, cancellationToken);
+            }
+            finally
+            {
+                monitor.Requests.HistoryRequests.TryTake(out _);
+            }
         }
 
         for (var sent = 0; sent < MaxAtOnce && _waiting.TryDequeue(out var message); sent++)

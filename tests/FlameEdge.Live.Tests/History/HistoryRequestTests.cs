@@ -2,7 +2,9 @@ using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Live.History;
+using FlameEdge.State;
 using FlameEdge.Telemetry;
+using FlameEdge.Tests.Live.Writes;
 
 namespace FlameEdge.Tests.Live.History;
 
@@ -187,6 +189,50 @@ public sealed class HistoryRequestTests
         Assert.All(told.Take(16), Assert.Null);
         Assert.All(told.Skip(16), static why => Assert.Contains("ask again", why, StringComparison.Ordinal));
     }
+
+    [Fact]
+    public async Task A_request_that_is_repeated_before_and_during_its_read_gets_one_reply()
+    {
+        await using var state = new CountingStore(new MemoryStateStore());
+        var played = new PlayedRun(state: state);
+        await played.PlayAsync(3 * s_minute, s_minute, ("press-1", () => [1, 0]));
+        List<string?> refusals = [];
+        Ask("a1");
+        Ask("a1");
+        Ask("b2");
+        state.Reading = () =>
+        {
+            if (played.Board.Sent.Count == 0)
+            {
+                Ask("a1");
+            }
+        };
+
+        await played.PlayAsync(5 * s_minute, s_minute);
+
+        Assert.Equal(["a1", "b2"], RepliedIds(played));
+        Assert.True(refusals.Count > 16);
+        Assert.All(refusals, Assert.Null);
+
+        void Ask(string id) => refusals.Add(played.Monitor.Requests.Command("press-1", $"history 8h {id}"));
+    }
+
+    [Fact]
+    public async Task A_request_that_is_repeated_after_its_reply_gets_another()
+    {
+        var played = await CountingAsync();
+
+        await AskAsync(played, "history 1h a1");
+        await AskAsync(played, "history 1h a1");
+
+        Assert.Equal(["a1", "a1"], RepliedIds(played));
+    }
+
+    private static IEnumerable<string> RepliedIds(PlayedRun played) =>
+        played
+            .Board.Sent.Select(static message => JsonNode.Parse(message.Text)!)
+            .Where(static part => (int)part["part"]! == 1)
+            .Select(static part => (string)part["id"]!);
 
     // Three hours in which the first value of press-1 is the number of the minute.
     private static async Task<PlayedRun> CountingAsync()

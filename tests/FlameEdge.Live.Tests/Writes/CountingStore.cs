@@ -9,10 +9,16 @@ internal sealed class CountingStore(IStateStore inner) : IStateStore
     /// <summary>The collection of each commit's first change.</summary>
     public List<string> Commits { get; } = [];
 
+    /// <summary>Runs before each read of a document.</summary>
+    public Action? Reading { get; set; }
+
     public IBlobStore BlobsOf(WorkerId worker) => inner.BlobsOf(worker);
 
-    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) =>
-        inner.ReadAsync(collection, key, cancellationToken);
+    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken)
+    {
+        Reading?.Invoke();
+        return inner.ReadAsync(collection, key, cancellationToken);
+    }
 
     public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) =>
         inner.ListAsync(collection, cancellationToken);
