@@ -12,15 +12,21 @@ check() {
   echo "ok: $1"
 }
 
-# send_pumps COUNT OPTION…: each pump has a leak while the file $work/wet exists.
+# send_pumps COUNT OPTION…: each job is mosquitto_pub itself, because without its broker it can outlive its input.
 send_pumps() {
-  local number leak
+  local number
   for number in $(seq "$1"); do
-    while sleep 1; do
-      leak=false
-      [ ! -e "$work/wet" ] || leak=true
-      echo "{\"amps\":$((200 + RANDOM % 20)),\"bar\":$((50 + RANDOM % 9)),\"heat\":$((600 + RANDOM % 30)),\"leak\":$leak}" || break
-    done | mosquitto_pub "${@:2}" -l -t "hall/pump-$number/data" &
+    mosquitto_pub "${@:2}" -l -t "hall/pump-$number/data" < <(print_readings) &
+  done
+}
+
+# The pump has a leak while the file $work/wet exists.
+print_readings() {
+  local leak
+  while sleep 1; do
+    leak=false
+    [ ! -e "$work/wet" ] || leak=true
+    echo "{\"amps\":$((200 + RANDOM % 20)),\"bar\":$((50 + RANDOM % 9)),\"heat\":$((600 + RANDOM % 30)),\"leak\":$leak}" || break
   done
 }
 
