@@ -116,6 +116,8 @@ service_week() {
   use_disk later
   mkdir -p "$work/data/flame-edge/state"
   cp -r "$kept/week" "$work/data/flame-edge/state/agent"
+  # Linux counts a whole block of its cache for each write, and cp can leave large blocks. The agent writes pages of 8 KiB.
+  dd if="$kept/week/state.db" of="$work/data/flame-edge/state/agent/state.db" bs=8K status=none
   sync
   measure_service
   [ "$(verdict "$daily" 500)" = met ]
