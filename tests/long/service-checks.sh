@@ -43,7 +43,8 @@ get() {
 # Prints the minutes in which the first pump has a window.
 history_minutes() {
   local id
-  id=$(get api/devices | grep -m 1 -o '[a-z0-9-]*/pump/pump-1"' | head -n 1)
+  # The stream has no end, so a pipe would wait for the time limit of curl.
+  id=$(grep -m 1 -o '[a-z0-9-]*/pump/pump-1"' <(get api/devices) | head -n 1)
   get "api/history?id=${id%?}&hours=168" | grep -o '"times":[^]]*' | grep -o '[0-9-]*T[0-9]*:[0-9]*' | uniq
 }
 

@@ -28,9 +28,19 @@ service_guest() {
   printf '%s\n' '[Unit]' 'Wants=multi-user.target' 'After=multi-user.target' 'FailureAction=poweroff' \
     '[Service]' 'ExecStart=/bin/bash /test/service-guest.sh' 'StandardOutput=tty' 'TTYPath=/dev/ttyS1' \
     >"$guest/etc/systemd/system/trial.service"
+  lintian --allow-root --fail-on error,warning "$kept"/amd64/*.deb || exit 1
   run_guest "$guest" cards
+  decompress_packages "$guest"/test/*/*.deb
   run_guest "$guest" upkeep
-  lintian --allow-root --fail-on error,warning "$kept"/amd64/*.deb
+}
+
+# The story 'upkeep' installs five packages, and the emulator needs minutes for the xz of each.
+decompress_packages() {
+  local package
+  for package; do
+    rm -rf "$work/package"
+    dpkg-deb --raw-extract "$package" "$work/package" && dpkg-deb -Znone --build "$work/package" "$package" >/dev/null || exit 1
+  done
 }
 
 # run_guest FOLDER STORY: boots a fresh disk made from the folder, and plays one story of service-guest.sh.
