@@ -152,6 +152,7 @@ def started(name: str) -> Iterator[Fleet]:
 
 def start_sites(fleet: Fleet, name: str, sites: list[str]) -> None:
     fleet.start("controller", TOOL, "controller", *fleet.broker)
+    until(lambda: "flameedge/fleet/controller/alive" in fleet.last, "the controller")
     classes = sorted({file.parent.name for file in files_of(name, "test")})
     for site in sites:
         dataset = {"name": "parts", "filter": f"{site}/file", "format": FORMATS[name], "classes": classes}
