@@ -1,5 +1,6 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.Transfer;
+using FlameEdge.Diagnostics;
 using FlameEdge.Testing.Channels;
 using Microsoft.Extensions.Time.Testing;
 
@@ -60,6 +61,47 @@ public sealed class PatienceTests
         Pass(TimeSpan.FromMilliseconds(150));
 
         Assert.Equal([null, Fleet.Trainer(8), Fleet.Trainer(9)], _posted.Select(packet => packet.To));
+    }
+
+    [Fact]
+    public void An_outage_of_the_broker_does_not_delay_the_repeats_of_later_messages()
+    {
+        var message = Begin(10);
+        Pass(TimeSpan.FromSeconds(11));
+        _outbox.Reconnected();
+        AnswerAllAfter(message, TimeSpan.FromSeconds(4));
+
+        Begin(10);
+        _posted.Clear();
+        Pass(s_options.RepeatAfter);
+
+        Assert.Single(_posted);
+    }
+
+    [Fact]
+    public void After_a_reconnect_the_pauses_between_repeats_start_short_again()
+    {
+        Begin(1);
+        Pass(TimeSpan.FromSeconds(11));
+        _posted.Clear();
+
+        _outbox.Reconnected();
+        Pass(s_options.RepeatAfter * 6);
+
+        // At once, after two pauses, and after four more.
+        Assert.Equal(3, _posted.Count);
+    }
+
+    [Fact]
+    public async Task Reconnects_do_not_extend_the_wait_for_a_silent_receiver()
+    {
+        var sent = Begin(1).Completion.Task;
+        Pass(s_options.ReceiptTimeout / 2);
+        _outbox.Reconnected();
+        Pass(s_options.ReceiptTimeout / 2);
+
+        Assert.True(sent.IsFaulted);
+        Assert.Equal(ChannelFault.TimedOut, (await Assert.ThrowsAsync<ChannelException>(() => sent)).Fault);
     }
 
     private Outgoing Begin(int trainers)

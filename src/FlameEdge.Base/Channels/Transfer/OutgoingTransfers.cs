@@ -184,7 +184,9 @@ internal sealed class OutgoingTransfers(
     {
         foreach (var message in _turns)
         {
-            Remind(message, [.. message.Targets.Values.Where(target => target.IsOpen)]);
+            List<Target> open = [.. message.Targets.Values.Where(static target => target.IsOpen)];
+            open.ForEach(static target => target.Reconnected());
+            Remind(message, open);
         }
     }
 
@@ -225,12 +227,12 @@ internal sealed class OutgoingTransfers(
     // from the first. If such answers were ignored, a timeout that is too short would never grow.
     private void NoteAnswer(Outgoing message, Target target)
     {
-        if (message.ChunkCount != 0 || target.IsHeld)
+        if (message.ChunkCount != 0 || target.IsHeld || target.BeganAt is not { } began)
         {
             return;
         }
 
-        var taken = time.GetElapsedTime(target.BeganAt);
+        var taken = time.GetElapsedTime(began);
         if (taken >= _answerTime || time.GetElapsedTime(_answeredAt) > s_slowFor)
         {
             _answerTime = taken;

@@ -39,8 +39,8 @@ internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
     /// <summary>The time when the message was last sent or offered to the receiver.</summary>
     public long SentAt { get; private set; } = now;
 
-    /// <summary>The time when the message began, or when the receiver last returned.</summary>
-    public long BeganAt { get; private set; } = now;
+    /// <summary>The time when the message began, or when the receiver last returned. It is null after a reconnect.</summary>
+    public long? BeganAt { get; private set; } = now;
 
     /// <summary>The timeout after which the message is repeated.</summary>
     public TimeSpan Pause { get; private set; } = repeatAfter;
@@ -64,6 +64,13 @@ internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
         IsPresent = true;
         Advanced(now);
         BeganAt = SentAt = now;
+    }
+
+    /// <summary>Records that the sender has connected again. The outage says nothing about the receiver's speed.</summary>
+    public void Reconnected()
+    {
+        BeganAt = null;
+        Pause = _firstPause;
     }
 
     /// <summary>Records a repeat and doubles the next pause, up to a limit.</summary>
