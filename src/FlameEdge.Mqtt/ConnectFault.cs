@@ -30,19 +30,22 @@ internal static class ConnectFault
             return null;
         }
 
-        var answer =
-            hasAlert ? cause.Message[(cause.Message.LastIndexOf(':') + 1)..]
-            : options.IsCluster ? "it ended the connection after the TLS handshake, as a cluster also does just after the loss of a node"
-            : "it ended the connection after the TLS handshake";
-        return new CredentialsException(
-            options.CertificateFile is { } file
-                ? $"the broker at {options.Host}:{options.Port} refuses the certificate {file} ({answer}); have one issued by an authority it trusts"
-                : $"the broker at {options.Host}:{options.Port} asks for a certificate ({answer}); give this agent one with its key",
-            exception
-        )
-        {
-            IsCertain = hasAlert,
-        };
+        var alert = hasAlert ? cause.Message[(cause.Message.LastIndexOf(':') + 1)..] : null;
+        return new CredentialsException(AfterHandshake(alert, options), exception) { IsCertain = hasAlert };
+    }
+
+    /// <summary>Explains a connection that the broker has ended after the TLS handshake.</summary>
+    /// <param name="alert">The broker's TLS alert; null if none has arrived.</param>
+    public static string AfterHandshake(string? alert, MqttOptions options)
+    {
+        const string Ended = "ended the connection after the TLS handshake";
+        var broker = $"the broker at {options.Host}:{options.Port}";
+        var (fault, remedy) = options.CertificateFile is { } file
+            ? ($"refuses the certificate {file}", "have one issued by an authority it trusts")
+            : ("asks for a certificate", "give this agent one with its key");
+        return alert is null && options.IsCluster
+            ? $"{broker} {Ended}, as a cluster does just after the loss of a node; if this lasts, check whether it {fault}"
+            : $"{broker} {fault} ({alert ?? $"it {Ended}"}); {remedy}";
     }
 
     /// <summary>The error for a broker that was not reached within the start timeout.</summary>

@@ -1,0 +1,31 @@
+namespace FlameEdge.Mqtt.Tests.Connecting;
+
+/// <summary>The message for a connection that ends after the TLS handshake.</summary>
+public sealed class ConnectFaultTests
+{
+    [Fact]
+    public void A_cluster_without_an_alert_is_not_said_to_refuse_the_certificate() =>
+        Assert.Equal(
+            "the broker at plant:8883 ended the connection after the TLS handshake, as a cluster does just after the loss of a node; "
+                + "if this lasts, check whether it refuses the certificate press.pem",
+            ConnectFault.AfterHandshake(alert: null, OptionsOf(isCluster: true))
+        );
+
+    [Theory]
+    [InlineData(true, "unknown ca", "unknown ca")]
+    [InlineData(false, "unknown ca", "unknown ca")]
+    [InlineData(false, null, "it ended the connection after the TLS handshake")]
+    public void An_alert_or_a_single_broker_points_to_the_certificate(bool isCluster, string? alert, string reason) =>
+        Assert.Equal(
+            $"the broker at plant:8883 refuses the certificate press.pem ({reason}); have one issued by an authority it trusts",
+            ConnectFault.AfterHandshake(alert, OptionsOf(isCluster))
+        );
+
+    private static MqttOptions OptionsOf(bool isCluster) =>
+        new()
+        {
+            Broker = new("mqtts://plant"),
+            CertificateFile = "press.pem",
+            IsCluster = isCluster,
+        };
+}
