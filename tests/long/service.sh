@@ -9,7 +9,7 @@ built=''
 
 # ./test long service-guest [--built]
 # Checks the package with lintian, and runs service-guest.sh in an emulated Debian 12 without .NET and without a network.
-# Needs root, and takes about half an hour with its builds.
+# Needs root, and takes about 35 minutes after its builds.
 service_guest() {
   local guest=$work/guest
   read_options '' --built "$@"
