@@ -46,17 +46,15 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         endpoint = endpoint with { Placement = _placement = new PlacementDictionary(endpoint.Placement) };
         var logger = session.Loggers.CreateLogger<Exchange>();
         _exchange = new(endpoint, this, session.Options.Transfer, session.NextMessageId, session.Time, logger) { UnseenRun = NoteUnseen };
-        _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, Arrived, _exchange.Departed);
+        _presence = new PresenceTable(endpoint, session.Options.Presence, session.Time, Arrived, _exchange.Departed)
+        {
+            PeerReconnected = RepeatPresence,
+        };
         _direct = isDirect ? new DirectSender(session, endpoint, _presence, () => _exchange.Peers) : null;
         _hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
         _dataFilters = session.Topics.DataFilters(endpoint);
         _filters = new PresenceFilters(session, endpoint);
-        _recheck = new RetainedRecheck(
-            token => AskAsync(MissingFilters(), token),
-            () => _exchange.Peers.Count < _placement.Count,
-            session.Time,
-            session.Logger
-        );
+        _recheck = new RetainedRecheck(FindMissingAsync, () => _exchange.Peers.Count < _placement.Count, session.Time, session.Logger);
         _recheck.Start();
     }
 
@@ -306,12 +304,25 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             _session.Bulk.UnsubscribeAsync(_dataFilters, cancellationToken)
         );
 
-    // A cluster can acknowledge a retained note and lose it. The new peer has subscribed by now, so it gets a repeat in any case.
     private void Arrived(Peer peer)
     {
         _exchange.Arrived(peer);
-        if (_session.Options.IsCluster)
+        RepeatPresence();
+    }
+
+    // The missing peer may not see this worker either.
+    private Task FindMissingAsync(CancellationToken cancellationToken)
+    {
+        RepeatPresence();
+        return AskAsync(MissingFilters(), cancellationToken);
+    }
+
+    // A node of a cluster can lack a retained message, or keep an old one. A peer that has subscribed gets the repeat in any case.
+    private void RepeatPresence()
+    {
+        if (_isJoined && _session.Options.IsCluster)
         {
+            _session.RepeatSoon(_session.Topics.Alive(_session.Agent));
             _session.RepeatSoon(_hereTopic);
         }
     }

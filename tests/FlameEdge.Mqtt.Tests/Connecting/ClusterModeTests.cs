@@ -95,19 +95,19 @@ public sealed class ClusterModeTests : IAsyncLifetime
         Assert.True(await ready);
     }
 
-    [Fact]
-    public async Task Workers_meet_although_the_cluster_has_lost_the_note_of_the_first()
+    [Theory]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    [InlineData(true, true)]
+    public async Task Workers_meet_although_the_cluster_has_lost_the_presence_of_the_first(bool losesNote, bool losesHeartbeat)
     {
         var fleet = new Fleet(1, "lost-note");
         var end = fleet.AggregatorEnd();
         await using var hub = await MqttSession.ConnectAsync(Options(), end.Agent, _clock, _log, Token);
         await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), end);
         await using var device = await MqttSession.ConnectAsync(Direct(), fleet.TrainerEnd(0).Agent, cancellationToken: Token);
-
-        // The hub must not see the deletion, or it would correct it.
-        await _clock.SkipPausesAsync(TimeSpan.Zero, static () => true);
-        _nodes[0].Drop(PacketType.Publish);
-        await device.PublishAsync(hub.Topics.Here(end, end.Agent, end.Self), ReadOnlyMemory<byte>.Empty, retain: true, Token);
+        await (losesNote ? LoseAsync(hub.Topics.Here(end, end.Agent, end.Self)) : Task.CompletedTask);
+        await (losesHeartbeat ? LoseAsync(hub.Topics.Alive(end.Agent)) : Task.CompletedTask);
 
         await using var trainer = await Seat.TakeAsync(new MqttChannelBackend(device), fleet.TrainerEnd(0));
         await aggregator.MeetsAsync(fleet.TrainerEnd(0).Self);
@@ -115,6 +115,54 @@ public sealed class ClusterModeTests : IAsyncLifetime
         await _clock.SkipPausesAsync(RetainedRefresh.After, () => trainer.Channel.Peers.Count > 0);
 
         Assert.Equal(end.Self, Assert.Single(trainer.Channel.Peers).Worker);
+    }
+
+    [Fact]
+    public async Task Workers_meet_although_the_cluster_has_lost_the_heartbeats_of_both()
+    {
+        var fleet = new Fleet(1, "lost-heartbeats");
+        await using var hub = await MqttSession.ConnectAsync(Options(), fleet.AggregatorEnd().Agent, _clock, _log, Token);
+        await using var device = await MqttSession.ConnectAsync(Options(), fleet.TrainerEnd(0).Agent, _clock, _log, Token);
+        await LoseAsync(hub.Topics.Alive(hub.Agent));
+        await LoseAsync(hub.Topics.Alive(device.Agent));
+
+        await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), fleet.AggregatorEnd());
+        await using var trainer = await Seat.TakeAsync(new MqttChannelBackend(device), fleet.TrainerEnd(0));
+        Assert.Empty(trainer.Channel.Peers.Concat(aggregator.Channel.Peers));
+        await _clock.SkipPausesAsync(RetainedRefresh.After, () => trainer.Channel.Peers.Count + aggregator.Channel.Peers.Count == 2);
+
+        Assert.Equal(fleet.AggregatorEnd().Self, Assert.Single(trainer.Channel.Peers).Worker);
+    }
+
+    [Fact]
+    public async Task A_worker_keeps_its_peer_at_a_new_node_that_lacks_the_peers_heartbeat()
+    {
+        var fleet = new Fleet(1, "new-node");
+        var options = Options();
+        options.Broker = options.OtherBrokers[0];
+        options.OtherBrokers = [options.OtherBrokers[1]];
+        await using var hub = await MqttSession.ConnectAsync(Options(), fleet.AggregatorEnd().Agent, _clock, _log, Token);
+        await using var device = await MqttSession.ConnectAsync(options, fleet.TrainerEnd(0).Agent, _clock, _log, Token);
+        await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), fleet.AggregatorEnd());
+        await using var trainer = await Seat.TakeAsync(new MqttChannelBackend(device), fleet.TrainerEnd(0));
+        await trainer.MeetsAsync(fleet.AggregatorEnd().Self);
+        await KeepPeerForAMinuteAsync();
+        await LoseAsync(hub.Topics.Alive(hub.Agent));
+
+        _nodes[1].End(withReset: true);
+        await UntilAtAsync(device, 2);
+
+        await KeepPeerForAMinuteAsync();
+
+        async Task KeepPeerForAMinuteAsync()
+        {
+            for (var second = 0; second < 60; second++)
+            {
+                _clock.Advance(TimeSpan.FromSeconds(1));
+                await _clock.SkipPausesAsync(TimeSpan.Zero, static () => true);
+                Assert.Single(trainer.Channel.Peers);
+            }
+        }
     }
 
     [Theory]
@@ -217,6 +265,17 @@ public sealed class ClusterModeTests : IAsyncLifetime
             fault => Assert.StartsWith($"127.0.0.1:{_nodes[0].Port} cannot be used (", fault, StringComparison.Ordinal),
             fault => Assert.EndsWith($":{other.Port}: they are not nodes of one cluster", fault, StringComparison.Ordinal)
         );
+    }
+
+    // The owner is at the first node. It must not see the deletion, or it would correct it.
+    private async Task LoseAsync(string topic)
+    {
+        await using var other = await MqttSession.ConnectAsync(Direct(), new("other"), cancellationToken: Token);
+        await _clock.SkipPausesAsync(TimeSpan.Zero, static () => true);
+        var before = _nodes[0].Count(PacketType.Publish);
+        _nodes[0].Drop(PacketType.Publish);
+        await other.PublishAsync(topic, ReadOnlyMemory<byte>.Empty, retain: true, Token);
+        await Eventually.HoldsAsync(() => _nodes[0].Count(PacketType.Publish) > before);
     }
 
     private MqttOptions Direct() => new() { Broker = new($"mqtt://127.0.0.1:{_broker.Port}") };

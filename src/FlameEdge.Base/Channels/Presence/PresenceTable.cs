@@ -24,6 +24,9 @@ public sealed class PresenceTable(
     private readonly Dictionary<WorkerId, Entry> _workers = [];
     private bool _isClosed;
 
+    /// <summary>Called when a peer's agent is online with a new connection. A quick reconnect causes no arrival.</summary>
+    internal Action? PeerReconnected { get; init; }
+
     /// <summary>
     /// Records a worker's note; null means that it was deleted. Ignored if the plan does not put this worker on this agent.
     /// </summary>
@@ -56,11 +59,13 @@ public sealed class PresenceTable(
     {
         lock (_gate)
         {
-            if (_isClosed || (_alive.TryGetValue(agent, out var known) && !note.IsNewsAfter(known)))
+            var known = _alive.GetValueOrDefault(agent);
+            if (_isClosed || (known is not null && !note.IsNewsAfter(known)))
             {
                 return;
             }
 
+            var hasReconnected = known is not null && note != known && note.State == AliveNote.Online;
             _alive[agent] = note;
             foreach (var (worker, entry) in _workers)
             {
@@ -68,6 +73,10 @@ public sealed class PresenceTable(
                 {
                     entry.IsAliveConfirmed = true;
                     Review(worker, entry);
+                    if (hasReconnected)
+                    {
+                        PeerReconnected?.Invoke();
+                    }
                 }
             }
         }
