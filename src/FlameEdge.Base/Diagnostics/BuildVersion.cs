@@ -9,8 +9,7 @@ internal sealed record BuildVersion(string Number, string? Commit)
 {
     private const int CommitDigits = 8;
 
-    public static BuildVersion Current { get; } =
-        Parse(typeof(BuildVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "unknown");
+    public static BuildVersion Current { get; } = ReadCurrent();
 
     /// <summary>Reads an informational version. The SDK adds the commit as the last part of what follows the plus sign.</summary>
     public static BuildVersion Parse(string text)
@@ -21,4 +20,12 @@ internal sealed record BuildVersion(string Number, string? Commit)
     }
 
     public override string ToString() => Commit is null ? Number : $"{Number}, commit {Commit}";
+
+    // Packages and published programs have the commit in their assemblies. A plain build has it in its runtimeconfig.json.
+    private static BuildVersion ReadCurrent()
+    {
+        var attribute = typeof(BuildVersion).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>();
+        var compiled = Parse(attribute?.InformationalVersion ?? "unknown");
+        return compiled.Commit is null ? Parse($"{compiled.Number}+{AppContext.GetData("FlameEdge.Commit")}") : compiled;
+    }
 }
