@@ -42,10 +42,17 @@ jobs:
         with:
           global-json-file: global.json
       - run: ./test setup release
+      # The fuzzer starts from the inputs of its last run.
+      - uses: actions/cache@v4
+        if: matrix.check == 'fuzz'
+        with:
+          path: artifacts/fuzz
+          key: fuzz-${{ github.run_id }}
+          restore-keys: fuzz-
       - id: check
         run: ./test release "$CHECK"
       - if: ${{ !cancelled() && steps.check.outcome != 'skipped' }}
-        run: grep -E "^\\|( check |---| .$CHECK. )" docs/reports/checks.md >>"$GITHUB_STEP_SUMMARY"
+        run: grep -E "^\\|( check |---| .$CHECK. )" docs/reports/checks.md | awk '!seen[$0]++' >>"$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
         if: always()
         with:

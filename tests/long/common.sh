@@ -1,12 +1,15 @@
 # shellcheck shell=bash
-# What the long tests share: options, builds, a temporary folder, a broker and reports. They start in the root of the repository.
+# What the long tests share: options, a temporary folder, a broker and reports. They start in the root of the repository.
 # shellcheck disable=SC2034 # The other files of this folder use these variables.
+
+# shellcheck source=tests/long/builds.sh
+. tests/long/builds.sh
 
 export PATH=$PATH:/usr/sbin
 root=$PWD
 shared=$(realpath -m "${FLAMEEDGE_DATA:-../shared}")
 
-released_commits=(6f28c15 59fe7813 7779a861 3d9c7400 47035ed8)
+released_commits=(6f28c15 59fe7813 7779a861 3d9c7400 47035ed8 3bb77835)
 
 # Programs, relative to a built checkout.
 tool_dll=src/FlameEdge.Cli/bin/Release/net10.0/flame-edge.dll
@@ -79,34 +82,6 @@ require_data() {
 
 allow_many_connections() {
   ulimit -n 8192 || fail "8192 open files are needed: ulimit -n 8192"
-}
-
-build() {
-  dotnet build "$1" -c Release -v quiet --nologo "${@:2}" || exit 1
-}
-
-# build_release COMMIT PROJECT: builds a project of that commit in $work/release. Older commits run analyzers by default.
-build_release() {
-  mkdir "$work/release"
-  git archive "$1" | tar -x -C "$work/release" || exit 1
-  build "$work/release/$2" -p:RunAnalyzers=false
-}
-
-# use_native PROJECT FILE: makes $program an absolute path. If it is empty, the project is published as native code first.
-use_native() {
-  if [ -n "$program" ]; then
-    program=$(realpath "$program")
-    return
-  fi
-  dotnet publish "$1" -c Release -r linux-x64 -o "$work/native" -v quiet --nologo || exit 1
-  program=$work/native/$2
-}
-
-# Makes $program the path of a native agent. FLAMEEDGE_NATIVE_AGENT can name a folder with one, so that several checks need one build.
-use_agent() {
-  [ -n "$program" ] || program=${FLAMEEDGE_NATIVE_AGENT:+$FLAMEEDGE_NATIVE_AGENT/flame-edge-agent}
-  [ -n "$program" ] || require clang
-  use_native src/FlameEdge.Agent flame-edge-agent
 }
 
 # run_tests PROJECT [OPTION…]: PROJECT is what follows "tests/FlameEdge.". Fails also if a test is skipped, or if none has run.

@@ -59,6 +59,11 @@ mode_kills() {
   return "$code"
 }
 
+# ./test long mode-kills-quick
+mode_kills_quick() {
+  mode_kills --quick "$@"
+}
+
 # ./test long fleet-kills [--kills N] [--seed S]
 # Kills agents, the controller, the broker, an agent with the broker, and an aggregator's agent for good: each N times (10 by default).
 # Writes artifacts/reports/fleet-kills.md. Fails unless every job ends with the undisturbed bits and nothing ran twice at once.
@@ -94,6 +99,11 @@ cluster_faults() {
     write_report clusters arguments="--times $times${rabbitmq:+ --rabbitmq FOLDER}${base:+ --base BASE}"
   fi
   return "$code"
+}
+
+# ./test long cluster-once
+cluster_once() {
+  cluster_faults --times 1 "$@"
 }
 
 # ./test long takeovers [--times N] [--base BASE]

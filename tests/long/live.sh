@@ -143,6 +143,7 @@ dashboard() {
   set -e
   local built tool metrics_port web_port
   local -A pids
+  [ $# != 0 ] || build src/FlameEdge.Cli
   built=$(realpath "${1:-.}")
   tool=$built/$tool_dll
   start_broker "${PORT:-21895}"

@@ -32,9 +32,10 @@ publish_profiles() {
 # check_class CLASS: adds its row to $work/table.
 check_class() {
   local class=$1 out=$work/$1 image=$work/$1.root package=$work/$1.deb project=src/FlameEdge.Agent began=$SECONDS
-  local problems='' took level version place dpkg
+  local problems='' took level version place dpkg runtime
   [ "$class" != trainer-x64-torch ] || project=src/FlameEdge.Agent.Torch
-  if ! dotnet publish "$project" -c Release -p:FirmwareProfile="$class" -o "$out" -v quiet --nologo -nodeReuse:false >"$work/log" 2>&1; then
+  runtime=$(sed -n 's:.*<RuntimeIdentifier>\(.*\)<.*:\1:p' "firmware-profiles/$class/publish.props")
+  if ! publish_native "$project" "$runtime" "$out" -p:FirmwareProfile="$class" >"$work/log" 2>&1; then
     tail -20 "$work/log"
     table_row "$class" 'publish failed' '' '' '' '' '' >>"$work/table"
     return 1

@@ -9,21 +9,18 @@
 
 # ./test long canoe-released [BASE]
 # After the first part the released agent is updated and goes on. Needs mosquitto. Takes three minutes.
-# BASE is a built checkout of 59fe7813. Without it, that commit is built in a temporary folder.
+# BASE is a built checkout of 59fe7813. Without it, that commit is built.
 canoe_released() {
-  local base=$work/release
-  if [ -n "${1:-}" ]; then
-    base=$(realpath "$1") || exit 1
-  else
-    build_release 59fe7813 src/FlameEdge.Agent
-  fi
+  local base
+  [ -n "${1:-}" ] || use_release 59fe7813
+  base=$(realpath "${1:-$builds/59fe7813}") || exit 1
   build tests/FlameEdge.Scenarios
   FLAMEEDGE_RELEASED_AGENT=$base/$agent_dll run_explicit Scenarios -trait long=canoe-released
 }
 
 # ./test long sites-released [COMMIT…]
 # Each release stores two Canoe sites. One of them goes on with today's code, and borrows from the other or lends to it.
-# By default all releases. Needs mosquitto and the whole history. Building a release takes about a minute.
+# By default all releases. Needs mosquitto and the whole history.
 sites_released() {
   local release releases=("$@") old new=$root/$tool_dll
   [ $# != 0 ] || releases=("${released_commits[@]}")
@@ -31,9 +28,8 @@ sites_released() {
   start_broker "$(random_port)"
   write_sites_job
   for release in "${releases[@]}"; do
-    build_release "$release" src/FlameEdge.Cli
-    mv "$work/release" "$work/$release"
-    old=$work/$release/$tool_dll
+    use_release "$release"
+    old=$builds/$release/$tool_dll
     run_sites "$release-stored" "$old" "$old" "$old" --set canoe.batches=5
     cp -r "$work/$release-stored" "$work/$release-borrows"
     cp -r "$work/$release-stored" "$work/$release-lends"
@@ -100,7 +96,7 @@ require_help() {
 
 # ./test long config-released [COMMIT…]
 # An agent of each release must put in force what fleet config posts for the spellings of job files. By default all releases.
-# Needs mosquitto and the whole history. Building a release takes about a minute.
+# Needs mosquitto and the whole history.
 config_released() {
   local release item releases=("$@") tool=(dotnet "$tool_dll")
   local sensor='{"//":"a","name":"plugs","filter":"plugs/+","fields":["power"],"format":"JSON","classes":["a","b"],
@@ -109,9 +105,8 @@ config_released() {
   build src/FlameEdge.Cli
   start_broker "$(random_port)"
   for release in "${releases[@]}"; do
-    build_release "$release" src/FlameEdge.Agent
-    mv "$work/release" "$work/$release"
-    dotnet "$work/$release/$agent_dll" serve --name "gw-$release" --broker "$url" --state "$work/$release/state" >"$work/log" 2>&1 &
+    use_release "$release"
+    dotnet "$builds/$release/$agent_dll" serve --name "gw-$release" --broker "$url" --state "$work/$release/state" >"$work/log" 2>&1 &
     timeout 60 mosquitto_sub -p "$port" -t "flameedge/fleet/gw-$release/state" -C 1 >/dev/null || fail "$(cat "$work/log")"
     set -- limits.isMetered=no limits.memoryBytes=512MB logLevel=Warning "telemetry=[$sensor]"
 
@@ -128,14 +123,15 @@ config_released() {
 
 # ./test long released-surface COMMIT [BASE]
 # Writes a list for each assembly into tests/FlameEdge.Reference.Tests/Released/COMMIT. Commit them once, and never edit them.
-# BASE is a checkout of COMMIT in which all of src is built. Without it, that commit is built in a temporary folder.
+# BASE is a checkout of COMMIT in which all of src is built. Without it, that commit is built.
 released_surface() {
-  local base=$work/release
+  local base=$builds/${1:-}
   [[ $# -le 2 && ${1:-} =~ ^[0-9a-f]{7,40}$ ]] || usage
   if [ -n "${2:-}" ]; then
     base=$(realpath "$2") || exit 1
   else
-    build_release "$1" FlameEdge.sln
+    use_release "$1"
+    build "$base/FlameEdge.sln" "${release_options[@]}" -p:SourceRevisionId="$(git rev-parse "$1")"
   fi
   build tests/FlameEdge.Reference.Tests
   FLAMEEDGE_RELEASE=$1 FLAMEEDGE_RELEASED_BUILD=$base run_explicit Reference.Tests -trait long=released-surface
@@ -257,8 +253,8 @@ operator_steps() {
   read_options --base '' "$@"
   require mosquitto mosquitto_pub mosquitto_sub jq socat
   build src/FlameEdge.Cli
-  [ -n "$base" ] || build_release 7779a861 src/FlameEdge.Cli
-  base=$(realpath "${base:-$work/release}")
+  [ -n "$base" ] || use_release 7779a861
+  base=$(realpath "${base:-$builds/7779a861}")
   start_broker "$(random_port)"
   borrow_with_release
 

@@ -6,14 +6,14 @@
 # ./test long same-bits [BASE [NAME]]
 # Runs each job with both builds, and compares the score and the model of each round and every file of parameters.
 # Then it kills the other version in the middle of the job and resumes with this one. The end must be that of the undisturbed run.
-# BASE is a built checkout of the other version. Without it, the newest release is built in a temporary folder.
+# BASE is a built checkout of the other version. Without it, the newest release is built.
 # NAME chooses the jobs whose name contains it. Jobs that depend on time or on secret noise are not here.
 # Two run at a time, for a few minutes. Fails if a job differs without giving a reason in tests/same-bits/jobs.
 same_bits() {
   local old new=$root/$tool_dll total wrong
   [ $# -le 2 ] || usage
-  [ $# != 0 ] || build_release "${released_commits[-1]}" src/FlameEdge.Cli
-  old=$(realpath "${1:-$work/release}")/$tool_dll
+  [ $# != 0 ] || use_release "${released_commits[-1]}"
+  old=$(realpath "${1:-$builds/${released_commits[-1]}}")/$tool_dll
   [ -f "$old" ] || fail "$old is missing. Run there: dotnet build src/FlameEdge.Cli -c Release"
   build src/FlameEdge.Cli
 

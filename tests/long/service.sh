@@ -1,34 +1,32 @@
 # shellcheck shell=bash
-# The native tool as a package, a service and an image. With --built, a row uses what earlier rows have left in $kept.
+# The native tool as a package, a service and an image.
 # shellcheck source=tests/long/common.sh
 . tests/long/common.sh
 # shellcheck source=tests/long/service-checks.sh
 . tests/long/service-checks.sh
-kept=$root/artifacts/service
-built=''
 
-# ./test long service-guest [--built]
+# ./test long service-guest
 # Checks the package with lintian, and runs service-guest.sh in an emulated Debian 12 without .NET and without a network.
 # Needs root, and takes about 35 minutes after its builds.
 service_guest() {
   local guest=$work/guest
-  read_options '' --built "$@"
+  [ $# = 0 ] || usage
   require mmdebstrap qemu-system-x86_64 lintian mkfs.ext4 mosquitto mosquitto_pub curl
   use_tool amd64
-  keep released make_released
-  keep agent make_agent .
+  keep released 7779a861 make_released
+  keep_for_product agent make_agent
   use_debian guest amd64 --variant=apt \
     --include=systemd-sysv,udev,linux-image-cloud-amd64,initramfs-tools,mosquitto,mosquitto-clients,curl,socat
-  cp -a "$kept/guest" "$guest"
+  cp -a "$builds/guest" "$guest"
   mkdir "$guest/test"
   echo '127.0.0.1 localhost gw' >"$guest/etc/hosts"
-  cp -r "$kept"/{amd64,released,agent} tests/long/service-{guest,checks}.sh src/FlameEdge.Cli/Package/*controller.service "$guest/test"
+  cp -r "$builds"/{amd64,released,agent} tests/long/service-{guest,checks}.sh src/FlameEdge.Cli/Package/*controller.service "$guest/test"
   cp docs/backup.md "$guest/test"
   rm "$guest/etc/systemd/system/multi-user.target.wants/mosquitto.service"
   printf '%s\n' '[Unit]' 'Wants=multi-user.target' 'After=multi-user.target' 'FailureAction=poweroff' \
     '[Service]' 'ExecStart=/bin/bash /test/service-guest.sh' 'StandardOutput=tty' 'TTYPath=/dev/ttyS1' \
     >"$guest/etc/systemd/system/trial.service"
-  lintian --allow-root --fail-on error,warning "$kept"/amd64/*.deb || exit 1
+  lintian --allow-root --fail-on error,warning "$builds"/amd64/*.deb || exit 1
   run_guest "$guest" cards
   decompress_packages "$guest"/test/*/*.deb
   run_guest "$guest" upkeep
@@ -49,24 +47,24 @@ run_guest() {
   echo "$2" >"$guest/test/story"
   rm -f "$work"/{disk,card}
   mkfs.ext4 -q -d "$guest" "$work/disk" 3G && mkfs.ext4 -q -m 0 "$work/card" 32M || exit 1
-  timeout 1h qemu-system-x86_64 -cpu Nehalem -m 2G -nic none -display none -serial "file:$kept/console.log" -serial stdio \
+  timeout 1h qemu-system-x86_64 -cpu Nehalem -m 2G -nic none -display none -serial "file:$builds/console.log" -serial stdio \
     -drive "file=$work/disk,format=raw,if=virtio" -drive "file=$work/card,format=raw,if=virtio" \
     -kernel "$guest/vmlinuz" -initrd "$guest/initrd.img" \
     -append 'root=/dev/vda rw quiet console=ttyS0 systemd.unit=trial.service systemd.hostname=gw' </dev/null | tee "$work/log"
-  grep -q '^All steps have passed' "$work/log" || fail "The guest's console is in $kept/console.log."
+  grep -q '^All steps have passed' "$work/log" || fail "The guest's console is in $builds/console.log."
 }
 
-# ./test long service-image [--built]
+# ./test long service-image
 # The base is a Debian 12 from mmdebstrap. The last container has the password and the certificate of the compose file. Needs root.
 service_image() {
   local buildah=(buildah --root "$work/store" --runroot "$work/run" --storage-driver vfs) image first
-  read_options '' --built "$@"
+  [ $# = 0 ] || usage
   require mmdebstrap buildah bwrap jq mosquitto mosquitto_pub curl
   use_tool amd64
   use_debian base amd64 --variant=apt --include=passwd
-  "${buildah[@]}" add -q "$("${buildah[@]}" from --name base scratch)" "$kept/base" / && "${buildah[@]}" commit -q base base &&
+  "${buildah[@]}" add -q "$("${buildah[@]}" from --name base scratch)" "$builds/base" / && "${buildah[@]}" commit -q base base &&
     "${buildah[@]}" build -q --format docker --isolation chroot --pull=false --build-arg BASE=localhost/base \
-      -t tool -f samples/container/Containerfile "$kept/amd64" || exit 1
+      -t tool -f samples/container/Containerfile "$builds/amd64" || exit 1
   "${buildah[@]}" inspect --type image tool | jq .Docker.config >"$work/config"
   mv "$("${buildah[@]}" mount "$("${buildah[@]}" from --pull=false tool)")" "$work/image"
   image=$work/image
@@ -89,48 +87,37 @@ service_image() {
   stop_container
 }
 
-# ./test long service-arm64 [--built]
+# ./test long service-arm64
 # Needs qemu-user, and the cross compiler of docs/install.md.
 service_arm64() {
-  read_options '' --built "$@"
+  [ $# = 0 ] || usage
   require mmdebstrap qemu-aarch64 mosquitto mosquitto_pub curl
   use_tool arm64
   use_debian libraries arm64 --variant=extract --include=libc6,libstdc++6,libssl3
   start_sensor
-  start_watch qemu-aarch64 -L "$kept/libraries" "$work/lib/flame-edge/flame-edge"
+  start_watch qemu-aarch64 -L "$builds/libraries" "$work/lib/flame-edge/flame-edge"
   check 'the page shows the history of the sensor' has_history
   touch "$work/wet"
   check 'a leak is an alarm' grep -q 'ALARM.*leak' "$work/log"
 }
 
-# ./test long service-figures [--built]
-# 100 devices send a message a second, and a client follows the page. The state is on the disk of the checkout. Takes 13 minutes.
-# Fails above 100 MB of memory, or above 500 MB of writes a day.
+# ./test long service-figures
+# 100 devices send a message a second for 13 minutes, and a client follows the page. The state is on the disk of the checkout.
+# The service starts with a full history: nine days of these devices on a test clock, which are played again when the core changes.
+# Fails above 100 MB of memory, or above 500 MB of writes on any day.
 service_figures() {
   local memory daily
-  read_options '' --built "$@"
+  [ $# = 0 ] || usage
   require mosquitto mosquitto_pub curl
-  use_disk data
-  measure_service
-  [ "$(verdict "$memory" 100) $(verdict "$daily" 500)" = 'met met' ]
-}
-
-# ./test long service-week [--built]
-# Plays nine days of the same devices on a test clock, with a real database. Then it repeats service-figures with that state.
-# Fails above 500 MB of writes on any day. Takes half an hour.
-service_week() {
-  local memory daily
-  read_options '' --built "$@"
-  require mosquitto mosquitto_pub curl
-  keep week make_week
-  use_disk later
+  keep week "$(hash_paths "${simulation_paths[@]}")" make_week
+  use_disk service-data
   mkdir -p "$work/data/flame-edge/state"
-  cp -r "$kept/week" "$work/data/flame-edge/state/agent"
+  cp -r "$builds/week" "$work/data/flame-edge/state/agent"
   # Linux counts a whole block of its cache for each write, and cp can leave large blocks. The agent writes pages of 8 KiB.
-  dd if="$kept/week/state.db" of="$work/data/flame-edge/state/agent/state.db" bs=8K status=none
+  dd if="$builds/week/state.db" of="$work/data/flame-edge/state/agent/state.db" bs=8K status=none
   sync
   measure_service
-  [ "$(verdict "$daily" 500)" = met ]
+  [ "$(verdict "$memory" 100) $(verdict "$daily" 500)" = 'met met' ]
 }
 
 make_week() {
@@ -141,8 +128,8 @@ make_week() {
 
 # use_disk NAME: watch gets an empty folder on the disk of the checkout.
 use_disk() {
-  rm -rf "${kept:?}/$1"
-  mkdir -p "$kept/$1" && ln -s "$kept/$1" "$work/data"
+  rm -rf "${builds:?}/$1"
+  mkdir -p "$builds/$1" && ln -s "$builds/$1" "$work/data"
 }
 
 # Sets $memory and $daily, in MB.
@@ -162,17 +149,9 @@ measure_service() {
   echo "$(grep -o 'pump-[0-9]*' "$work/stream" | sort -u | wc -l) devices: at most $memory MB resident, $daily MB written a day"
 }
 
-# keep NAME COMMAND…: the command fills $kept/NAME, whose path is its last argument.
-keep() {
-  [[ -z $built || ! -d $kept/$1 ]] || return 0
-  rm -rf "${kept:?}/$1" "$kept/$1.new"
-  mkdir -p "$kept/$1.new"
-  "${@:2}" "$kept/$1.new" && mv "$kept/$1.new" "$kept/$1" || exit 1
-}
-
 use_tool() {
-  keep "$1" make_tool "$1"
-  tar -xf "$kept/$1"/*.tar.gz -C "$work"
+  keep_for_product "$1" make_tool "$1"
+  tar -xf "$builds/$1"/*.tar.gz -C "$work"
 }
 
 make_tool() {
@@ -181,24 +160,24 @@ make_tool() {
 
 # use_debian NAME ARCHITECTURE OPTION…
 use_debian() {
-  built=1 keep "$1" mmdebstrap --quiet --architectures="$2" "${@:3}" bookworm
+  keep "$1" "${*:2}" mmdebstrap --quiet --architectures="$2" "${@:3}" bookworm
 }
 
-# make_agent CHECKOUT FOLDER
+# make_agent FOLDER: the guest's processor has no AVX2.
 make_agent() {
-  rm -rf "$work/agent"
-  dotnet publish "$1/src/FlameEdge.Agent" -c Release -o "$work/agent" -v quiet --nologo --artifacts-path "$1/artifacts/device" \
-    -p:FirmwareProfile=industrial-x64 -p:VectorBuild=false -p:RunAnalyzers=false && "$work/agent/make-deb.sh" "$2/agent.deb"
+  publish_native src/FlameEdge.Agent linux-x64 "$work/agent" -p:FirmwareProfile=industrial-x64 -p:VectorBuild=false &&
+    "$work/agent/make-deb.sh" "$1/agent.deb"
 }
 
-# The agent's package of the last release, and a folder in which its watch has run.
+# The agent's package of a release, and a folder in which its watch has run.
 make_released() {
-  local tool
-  build_release 7779a861 src/FlameEdge.Cli
+  local tool base=$builds/7779a861
+  use_release 7779a861
   start_sensor
-  start_watch dotnet "$work/release/$tool_dll"
+  start_watch dotnet "$base/$tool_dll"
   tool=$!
-  make_agent "$work/release" "$1" || exit 1
+  dotnet publish "$base/src/FlameEdge.Agent" -c Release -o "$work/old" -v quiet --nologo --artifacts-path "$work/old-build" \
+    -p:FirmwareProfile=industrial-x64 -p:VectorBuild=false "${release_options[@]}" && "$work/old/make-deb.sh" "$1/agent.deb" || exit 1
   check 'the released watch has a history' has_history
   stop TERM "$tool"
   cp -r "$work/data" "$work/history" "$1"

@@ -3,38 +3,23 @@
 # shellcheck source=tests/long/common.sh
 . tests/long/common.sh
 
-# ./test long steady-busy [--times N] [--built]
-# Runs the tests N times (3 by default) beside two busy loops.
-steady_busy() {
-  local times=3 built=''
-  prepare_runs "$@"
-  while :; do :; done &
-  while :; do :; done &
-  repeat_runs true
-}
-
 # ./test long steady-pauses [--times N] [--built]
 # Runs the tests N times (3 by default). Every 5 to 15 s it pauses their processes for up to 3 s: all of them, or a random half.
+# The last run also has two busy loops beside it.
 steady_pauses() {
-  local times=3 built=''
-  prepare_runs "$@"
-  repeat_runs pause_at_random
-}
-
-prepare_runs() {
+  local times=3 built='' run tests
   read_options --times --built "$@"
   [[ $times =~ ^[1-9][0-9]*$ ]] || usage
   require mosquitto mosquitto_sub openssl ps
   [ -n "$built" ] || build FlameEdge.sln
-}
-
-# repeat_runs COMMAND: the command runs beside each run, and gets its process id.
-repeat_runs() {
-  local run tests
   for run in $(seq "$times"); do
+    if [ "$run" = "$times" ]; then
+      while :; do :; done &
+      while :; do :; done &
+    fi
     FLAMEEDGE_BUILT=yes bash test broker &
     tests=$!
-    "$1" "$tests"
+    pause_at_random "$tests"
     wait "$tests" || fail "Run $run of $times has failed."
   done
 }

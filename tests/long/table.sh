@@ -2,54 +2,55 @@
 # The long tests: `./test long NAME [ARGUMENT…]` starts one, and `./test long` lists them.
 # A row has a name, a file of this folder, a kind, and a description. That file has a function of the same name, with _ for -.
 # The comment above the function is its help. Rows that only start a test program have their function below the table.
-# A check passes or fails, and takes at most 45 minutes without arguments: ./test release runs all of them.
+# A check passes or fails, and takes at most 45 minutes without arguments. Its kind is its list: release or weekly.
+# paths.sh names the files that it depends on.
 # A measurement gives figures, and most need a quiet machine. A tool makes files for the repository.
 set -u
 cd "$(dirname "$0")/../.." || exit 1
 
 rows='
-canoe-kills         kills      check        Kills the sites, the directory and the broker of a Canoe job
-canoe-released      released   check        A released agent and a current one help each other in one live Canoe job
-cameras             learning   check        Pictures and clips at mosquitto: learning, time for a frame, a flood, damaged messages
-certificates        fleet      check        A secured fleet whose certificates last two minutes runs for twenty
-cluster-faults      kills      check        Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
-config-released     released   check        An agent of each release accepts what fleet config posts
-dashboard           live       check        Tries every query of samples/monitoring with Prometheus
-docs                table      check        Runs the slow commands of the README, the docs and the samples
-fleet-faults        table      check        1,000 simulated fleets with drawn faults lose no round, row or specialist
-fleet-kills         kills      check        Kills the agents, the controller and the broker of a fleet
-fleet-month         table      check        A simulated month of ten devices that are away, replaced, renamed and retired
-fleet-storm         kills      check        Half an hour of broker restarts, dropped lines and kills
-fuzz                transport  check        Gives every parser inputs that AFL++ makes, guided by the branches that they take
-halls               fleet      check        Twelve real agents in three halls: each aggregator runs in its hall
-kill-cases          kills      check        Kills with workers that stay away, and with a damaged disk
-kill-cycles         kills      check        Kills trainers, aggregators and the broker, and compares the bits of each round
-live-months         table      check        Five live Canoe sites for 60 simulated days
-live-pumps          table      check        200 seeds and timings: a fault that is labelled at one new pump raises its alarm at the other
-live-restarts       live       check        Ten restarts of a gateway during a borrowed fault on the first day of its machine
-live-vibration      live       check        Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
-live-weeks          table      check        False alarms in five simulated weeks of fifty monitored machines
-live-year           table      check        A simulated year of live Canoe sites
-many-runs           table      check        The state after 1,000 runs of a repeating job is no larger than after 100
-microcontroller     table      check        Flash, stack and instructions of C headers on an emulated Cortex-M4F, with real data
-mode-kills          kills      check        Kills workers in every topology and algorithm
-operator-steps      released   check        Upgrade, going back, backup and a new gateway, with the commands of the manual
-own-loops           learning   check        Scripts with PyTorch, Keras and scikit-learn; kills on a secured fleet; a model of 100 MB
-packages            table      check        Builds each package into each template of the SDK, and updates projects of 0.1.0
-publish-profiles    profiles   check        Publishes, installs and removes every firmware profile
-same-bits           same-bits  check        Checks that jobs give the same bits as with another version, also after a kill
-service-arm64       service    check        The arm64 tool watches a sensor and serves its page under qemu
-service-figures     service    check        Memory and writes of the native watch with its page and 100 devices
-service-guest       service    check        The packages under systemd in a guest: install, kill, upgrade, reboots on bad disks, purge
-service-image       service    check        Builds the image, and runs two containers on one volume
-service-week        service    check        Writes of 100 devices on each of nine simulated days, and the memory of watch with that history
-sites-released      released   check        Stored Canoe sites of each release go on, lend to a current site and borrow from it
-steady-busy         steady     check        The tests with sockets and processes, beside two busy loops
-steady-pauses       steady     check        The tests with sockets and processes, with random pauses of up to 3 s
-stock-networks      learning   check        Ten networks of torchvision and torch.nn learn, repeat their bits, and predict as in PyTorch
-storage-figures     fleet      check        How often a small update waits for the disk
-takeovers           kills      check        Kills the active controller and the aggregator, and lets a standby take over
-workbook-memory     learning   check        Memory and time for 500 000 rows as .xlsx and as CSV
+cameras             learning   release      Pictures and clips at mosquitto: learning, time for a frame, a flood, damaged messages
+canoe-kills         kills      release      Kills the sites, the directory and the broker of a Canoe job
+canoe-released      released   release      A released agent and a current one help each other in one live Canoe job
+cluster-once        kills      release      cluster-faults with one fault of each kind at each node
+config-released     released   release      An agent of each release accepts what fleet config posts
+dashboard           live       release      Tries every query of samples/monitoring with Prometheus
+docs                table      release      Runs the slow commands of the README, the docs and the samples
+fleet-faults-300    table      release      fleet-faults with 300 fleets
+fleet-kills         kills      release      Kills the agents, the controller and the broker of a fleet
+halls               fleet      release      Twelve real agents in three halls: each aggregator runs in its hall
+kill-cases          kills      release      Kills with workers that stay away, and with a damaged disk
+live-pumps          table      release      200 seeds and timings: a fault that is labelled at one new pump raises its alarm at the other
+live-vibration      live       release      Raw vibration of a real gearbox with no setting: a second machine warns of a broken tooth
+live-weeks          table      release      False alarms in five simulated weeks of fifty monitored machines
+microcontroller     table      release      Flash, stack and instructions of C headers on an emulated Cortex-M4F, with real data
+mode-kills-quick    kills      release      mode-kills at the labelled points only
+own-loops           learning   release      Scripts with PyTorch, Keras and scikit-learn; kills on a secured fleet; a model of 100 MB
+same-bits           same-bits  release      Checks that jobs give the same bits as with another version, also after a kill
+service-figures     service    release      Memory and writes of the native watch with its page, 100 devices and a week of history
+service-image       service    release      Builds the image, and runs two containers on one volume
+sites-released      released   release      Stored Canoe sites of each release go on, lend to a current site and borrow from it
+storage-figures     fleet      release      How often a small update waits for the disk
+workbook-memory     learning   release      Memory and time for 500 000 rows as .xlsx and as CSV
+certificates        fleet      weekly       A secured fleet whose certificates last two minutes runs for twenty
+cluster-faults      kills      weekly       Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
+fleet-faults        table      weekly       1,000 simulated fleets with drawn faults lose no round, row or specialist
+fleet-month         table      weekly       A simulated month of ten devices that are away, replaced, renamed and retired
+fleet-storm         kills      weekly       Half an hour of broker restarts, dropped lines and kills
+fuzz                transport  weekly       Gives every parser inputs that AFL++ makes, guided by the branches that they take
+kill-cycles         kills      weekly       Kills trainers, aggregators and the broker, and compares the bits of each round
+live-restarts       live       weekly       Ten restarts of a gateway during a borrowed fault on the first day of its machine
+live-year           table      weekly       A simulated year of live Canoe sites
+many-runs           table      weekly       The state after 1,000 runs of a repeating job is no larger than after 100
+mode-kills          kills      weekly       Kills workers in every topology and algorithm
+operator-steps      released   weekly       Upgrade, going back, backup and a new gateway, with the commands of the manual
+packages            table      weekly       Builds each package into each template of the SDK, and updates projects of 0.1.0
+publish-profiles    profiles   weekly       Publishes, installs and removes every firmware profile
+service-arm64       service    weekly       The arm64 tool watches a sensor and serves its page under qemu
+service-guest       service    weekly       The packages under systemd in a guest: install, kill, upgrade, reboots on bad disks, purge
+steady-pauses       steady     weekly       The tests with sockets and processes, with random pauses of up to 3 s and beside busy loops
+stock-networks      learning   weekly       Ten networks of torchvision and torch.nn learn, repeat their bits, and predict as in PyTorch
+takeovers           kills      weekly       Kills the active controller and the aggregator, and lets a standby take over
 agent-figures       fleet      measurement  Size, start time and memory of the native agent
 algorithm-figures   learning   measurement  Accuracy by round of every optimizer, mode, robust rule, selector, sampler and kind of privacy
 attack-figures      learning   measurement  Hostile trainers against every robust rule
@@ -100,6 +101,11 @@ fleet_faults() {
   run_explicit Tests -trait long=fleet-faults -showLiveOutput
 }
 
+# ./test long fleet-faults-300 [FIRST_SEED]
+fleet_faults_300() {
+  fleet_faults "${1:-}" 300
+}
+
 # ./test long many-runs
 many_runs() {
   build tests/FlameEdge.Tests
@@ -112,13 +118,6 @@ many_runs() {
 fleet_month() {
   build tests/FlameEdge.Tests
   run_explicit Tests -trait long=month
-}
-
-# ./test long live-months
-# ./test all has three sites and a week. Takes about four minutes.
-live_months() {
-  build tests/FlameEdge.Tests
-  run_explicit Tests -trait long=live-months -showLiveOutput
 }
 
 # ./test long live-pumps [FIRST_SEED [COUNT]]
@@ -140,7 +139,8 @@ live_weeks() {
 # ./test long live-year [SITES [SEEDS]]
 # Sites restart, come and go, sensors are replaced, and people answer late. The default is ten sites and one seed.
 # Prints what a site needs in each month, and how much better it is than without neighbours.
-# Fails if a site grows after its bounded stores are full, exceeds a fixed ceiling, or is worse than alone by more than 0.01.
+# Fails if a site grows by a tenth in its second month, or grows after its bounded stores are full.
+# Also fails if a site exceeds a fixed ceiling, or is worse than alone by more than 0.01.
 live_year() {
   [[ $# -le 2 && "${1:-10} ${2:-1}" =~ ^[1-9][0-9]*\ [1-9][0-9]*$ ]] || usage
   build tests/FlameEdge.Tests
@@ -193,10 +193,16 @@ list_rows() {
   sed -nE 's/^([^ ]+ +)[^ ]+ +/\1/p' <<<"$rows"
 }
 
-if [ $# = 0 ]; then
-  list_rows
-  exit
-fi
+case $* in
+  '')
+    list_rows
+    exit
+    ;;
+  --rows)
+    echo "$rows"
+    exit
+    ;;
+esac
 
 file=$(awk -v name="$1" 'NF && $1 == name { print $2 }' <<<"$rows")
 if [ -z "$file" ]; then

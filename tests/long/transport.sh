@@ -17,7 +17,8 @@ round_figures() {
   read_options '--rounds --only --program --other' --huge "$@"
   require mosquitto mosquitto_sub strace
   allow_many_connections
-  use_native tests/FlameEdge.RoundWorker round-worker
+  [ -n "$program" ] || publish_native tests/FlameEdge.RoundWorker linux-x64 "$work/native" || exit 1
+  program=$(realpath "${program:-$work/native/round-worker}")
   build tests/FlameEdge.Benchmarks
   if unshare -n true 2>/dev/null && command -v ip >/dev/null; then
     isolated=(unshare -n bash -c 'ip link set lo up && exec "$@"' bash)
@@ -246,7 +247,8 @@ line_target() {
 # Fuzzes the parsers of each target for SECONDS in all, on one core; the default is 180. Then it runs the kept inputs again.
 # The targets are packets, codecs, canoe, state, notices, settings, data, samples, media, onnx and weights.
 # Only a run of all writes artifacts/reports/fuzz.md.
-# The inputs stay in FUZZ_FOLDER, by default artifacts/fuzz. With 0 seconds, it only runs those again: use this after a mend.
+# The inputs stay in FUZZ_FOLDER, by default artifacts/fuzz, and the next run starts from them.
+# With 0 seconds, it only runs those again: use this after a mend.
 # Fails if an input gives a finding. The folder "open" of its parser then has the input and the exception.
 fuzz() {
   local seconds=${1:-180} targets=("${@:2}") target kind shares number folder code=0
@@ -285,13 +287,24 @@ fuzz_step() {
 
 # fuzz_parser TARGET NUMBER FOLDER SECONDS: AFL++ ends a process that hangs for a minute. ParserRun finds the slow inputs.
 fuzz_parser() {
-  rm -rf "${3:?}"
+  keep_inputs "$3/seeds" "$3"/afl/default/queue/id*
+  keep_inputs "$3/stops" "$3"/afl/default/{crashes,hangs}/id*
+  rm -rf "${3:?}"/{afl,scratch} "$3"/seeds/*.{seed,edit}
   fuzz_step plain seed "${@:1:3}" || exit 1
   echo "$commit | $4" >"$3/origin"
   # These switches leave the settings of the system as they are, and let AFL++ accept a program that it has not compiled.
   AFL_SKIP_BIN_CHECK=1 AFL_SKIP_CPUFREQ=1 AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1 AFL_NO_AFFINITY=1 AFL_NO_UI=1 AFL_FAST_CAL=1 \
     AFL_FORKSRV_INIT_TMOUT=120000 afl-fuzz -i "$3/seeds" -o "$3/afl" -x "$3/dictionary" -t 60000 -G 65536 -V "$4" \
     -- "$work/edges/FlameEdge.Fuzzing" fuzz "${@:1:3}" >"$3/log" 2>&1 || fail "AFL++ has failed: see $3/log"
+}
+
+# keep_inputs FOLDER FILE…: names each input by its hash, so that it is kept once.
+keep_inputs() {
+  local hash input
+  mkdir -p "$1"
+  printf '%s\0' "${@:2}" | xargs -0 sha256sum 2>/dev/null | while read -r hash input; do
+    [ -e "$1/$hash" ] || mv "$input" "$1/$hash"
+  done
 }
 
 # replay_parser TARGET NUMBER FOLDER: an input that made its process hang or crash gets a process of its own.
@@ -302,7 +315,7 @@ replay_parser() {
   mkdir -p "$3/open" "$3/findings"
   cells=$(fuzz_step blocks replay "$@") || fail "The inputs of $3 could not be run again."
   found=$(find "$3/findings" -name '*.input' | wc -l)
-  for input in "$3"/afl/default/{crashes,hangs}/id*; do
+  for input in "$3"/afl/default/{crashes,hangs}/id* "$3"/stops/*; do
     [ -f "$input" ] || continue
     found=$((found + 1))
     timeout 60 "$work/plain/FlameEdge.Fuzzing" try "$@" "$input" || cp "$3/tried.content" "$3/open/stop-$found.content"

@@ -8,27 +8,39 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
 {
     private const string Table = """
         #!/bin/bash
-        [ $# != 0 ] || exec printf '%s\n' 'first check' 'speed measurement' 'second check' 'third check'
+        [ "$1" != --rows ] || exec printf '%s\n' 'docs table release' 'speed table measurement' \
+          'halls table release' 'live-pumps table release' 'fuzz table weekly'
         echo "$1" >>artifacts/started
-        [ "$1" != second ] || eval "$SECOND"
+        [ "$1" != halls ] || eval "$SECOND"
         """;
+
+    private const string Release = "tests/long/release.sh";
+    private const string Commit = "git add . && git -c user.name=test -c user.email=test@localhost -c commit.gpgsign=false commit -m a";
 
     private readonly TemporaryFolder _folder = new();
 
     private string[] Started => File.ReadAllLines(_folder["artifacts/started"]);
 
     private IEnumerable<string> Results =>
-        File.ReadLines(_folder["docs/reports/checks.md"]).TakeLast(3).Select(static row => row.Split('|')[3].Trim());
+        File.ReadLines(_folder["docs/reports/checks.md"])
+            .Where(static row => row.StartsWith("| `", StringComparison.Ordinal))
+            .Select(static row => row.Split('|')[4].Trim());
 
     public async ValueTask InitializeAsync()
     {
         Directory.CreateDirectory(_folder["tests/long"]);
         Directory.CreateDirectory(_folder["docs/reports"]);
-        File.Copy(Path.Combine(SharedData.RepositoryRoot, "tests/long/release.sh"), _folder["tests/long/release.sh"]);
+        Directory.CreateDirectory(_folder["src/FlameEdge.Mqtt"]);
+        Directory.CreateDirectory(_folder["src/FlameEdge.Base"]);
+        foreach (var script in new[] { Release, "tests/long/paths.sh", "tests/long/builds.sh" })
+        {
+            File.Copy(Path.Combine(SharedData.RepositoryRoot, script), _folder[script]);
+        }
+
+        await File.WriteAllTextAsync(_folder["src/FlameEdge.Mqtt/Old.cs"], "old");
         await File.WriteAllTextAsync(_folder["tests/long/table.sh"], Table);
         await File.WriteAllTextAsync(_folder[".gitignore"], "artifacts\n");
-        const string Commit = "git -c user.name=test -c user.email=test@localhost -c commit.gpgsign=false commit -m start";
-        Assert.Equal(0, await RunAsync($"chmod +x tests/long/* && git init && git add . && {Commit}"));
+        Assert.Equal(0, await RunAsync($"chmod +x tests/long/* && git init && {Commit}"));
     }
 
     public ValueTask DisposeAsync()
@@ -38,29 +50,63 @@ public sealed class ReleaseScriptTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("exit 1", 1, "failed", "passed", "first second third second")]
-    [InlineData("exit 77", 0, "skipped", "passed", "first second third second")]
-    [InlineData("kill $RELEASE; exec sleep 100", 130, "not run", "not run", "first second second third")]
+    [InlineData("exit 1", 1, "failed", "passed", "docs halls live-pumps halls")]
+    [InlineData("exit 77", 0, "skipped", "passed", "docs halls live-pumps halls")]
+    [InlineData("kill $RELEASE; exec sleep 100", 130, "not run", "not run", "docs halls halls live-pumps")]
     public async Task It_goes_on_with_the_checks_that_have_not_passed(string trouble, int code, string second, string third, string started)
     {
         Assert.Equal(code, await RunAsync($"RELEASE=$$ SECOND='{trouble}' exec tests/long/release.sh"));
-        Assert.Equal(["passed", second, third], Results);
+        Assert.Equal(["passed", second, third, "not run"], Results);
 
         Assert.Equal(0, await RunAsync("tests/long/release.sh"));
 
-        Assert.Equal(["passed", "passed", "passed"], Results);
+        Assert.Equal(["passed", "passed", "passed", "not run"], Results);
         Assert.Equal(started.Split(' '), Started);
     }
 
     [Theory]
-    [InlineData("true", 3)]
-    [InlineData("echo bin >>.gitignore", 6)]
-    [InlineData("touch New.cs", 6)]
-    public async Task A_result_counts_only_for_the_same_code(string change, int started)
+    [InlineData(Commit, "")]
+    [InlineData($"touch docs/new.md src/FlameEdge.Mqtt/README.md && {Commit}", "docs")]
+    [InlineData($"echo new >>src/FlameEdge.Mqtt/Old.cs && {Commit}", "docs halls")]
+    [InlineData("rm src/FlameEdge.Mqtt/Old.cs", "docs halls")]
+    [InlineData("touch src/FlameEdge.Base/New.cs", "docs halls live-pumps")]
+    [InlineData("touch Directory.Packages.props", "docs halls live-pumps")]
+    [InlineData("echo >>tests/long/table.sh", "docs halls live-pumps")]
+    public async Task A_result_holds_until_its_own_code_changes(string change, string again)
     {
-        Assert.Equal(0, await RunAsync($"tests/long/release.sh && {change} && tests/long/release.sh"));
+        var outdated = again.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        Assert.Equal(0, await RunAsync($"touch src/Uncommitted.cs && {Release} && {change} && {Release} --status"));
+        Assert.Equal(outdated.Length, Results.Count(static result => result == "passed, outdated"));
 
-        Assert.Equal(started, Started.Length);
+        Assert.Equal(0, await RunAsync(Release));
+
+        Assert.Equal(outdated, Started[3..]);
+    }
+
+    [Fact]
+    public async Task The_weekly_run_has_both_lists()
+    {
+        Assert.Equal(0, await RunAsync($"{Release} --weekly && {Release} --list >artifacts/listed"));
+
+        Assert.Equal(["docs", "halls", "live-pumps", "fuzz"], Started);
+        Assert.Equal(Started, await File.ReadAllLinesAsync(_folder["artifacts/listed"]));
+    }
+
+    [Fact]
+    public async Task A_shared_build_is_made_again_only_for_another_key_or_after_a_failure()
+    {
+        const string Steps = """
+            . tests/long/builds.sh
+            make() { echo "$1" >>artifacts/started; [ "$1" != broken ]; }
+            keep agent 1 make first
+            keep agent 1 make needless
+            (keep agent 2 make broken)
+            keep agent 2 make mended
+            """;
+
+        Assert.Equal(0, await RunAsync(Steps));
+
+        Assert.Equal(["first", "broken", "mended"], Started);
     }
 
     private async Task<int> RunAsync(string commands)

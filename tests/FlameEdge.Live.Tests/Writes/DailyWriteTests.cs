@@ -12,7 +12,7 @@ namespace FlameEdge.Tests.Live.Writes;
 [Trait("group", "all")]
 public sealed class DailyWriteTests(ITestOutputHelper output)
 {
-    /// <summary><c>./test long service-week</c> starts it, and names a folder in which the state stays.</summary>
+    /// <summary><c>./test long service-figures</c> starts it, and names a folder in which the state stays.</summary>
     [Fact(Explicit = true)]
     [Trait("live", "writes")]
     public async Task A_hundred_devices_write_at_most_500_MB_on_each_day()

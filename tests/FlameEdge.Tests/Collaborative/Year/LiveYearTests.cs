@@ -26,16 +26,6 @@ public class LiveYearTests(ITestOutputHelper output)
         Assert.InRange((await LiveAsync(sites: 3, days: 7, seed: 1)).Gains.Average(), -MostLoss, 1);
 
     [Fact(Explicit = true)]
-    [Trait("long", "live-months")]
-    public async Task Sites_need_no_more_in_their_second_month_and_are_no_worse_than_alone()
-    {
-        var (months, gains) = await LiveAsync(sites: 5, days: 60, seed: 1);
-
-        Assert.DoesNotContain(months, month => month.Exceeds(months[0], MostGrowthAtFirst));
-        Assert.InRange(gains.Average(), -MostLoss, 1);
-    }
-
-    [Fact(Explicit = true)]
     [Trait("long", "live-year")]
     public async Task Sites_stop_growing_when_their_stores_are_full_and_none_is_worse_than_alone()
     {
@@ -43,6 +33,7 @@ public class LiveYearTests(ITestOutputHelper output)
         for (var seed = 1; seed <= Setting("LIVE_YEAR_SEEDS", 1); seed++)
         {
             var run = await LiveAsync(Setting("LIVE_YEAR_SITES", 10), days: 365, seed);
+            Assert.False(run.Months[1].Exceeds(run.Months[0], MostGrowthAtFirst), $"{run.Months[0]} grew to {run.Months[1]}");
             Assert.DoesNotContain(run.Months[FullMonth..], month => month.Exceeds(run.Months[FullMonth - 1], MostGrowth));
             Assert.DoesNotContain(run.Months, static month => Math.Max(month.Memory, month.Disk) > MostBytes);
             gains.Add(run.Gains);
