@@ -87,6 +87,9 @@ internal sealed class PlainClient : IAsyncDisposable
     public Task PublishAsync(string topic, string text, bool retain = false) =>
         TryAsync(() => _client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
 
+    public Task PublishAsync(string topic, byte[] payload) =>
+        TryAsync(() => _client.PublishBinaryAsync(topic, payload, MqttQualityOfServiceLevel.AtLeastOnce));
+
     /// <summary>Waits for a message; fails where it does not come.</summary>
     public async Task<HeardMessage> UntilAsync(Func<HeardMessage, bool> isIt, string what)
     {

@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using FlameEdge.Diagnostics;
+using FlameEdge.Models.Loops;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Scenarios.Released;
@@ -8,6 +10,70 @@ namespace FlameEdge.Scenarios.Released;
 [Trait("group", "all")]
 public sealed class ReleasedFleetTests
 {
+    [Fact]
+    public async Task A_fleet_of_3bb77835_keeps_its_models_and_camera_rows_and_resumes_its_own_loop()
+    {
+        using var folder = ReleasedFolder.Unpack("3bb77835/fleet");
+        await PrepareCountingLoopAsync(folder);
+        await using var fleet = await ReleasedFleet.StartAsync(new(2027, 1, 2, 15, 31, 0, TimeSpan.Zero));
+
+        fleet.Start("controller", "--state", folder["controller"]);
+        fleet.Start("serve", "--config", folder["agent.json"], "--state", folder["line-1"], "--data", folder["data"]);
+
+        await fleet.HearAsync("job/presses/controller/state", "'generation':'19fc125d9685'", "'state':'completed'");
+        await fleet.RunAsync("job", "show", "presses", "--out", folder["fetched"], "--timeout", "120");
+        await ReleasedAnswers.CheckAsync(folder, "fetched/predictor.onnx", "today.csv", "today-answers.csv");
+        await ReleasedAnswers.CheckAsync(folder, "presses/predictor.onnx", "today.csv", "today-answers.csv");
+
+        await fleet.HearAsync(
+            "job/washers/controller/state",
+            "'generation':'1d75eda8278d'",
+            "'state':'completed'",
+            "'nextRun':'2027-01-03T15:28:30Z'"
+        );
+        await fleet.HearAsync("live/line-1/washers/model", "washers@8db53ad2");
+        await fleet.HearAsync("fleet/line-1/birth", "'rows':{'ok':20,'scratched':20}");
+        var picture = await File.ReadAllBytesAsync(folder["01.jpg"]);
+        await Eventually.RepeatAsync(
+            () => fleet.Client.PublishAsync("cameras/belt/snapshot", picture),
+            fleet.HearAsync("live/line-1/washers/belt/class", "'class':'scratched'")
+        );
+
+        await fleet.HearAsync("job/count/controller/state", "'generation':'6def3230e3f8'", "'state':'completed'", "'round':80");
+        await fleet.RunAsync("job", "show", "count", "--out", folder["count"], "--timeout", "120");
+        var weights = new float[3];
+        new ArrayWeights(new Dictionary<string, float[]>(StringComparer.Ordinal) { ["count"] = weights }).Load(
+            folder["count/model.safetensors"]
+        );
+        Assert.Equal([80f, 80f, 80f], weights);
+        Assert.Equal("22", (await File.ReadAllLinesAsync(folder["count.py.log"]))[0]);
+    }
+
+    [Fact]
+    public async Task Gateways_of_3bb77835_keep_their_job_rows_incident_place_unit_journal_and_waiting_message()
+    {
+        using var folder = ReleasedFolder.Unpack("3bb77835/watch");
+        await using var webhook = new WebhookServer();
+        await using var fleet = await StartGatewaysAsync(folder, webhook, new(2027, 1, 2, 15, 34, 0, TimeSpan.Zero));
+
+        await fleet.HearAsync("job/mill/controller/state", "'generation':'cbc7377fd880'", "'isLive':true", "'workers':{'running':2}");
+        await fleet.HearAsync("fleet/gw-1/birth", "'rows':{'ok':19,'bearing':20}");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/alarm", "'kind':'class'", "'acknowledged':'2027-01-02T15:31:13Z'");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "'incident':{'id':'i1798903872','since':'2027-01-02T15:31:12Z'", "late-shift");
+        await fleet.HearAsync("live/gw-2/mill/mill-2/state", "North mill", "Hall 7", "temp above 90", "Spare bearing is ordered");
+        await fleet.HearAsync("live/gw-1/mill/mill-1/state", "'paused':'2027-01-02T23:31:15Z'");
+        await Eventually.HoldsAsync(() => webhook.Requests.Count > 0);
+        Assert.Contains("looks like bearing", webhook.Requests[0].Body, StringComparison.Ordinal);
+        Assert.Equal(
+            ["acknowledged", "alarm", "answered", "limit", "note", "note", "paused"],
+            await JournalAsync(fleet, "2027-01-02", "15:34")
+        );
+        await Eventually.RepeatAsync(
+            () => fleet.Client.PublishAsync("flameedge/live/gw-2/mill/mill-2/command", "history 1h a1"),
+            fleet.HearAsync("live/gw-2/mill/mill-2/history", "['temp',null,'°C']")
+        );
+    }
+
     [Fact]
     public async Task Gateways_of_47035ed8_keep_their_job_rows_incident_place_unit_journal_and_waiting_message()
     {
@@ -104,6 +170,19 @@ public sealed class ReleasedFleetTests
         var (code, _, error) = await Command.CallAsync("job", "submit", folder["job.yaml"], "--broker", fleet.Url, "--timeout", "120");
         Assert.True(code == ExitCode.Ok, error);
         await fleet.HearAsync("job/machines/controller/state", "'state':'completed'", "'run':2");
+    }
+
+    // A job that began again would also end with 80. So the loop logs its count, in place of the pause that gave time for the kill.
+    private static async Task PrepareCountingLoopAsync(TemporaryFolder folder)
+    {
+        const string LogCount = "with open(__file__ + '.log', 'a') as log: print(int(weights['count'][0]), file=log)";
+        var script = await File.ReadAllTextAsync(folder["count.py"]);
+        await File.WriteAllTextAsync(folder["count.py"], script.Replace("time.sleep(0.2)", LogCount, StringComparison.Ordinal));
+
+        var settings = JsonNode.Parse(await File.ReadAllTextAsync(folder["agent.json"]));
+        var trainer = Assert.IsType<JsonObject>(settings?["trainers"]?[0]);
+        trainer["command"] = new JsonArray(SystemPython.Path, folder["count.py"]);
+        await File.WriteAllTextAsync(folder["agent.json"], trainer.Root.ToJsonString());
     }
 
     private static async Task<ReleasedFleet> StartGatewaysAsync(TemporaryFolder folder, WebhookServer webhook, DateTimeOffset now)

@@ -1,4 +1,3 @@
-using System.Globalization;
 using FlameEdge.Rounds;
 using FlameEdge.Testing;
 
@@ -43,23 +42,8 @@ public sealed class ReleasedRunTests
     public async Task A_model_of_47035ed8_gives_the_answers_that_it_gave(string name, string files)
     {
         using var folder = ReleasedFolder.Unpack("47035ed8/samples");
-        var released = await File.ReadAllLinesAsync(folder[$"{name}.csv"]);
 
-        var (code, output, error) = await Command.CallAsync("model", "predict", folder[$"{name}.onnx"], folder[files]);
-
-        Assert.True(code == ExitCode.Ok, error);
-        var lines = output.Replace($"{folder.Path}/", "", StringComparison.Ordinal).TrimEnd().Split('\n');
-        Assert.Equal(released.Length, lines.Length);
-        Assert.StartsWith(released[0], lines[0], StringComparison.Ordinal);
-        foreach (var (then, now) in released.Zip(lines, static (then, now) => (then.Split(','), now.Split(','))).Skip(1))
-        {
-            // Further columns may follow the confidence. Another processor may round its last digit differently.
-            var last = then.Length - 1;
-            Assert.Equal(then[..last], now[..last]);
-            Assert.Equal(Number(then[last]), Number(now[last]), 0.00015);
-        }
-
-        static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
+        await ReleasedAnswers.CheckAsync(folder, $"{name}.onnx", files, $"{name}.csv");
     }
 
     [Fact]

@@ -27,11 +27,13 @@ public class LoginTests
         Assert.Equal(HttpStatusCode.Unauthorized, await page.GetAsync(anna));
     }
 
-    [Fact]
+    [Theory]
+    [InlineData("47035ed8")]
+    [InlineData("3bb77835")]
     [Trait("Category", "Golden")]
-    public async Task A_person_that_47035ed8_stored_logs_in_and_may_act()
+    public async Task A_person_that_a_release_stored_logs_in_and_may_act(string release)
     {
-        using var folder = ReleasedFolder.Unpack("47035ed8/watch");
+        using var folder = ReleasedFolder.Unpack($"{release}/watch");
         await using var page = await StartAsync();
         page.SetPeople(await File.ReadAllLinesAsync(folder["gw-2/flame-edge/people"]));
         var browser = await page.BrowserAsync();
