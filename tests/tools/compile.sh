@@ -10,6 +10,7 @@ publish_agent() {
   local machine
   machine=linux-$(uname -m | sed 's/x86_64/x64/; s/aarch64/arm64/')
   local options=(src/FlameEdge.Agent -c Release -r "$machine" -v quiet --nologo -nodeReuse:false "${@:2}" -p:NativeDebugSymbols=false)
+  options+=(-p:RestoreApart=FlameEdge.Agent)
   quietly publish-build dotnet build "${options[@]}" -p:_IsPublishing=true
 
   # The native compiler mostly uses one core. So both builds are compiled side by side, and the last command finds them up to date.
