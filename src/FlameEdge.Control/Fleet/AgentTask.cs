@@ -36,6 +36,11 @@ public sealed record AgentTask
     /// Versions of the last models that were taken back, for the jobs in <see cref="Models"/>. Missing from older controllers.
     /// </summary>
     public IReadOnlyList<string>? Withdrawn { get; init; }
+
+    /// <summary>
+    /// Why the agent gets no model of a job that it asks for, by the name that it uses. Missing from older controllers.
+    /// </summary>
+    public IReadOnlyDictionary<string, string>? RefusedModels { get; init; }
 }
 
 /// <summary>The workers of a job on an agent.</summary>
