@@ -1,7 +1,9 @@
 using FlameEdge.Models;
+using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Topology;
 using Microsoft.ML.OnnxRuntime;
+using ModelMetadata = FlameEdge.Onnx.Predicting.ModelMetadata;
 
 namespace FlameEdge.Onnx;
 
@@ -27,4 +29,7 @@ public sealed class OnnxEngine : IEngine, IModelInputs
 
     /// <inheritdoc/>
     IReadOnlyList<int>? IModelInputs.SampleOf(ModelSpec model) => SampleLayout.StatedBy(model);
+
+    /// <inheritdoc/>
+    DescribedFile? IModelInputs.DescriptionOf(ModelSpec model) => ModelMetadata.DescriptionOf(model);
 }

@@ -18,6 +18,11 @@ internal static class DescribedFigures
                 [.. description.Features.SelectMany(feature => feature.Mean ?? Same(feature, 0))],
                 [.. description.Features.SelectMany(feature => feature.Deviation ?? Same(feature, 1))]
             )
+            {
+                Fill = description.IsScaledInModel
+                    ? [.. description.Features.SelectMany(feature => Same(feature, feature.Fill ?? 0))]
+                    : null,
+            }
             : null;
     }
 

@@ -9,6 +9,9 @@ namespace FlameEdge.Data;
 /// <param name="Deviation">One for each mean.</param>
 internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
 {
+    /// <summary>What a missing value becomes, one for each mean; null or empty for 0.</summary>
+    public double[]? Fill { get; init; }
+
     /// <summary>
     /// Computes the statistics over the rows of several tables together. It makes two passes in double, so that a large mean causes no loss
     /// of precision.
@@ -73,11 +76,11 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
             return;
         }
 
-        foreach (ref var feature in features)
+        for (var at = 0; at < features.Length; at++)
         {
-            if (double.IsNaN(feature))
+            if (double.IsNaN(features[at]))
             {
-                feature = 0;
+                features[at] = Fill is [_, ..] ? Fill[at / (features.Length / Fill.Length)] : 0;
             }
         }
     }

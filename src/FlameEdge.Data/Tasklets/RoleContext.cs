@@ -112,6 +112,9 @@ public sealed record RoleContext
     /// <summary>The model that a top aggregator starts from; null for one from the job's seed.</summary>
     internal IStartModel? Start { get; init; }
 
+    /// <summary>Why the run has not begun with the model of the last run. Its end reports these lines.</summary>
+    internal List<string> StartDoubts { get; init; } = [];
+
     /// <inheritdoc cref="ModelSpec.HasFormerTensors"/>
     internal bool HasFormerTensors { get; init; }
 

@@ -7,6 +7,8 @@ using System.Text.Unicode;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Topology;
+using Google.Protobuf;
 
 namespace FlameEdge.Onnx.Predicting;
 
@@ -50,12 +52,32 @@ internal static class ModelMetadata
     public const string Prepared = "prepared";
 
     /// <summary>The windows that a job's model has learned from; null for other models, and for a damaged description.</summary>
-    public static DescribedWindow? WindowOf(ModelProto model)
+    public static DescribedWindow? WindowOf(ModelProto model) => DescriptionOf(model)?.Description.Window;
+
+    /// <inheritdoc cref="Models.IModelInputs.DescriptionOf"/>
+    public static DescribedFile? DescriptionOf(ModelSpec spec)
+    {
+        try
+        {
+            return spec is { Kind: "onnx", Path: { } path }
+                ? DescriptionOf(ModelProto.Parser.ParseFrom(spec.Folder.ReadAllBytes(path)))
+                : null;
+        }
+        catch (Exception error) when (error is InvalidProtocolBufferException or IOException or UnauthorizedAccessException)
+        {
+            // The worker that opens the model reports the fault.
+            return null;
+        }
+    }
+
+    /// <summary>What a job's model records about its rows; null for other models, and for a damaged description.</summary>
+    public static DescribedFile? DescriptionOf(ModelProto model)
     {
         try
         {
             var data = model.MetadataProps.FirstOrDefault(static property => property.Key == Data);
-            return data is null ? null : DescriptionText.ReadDescription(Encoding.UTF8.GetBytes(data.Value)).Window;
+            var isPredictor = model.MetadataProps.Any(static property => property is { Key: Rows, Value: Measured });
+            return data is null ? null : new(DescriptionText.ReadDescription(Encoding.UTF8.GetBytes(data.Value)), isPredictor);
         }
         catch (PayloadException)
         {
@@ -98,7 +120,7 @@ internal static class ModelMetadata
             Set(model, Limit, limit.ToString("R", CultureInfo.InvariantCulture));
         }
 
-        Set(model, Data, Encoding.UTF8.GetString(DescriptionText.Write(description)));
+        Set(model, Data, Encoding.UTF8.GetString(DescriptionText.Write(description with { Doubts = null })));
     }
 
     /// <summary>Parses a list that <see cref="Write"/> wrote.</summary>

@@ -124,6 +124,18 @@ public sealed record DataDescription
     [JsonInclude]
     internal int? Bits { get; init; }
 
+    /// <summary>True if the means and deviations are those that the run's model file asks for, and not those of the rows.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool KeepsScale { get; init; }
+
+    /// <summary>How the data differ from the model that the run was to start from. Here they outlast a restart; null for none.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<string>? Doubts { get; init; }
+
+    /// <summary>True if the network has the steps of a predictor in front, and so takes rows as they are measured.</summary>
+    internal bool IsScaledInModel => KeepsScale && Standardize == "none";
+
     /// <summary>The number of model outputs: one per class, one per measured value, or one per input.</summary>
     [JsonIgnore]
     public int Count => PredictsInput ? Width : Measured?.Count ?? Math.Max(ClassCount ?? 0, Classes.Count);
@@ -157,6 +169,9 @@ public sealed record DataDescription
     internal IReadOnlyList<NumberLabel> ScoredLabels =>
         PredictsInput ? [Reconstruction] : [.. (Measured ?? []).Select(static label => label.Scaled)];
 
+    /// <summary>True if a dataset with this kind of standardization takes the scale of the model file.</summary>
+    internal bool KeepsScaleFor(string standardize) => IsScaledInModel || (KeepsScale && standardize is "none" or "pooled");
+
     /// <summary>The description of a model that computes the texture itself, from pixels of 0 to 1.</summary>
     internal DataDescription OfPixels() =>
         this with
@@ -173,6 +188,7 @@ public sealed record DataDescription
     internal DataDescription ReadLike(DataDescription other) =>
         this with
         {
+            Doubts = other.Doubts,
             Rules = other.Rules,
             SampleRules = other.SampleRules,
             Hold = other.Hold,

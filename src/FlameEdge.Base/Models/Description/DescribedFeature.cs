@@ -30,6 +30,10 @@ public sealed record DescribedFeature
     /// <summary>The population standard deviation of each feature; never 0.</summary>
     public IReadOnlyList<double>? Deviation { get; init; }
 
+    /// <summary>What training takes for a missing value, if the model standardizes its rows itself; null for 0.</summary>
+    [JsonInclude]
+    internal double? Fill { get; init; }
+
     /// <summary>
     /// The count and exact sums of each feature, after scaling. Set only in a report, if <c>pooled</c> covers files that no single worker
     /// can read.

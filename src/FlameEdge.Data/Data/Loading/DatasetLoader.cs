@@ -148,7 +148,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     public Dataset Load(DatasetSpec dataset, Dataset held, DataDescription description)
     {
         var table = HeldRows.Of(held);
-        return dataset.Standardize.Kind is "pooled" or "given" && DescribedFigures.Of(description) is { } figures
+        return KindOf(dataset, description) is "pooled" or "given" && DescribedFigures.Of(description) is { } figures
             ? DatasetArrays.Of(dataset, table, ChosenRows.Of(dataset, table).Rows, table.ClassCount, figures, description.Measured)
             : Cut(dataset, table, description.Measured);
     }
@@ -224,7 +224,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             rows = UnknownClasses.LeaveOut(dataset, chosen.Table, table, rows, description, leftOut);
         }
 
-        var statistics = dataset.Standardize.Kind switch
+        var statistics = KindOf(dataset, description) switch
         {
             "none" => null,
             "local" => FeatureStatistics.Of([(table, chosen.Learned == chosen.Rows ? rows : chosen.Learned)]),
@@ -233,6 +233,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         };
         return DatasetArrays.Of(dataset, table, rows, classCount, statistics, description.Measured);
     }
+
+    private static string KindOf(DatasetSpec dataset, DataDescription description) =>
+        description.KeepsScaleFor(dataset.Standardize.Kind) ? "given" : dataset.Standardize.Kind;
 
     private Dataset Cut(DatasetSpec dataset, RowTable table, IReadOnlyList<DescribedLabel>? labels = null)
     {
