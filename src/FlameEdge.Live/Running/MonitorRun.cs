@@ -52,7 +52,11 @@ internal sealed class MonitorRun
         _history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
         _hours = new(host.State, monitor.Terms.Dataset, monitor.Terms.Values, _history) { Report = host.Tell };
         _shown = new(host.State, monitor.Terms.Dataset);
-        _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Raw?.Form ?? monitor.Terms.Form) { Watched = monitor.Terms.Form };
+        _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Raw?.Form ?? monitor.Terms.Form)
+        {
+            Watched = monitor.Terms.Form,
+            Warn = host.Tell,
+        };
         _samples = new(monitor, host);
         _model = new(monitor, _history, _labelled, host);
         _replies = new(monitor, _history, _hours, _shown, _labelled, host);

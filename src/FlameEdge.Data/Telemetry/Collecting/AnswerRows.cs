@@ -17,7 +17,7 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form)
 {
     /// <summary>
-    /// The maximum number of rows per class. The limit is lower if rows are very long. Raw samples and features each have their own.
+    /// The maximum number of rows per class. The limit is lower if rows are very long. Each form of rows has its own.
     /// </summary>
     public const int MaxPerClass = 200;
 
@@ -25,7 +25,6 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
     public const string Collection = "live_answers";
 
     private const int HeldAside = 5;
-    private const int MaxBytes = 4 << 20;
 
     /// <summary>The form of a window's features. In a dataset of raw samples, a window that has lost its samples is stored in it.</summary>
     public RowForm Watched
@@ -33,6 +32,9 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
         get => field ?? form;
         init;
     }
+
+    /// <summary>Gets a line for the rows that a limit on bytes removes.</summary>
+    public Action<string> Warn { get; init; } = static _ => { };
 
     /// <summary>Rows to learn from.</summary>
     public Task<IReadOnlyList<LabelledRow>> LearnedAsync(CancellationToken cancellationToken) =>
@@ -134,26 +136,16 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
     /// <summary>Replaces all answers durably, and returns what is kept of them.</summary>
     public async Task<List<StoredAnswer>> SaveAsync(StoredAnswers stored, List<StoredAnswer> answers, CancellationToken cancellationToken)
     {
-        var classes = answers.Select(static answer => answer.Class).Distinct().Count();
         var known = stored
             .Forms.Concat(new[] { form, Watched }.Select(static own => KeyValuePair.Create(own.Key(), own)))
             .DistinctBy(static entry => entry.Key)
             .ToDictionary(StringComparer.Ordinal);
-
-        // Features must not crowd out the samples that a network needs.
-        answers =
-        [
-            .. from answer in answers
-            group answer by ComposedText.Of(answer.Class) into ofClass
-            from kept in ofClass
-                .GroupBy(answer => known[answer.Form].Samples > 0)
-                .SelectMany(kind => Fit([.. kind], MostRows(kind.Select(answer => known[answer.Form]), classes)))
-                .OrderBy(static answer => answer.Number)
-            select kept,
-        ];
+        List<string> removals = [];
+        answers = new AnswerBounds(dataset, known, removals.Add).Apply(answers, [form.Key(), Watched.Key()]);
         var forms = known.Where(entry => answers.Exists(answer => answer.Form == entry.Key)).ToDictionary(StringComparer.Ordinal);
         var json = JsonSerializer.SerializeToUtf8Bytes(stored.With(forms, answers), StoredAnswerJson.Default.StoredAnswers);
         await state.CommitAsync([new(Collection, dataset, json, IsManifest: true)], cancellationToken);
+        removals.ForEach(Warn);
         return answers;
     }
 
@@ -188,26 +180,6 @@ internal sealed class AnswerRows(IStateStore state, string dataset, RowForm form
                 part.Select(static row => row.Time).ToArray(),
                 MemoryMarshal.AsBytes(part.SelectMany(static row => row.Values).ToArray().AsSpan()).ToArray()
             );
-    }
-
-    // The present settings give the length of a row, unless they make no rows of this kind.
-    private int MostRows(IEnumerable<RowForm> ofKind, int classes)
-    {
-        var longest = ofKind.MaxBy(static one => one.Length) ?? form;
-        var present = Array.Find([form, Watched], own => own.Samples > 0 == longest.Samples > 0) ?? longest;
-        return Math.Clamp(MaxBytes / Math.Max(1, classes * present.Length * sizeof(float)), 1, MaxPerClass);
-    }
-
-    // The answers with the most rows are thinned first, so that each keeps some. Only then are the oldest answers removed.
-    private static IEnumerable<StoredAnswer> Fit(IReadOnlyList<StoredAnswer> answers, int most)
-    {
-        var share = most;
-        while (share > 1 && answers.Sum(answer => Math.Min(answer.Times.Length, share)) > most)
-        {
-            share--;
-        }
-
-        return answers.TakeLast(most).Select(answer => answer.Thinned(share));
     }
 
     private async Task<IReadOnlyList<LabelledRow>> ReadAsync(bool isHeldAside, CancellationToken cancellationToken)
