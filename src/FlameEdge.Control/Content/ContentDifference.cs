@@ -131,7 +131,7 @@ internal static class ContentDifference
     {
         if (packed.Span is not [Deflated, ..])
         {
-            return packed.Span is [Plain, ..] ? packed[1..] : null;
+            return packed.Span is [Plain, ..] ? packed[1..] : default(ReadOnlyMemory<byte>?);
         }
 
         var room = new byte[RoomBytes];

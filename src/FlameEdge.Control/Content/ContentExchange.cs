@@ -275,6 +275,10 @@ public sealed class ContentExchange : IAsyncDisposable
             case Difference when _asked.TryGetValue((arrived.Worker, hash), out var wanted):
                 wanted.TrySetResult((Difference, arrived.Message.Body.ToArray()));
                 break;
+            // Releases up to 3bb77835 send empty content for a hash that they do not know.
+            case Content when arrived.Message.Body.IsEmpty && _asked.TryGetValue((arrived.Worker, hash), out var wanted):
+                wanted.TrySetResult((Absent, []));
+                break;
             case Absent when _asked.TryGetValue((arrived.Worker, hash), out var wanted):
                 wanted.TrySetResult((Absent, []));
                 break;

@@ -3,6 +3,7 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Control.Content;
+using FlameEdge.Diagnostics;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 
@@ -72,6 +73,31 @@ public class ContentExchangeTests
         Assert.Equal(content, fetched.ToArray());
         Assert.Equal(canDiffer ? [ContentExchange.HashOf(known)] : [], made);
     }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Unknown_content_is_refused_at_once_also_by_a_release_that_sends_it_empty(bool isSentEmpty)
+    {
+        await using var keeper = await OpenAsync(
+            ContentEndpoint.OfController(s_job, s_controllers, [s_reader], 1),
+            isSentEmpty ? [] : null
+        );
+        await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);
+
+        var fetched = reader.FetchAsync(
+            ContentEndpoint.Controller,
+            ContentExchange.HashOf(s_model),
+            TimeSpan.FromSeconds(4),
+            CancellationToken.None
+        );
+        _clock.Pass(TimeSpan.FromSeconds(10));
+
+        Assert.Equal(ChannelFault.Refused, (await Assert.ThrowsAsync<ChannelException>(() => fetched)).Fault);
+    }
+
+    [Fact]
+    public void A_difference_of_an_unknown_kind_gives_no_content() => Assert.Null(ContentDifference.Apply(new(s_model), new byte[] { 99 }));
 
     private async Task<ContentExchange> OpenAsync(ChannelEndpoint end, byte[]? content, Func<string, string, byte[]?>? differences = null)
     {

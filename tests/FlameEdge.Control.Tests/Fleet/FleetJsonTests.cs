@@ -168,6 +168,7 @@ public sealed class FleetJsonTests
                     IsDraining = true,
                     Remove = ["j.f"],
                     Withdrawn = [Hash],
+                    RefusedModels = new Dictionary<string, string> { ["k"] = "r" },
                     Models = new Dictionary<string, string> { ["j"] = Hash },
                     Jobs =
                     [
@@ -188,7 +189,7 @@ public sealed class FleetJsonTests
                 """{"epoch":1,"controller":"c","revision":2"""
                     + ""","jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5"""
                     + ""","workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}]"""
-                    + ""","isDraining":true,"models":{"j":"ab12"},"remove":["j.f"],"withdrawn":["ab12"]}""",
+                    + ""","isDraining":true,"models":{"j":"ab12"},"remove":["j.f"],"withdrawn":["ab12"],"refusedModels":{"k":"r"}}""",
                 """{"epoch":1,"controller":"c","revision":2}"""
             },
             {

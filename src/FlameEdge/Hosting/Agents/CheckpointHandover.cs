@@ -64,7 +64,9 @@ internal sealed class CheckpointHandover(
     {
         var found = Waiting(hash);
         Note(found);
-        return found?.ToArray();
+
+        // A null array would become empty content.
+        return found is null ? default(ReadOnlyMemory<byte>?) : found.ToArray();
     }
 
     /// <summary>

@@ -45,6 +45,7 @@ public sealed class CheckpointHandoverTests
         var second = await NoteAsync();
         Assert.Equal((300, 301), (first.Round, second.Round));
         Assert.Null(handover.Difference(second.Hash, new string('0', 64)));
+        Assert.Null(handover.Find(new string('0', 64)));
         var difference = handover.Difference(second.Hash, first.Hash);
         Assert.Equal(handover.Find(second.Hash)!.Value.ToArray(), ContentDifference.Apply(new(known), difference)!.Value.ToArray());
         Assert.True(difference!.Length < 2000 && known.Length > 50_000, $"{difference.Length} of {known.Length} bytes");
