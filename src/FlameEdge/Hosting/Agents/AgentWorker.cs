@@ -138,7 +138,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         catch (Exception exception)
         {
             // One worker's failure must not stop the rest of the agent.
-            LogFailed(Id.Value, exception.Message);
+            LogFailed(Id.Value, LocalTextOf(exception));
             SetReport(WorkPhase.Failed, ReasonOf(exception));
         }
     }
@@ -360,7 +360,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
         catch (Exception exception) when (exception is not (StateException or ChannelException { IsTemporary: true }))
         {
-            LogFailed(Id.Value, ((exception as UserCodeException)?.WithDetail() ?? exception).Message);
+            LogFailed(Id.Value, LocalTextOf(exception));
             await EndAsync(WorkPhase.Failed, ReasonOf(exception));
         }
     }
@@ -428,6 +428,16 @@ internal sealed partial class AgentWorker : IAsyncDisposable
 
     // Before the worker has read its data, no error message can quote them.
     private string ReasonOf(Exception exception) => _faults?.ReasonOf(exception) ?? exception.Message;
+
+    // The type and the stack are part of the text, because not every logger prints exceptions.
+    private static string LocalTextOf(Exception exception) =>
+        exception switch
+        {
+            UserCodeException { InnerException: { } inner } own => $"{own.WithDetail().Message} {inner}",
+            UserCodeException own => own.WithDetail().Message,
+            FlameEdgeException => exception.Message,
+            _ => exception.ToString(),
+        };
 
     // The plan with its file paths resolved for this agent.
     private static JobPlan Readable(JobPlan plan, DataAccess data)

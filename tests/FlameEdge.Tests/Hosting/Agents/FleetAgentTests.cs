@@ -37,6 +37,18 @@ public sealed class FleetAgentTests : IAsyncLifetime
         Assert.Equal(AgentCondition.Busy, _bench.Said()!.State);
     }
 
+    [Fact]
+    public async Task An_unexpected_exception_leaves_its_type_and_stack_only_in_the_local_log()
+    {
+        await RunBothAsync();
+
+        _bench.Runs.FailOnce("trainer_0", new InvalidCastException("secret"));
+        await _bench.UntilAsync(() => _bench.Is("trainer_0", WorkPhase.Failed), "the failure was not reported");
+
+        Assert.Matches(@"InvalidCastException: secret\s+at ", string.Join('\n', _bench.Log.Errors));
+        Assert.DoesNotContain("   at ", _bench.Report("trainer_0")?.Reason, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(true, DataRules.Current)]
     [InlineData(false, DataRules.Former)]
