@@ -237,7 +237,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
             Data = new DataAccess(_core.Setup.DataFolder, () => _core.Facts, files, document.OnBoard),
         };
         _read = task.Document;
-        _isTopElsewhere = plan.Top?.RunsOn != _core.Agent;
+        _isTopElsewhere = !plan.Workers.Any(worker => worker.RunsOn == _core.Agent && plan.IsTop(worker));
     }
 
     private async Task AlignAsync(TaskJob task)
