@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Classifying;
 
 /// <summary>
 /// Follows the models of a job. The first is used at once. Each later one is on trial for a day, and replaces the current one only if it is
-/// no worse.
+/// no worse. A model that was taken back goes at once, and the offered one then counts as the first.
 /// </summary>
 /// <param name="dataset">The dataset whose windows are classified.</param>
 /// <param name="name">The model as the configuration names it.</param>
@@ -30,6 +30,12 @@ internal sealed class JobModelWatch(
     private string? _opened;
     private bool _isMissingReported;
     private bool _namesOneClass;
+    private string? _takenBack;
+
+    /// <inheritdoc/>
+    public bool HasLeftModel { get; private set; }
+
+    private string? Refusal => models.Refusals?.GetValueOrDefault(name.ToString());
 
     /// <inheritdoc/>
     public void Again() => _opened = null;
@@ -41,10 +47,11 @@ internal sealed class JobModelWatch(
             : description with
             {
                 Model = _memory.Current is { } current ? NameOf(current) : description.Model,
+                Refused = Refusal ?? description.Refused,
                 Waiting =
-                    _memory.Current is null && name.Version is null
-                        ? $"there is no model of '{name}' yet: it comes when the job has completed, or while it learns here"
-                        : null,
+                    _memory.Current is not null || name.Version is not null || Refusal is not null ? null
+                    : _takenBack is { } left ? $"{NameOf(left)} was taken back, and no other model of '{name}' is ready here yet"
+                    : $"there is no model of '{name}' yet: it comes when the job has completed, or while it learns here",
                 Previous = _memory.Previous is { } previous ? NameOf(previous) : null,
                 Trial = _memory.Trial is { } trial ? new(NameOf(trial.Hash), trial.Until) : null,
             };
@@ -52,7 +59,9 @@ internal sealed class JobModelWatch(
     /// <inheritdoc/>
     public async Task<IWindowClassifier?> PollAsync(CancellationToken cancellationToken)
     {
+        HasLeftModel = false;
         _memory ??= await models.RecallAsync(dataset, name.ToString(), cancellationToken);
+        await ForgetWithdrawnAsync(_memory, cancellationToken);
         if (_memory.Current is { } current && _opened != current)
         {
             if (!_unfit.Contains(current) && await OpenAsync(current, cancellationToken) is { } model)
@@ -66,6 +75,7 @@ internal sealed class JobModelWatch(
 
         var newest = models.NewestOf(name.ToString())
             ?? (name.Version is { } version ? await models.FindAsync(version, cancellationToken) : null);
+        newest = newest is not null && models.IsWithdrawn(name, newest) ? null : newest;
         if (newest is not null && newest == _memory.Current)
         {
             await DropTrialAsync(cancellationToken);
@@ -74,15 +84,14 @@ internal sealed class JobModelWatch(
 
         return _memory switch
         {
-            { Current: null } when newest is null => _isMissingReported || name.Version is null ? null : throw Missing(),
+            { Current: null } when newest is null => _isMissingReported || name.Version is null || Refusal is not null
+                ? null
+                : throw Missing(),
             { Current: null } => await SwitchAsync(newest, cancellationToken),
             // Any model is better than one that knows a single class.
             _ when _namesOneClass && newest is not null => await SwitchAsync(newest, cancellationToken),
-            // After "job revert". A restored controller also offers the previous model, which then needs a trial like any other.
-            { Previous: { } previous, Current: { } used } when previous == newest && IsWithdrawn(used) != false => await SwitchAsync(
-                newest,
-                cancellationToken
-            ),
+            // After "job revert" under a controller that is too old to name withdrawn models.
+            { Previous: { } previous } when previous == newest && models.Withdrawn is null => await SwitchAsync(newest, cancellationToken),
             { Trial: { } trial, Current: { } used } => await JudgeAsync(trial, used, cancellationToken),
             _ => newest is null ? null : await TryAsync(newest, cancellationToken),
         };
@@ -90,12 +99,25 @@ internal sealed class JobModelWatch(
 
     private string NameOf(string hash) => LearnedModelName.Of(name.Job, hash);
 
-    private bool? IsWithdrawn(string hash) => models.Withdrawn?.Contains(LearnedModelName.VersionOf(hash));
+    private async Task ForgetWithdrawnAsync(ModelMemory memory, CancellationToken cancellationToken)
+    {
+        var withdrawn = memory.Needed.Concat(memory.Left).Where(hash => models.IsWithdrawn(name, hash)).ToList();
+        if (withdrawn.Count == 0)
+        {
+            return;
+        }
+
+        // The model goes even if the disk stores nothing.
+        _memory = memory.Without(withdrawn);
+        HasLeftModel = _memory.Current != memory.Current;
+        _takenBack = HasLeftModel ? memory.Current : _takenBack;
+        await models.RememberAsync(dataset, _memory, cancellationToken);
+    }
 
     private ModelMismatchException Missing()
     {
         _isMissingReported = true;
-        return new($"the controller has no model '{name}': it keeps the last two of a job");
+        return new($"the controller has no model '{name}': it keeps the last five versions of a job, which 'job show {name.Job}' lists");
     }
 
     private async Task<IWindowClassifier?> OpenAsync(string hash, CancellationToken cancellationToken)
@@ -125,9 +147,8 @@ internal sealed class JobModelWatch(
         if (model is not null)
         {
             _namesOneClass = model.Classes.Count == 1;
-            var memory = _memory!.With(hash); // PollAsync has loaded the record.
-            var isReverted = memory.Previous is { } left && IsWithdrawn(left) == true;
-            await RememberAsync(isReverted ? memory.WithoutPrevious() : memory, cancellationToken);
+            _takenBack = null;
+            await RememberAsync(_memory!.With(hash), cancellationToken); // PollAsync has loaded the record.
         }
 
         return model;
@@ -179,12 +200,9 @@ internal sealed class JobModelWatch(
 
     private async Task DropTrialAsync(CancellationToken cancellationToken)
     {
-        if (_memory is { Trial: { } trial })
+        if (_memory is { Trial: not null })
         {
-            await RememberAsync(
-                IsWithdrawn(trial.Hash) == true ? _memory.WithoutTrial() : _memory with { Trial = null },
-                cancellationToken
-            );
+            await RememberAsync(_memory with { Trial = null }, cancellationToken);
         }
     }
 

@@ -41,6 +41,16 @@ public sealed class JobModels(IStateStore state)
     /// <summary>The versions that the controller has taken back; null if it is too old to name them.</summary>
     internal IReadOnlyList<string>? Withdrawn { get; set; }
 
+    /// <summary>Why the controller offers no model, by the model's name.</summary>
+    internal IReadOnlyDictionary<string, string>? Refusals { get; set; }
+
+    /// <summary>True if a monitor of this model must not use the file.</summary>
+    /// <remarks>One list serves all jobs. So a file that is still offered may have been taken back only from another job.</remarks>
+    internal bool IsWithdrawn(LearnedModelName model, string hash) =>
+        model.Version is null
+        && Withdrawn?.Contains(LearnedModelName.VersionOf(hash)) == true
+        && (NewestOf(model.ToString()) != hash || _offered.Keys.All(other => LearnedModelName.Read(other)?.Job == model.Job));
+
     /// <summary>The newest version of a model that is offered; null for none.</summary>
     internal string? NewestOf(string model) => _offered.GetValueOrDefault(model);
 

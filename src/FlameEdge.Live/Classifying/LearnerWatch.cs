@@ -14,6 +14,9 @@ internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IM
     private (LiveLearning? Figures, long At) _published;
 
     /// <inheritdoc/>
+    public bool HasLeftModel => _current is null && stored.HasLeftModel;
+
+    /// <inheritdoc/>
     public async Task<IWindowClassifier?> PollAsync(CancellationToken cancellationToken)
     {
         var present = learner() is { } found && found.Job == job ? found : null;

@@ -19,7 +19,7 @@ internal sealed record ModelMemory
     /// <summary>The model on trial.</summary>
     public ModelTrial? Trial { get; init; }
 
-    /// <summary>The models that are not used again.</summary>
+    /// <summary>The models that have failed their trial, and get no other.</summary>
     public IReadOnlyList<string> Left
     {
         get;
@@ -31,10 +31,24 @@ internal sealed record ModelMemory
     public IEnumerable<string> Needed => new[] { Current, Previous, Trial?.Hash }.OfType<string>();
 
     /// <summary>Returns the record after a change to another model.</summary>
-    public ModelMemory With(string hash) => this with { Current = hash, Previous = Current, Trial = null };
+    public ModelMemory With(string hash) =>
+        this with
+        {
+            Current = hash,
+            Previous = Current,
+            Trial = null,
+            Left = [.. Left.Where(left => left != hash)],
+        };
 
-    /// <summary>Returns the record after the previous model was taken back.</summary>
-    public ModelMemory WithoutPrevious() => this with { Previous = null, Left = LeftWith(Previous) };
+    /// <summary>Returns the record without any trace of these models, so that each is new if it is offered again.</summary>
+    public ModelMemory Without(IReadOnlyCollection<string?> hashes) =>
+        this with
+        {
+            Current = hashes.Contains(Current) ? null : Current,
+            Previous = hashes.Contains(Previous) ? null : Previous,
+            Trial = hashes.Contains(Trial?.Hash) ? null : Trial,
+            Left = [.. Left.Where(left => !hashes.Contains(left))],
+        };
 
     /// <summary>Returns the record after the model on trial is rejected.</summary>
     public ModelMemory WithoutTrial() => this with { Trial = null, Left = LeftWith(Trial?.Hash) };

@@ -26,6 +26,7 @@ internal sealed class MonitorModel
     private readonly IModelWatch? _watch;
     private long? _checkedAt;
     private int _classVersion;
+    private int _modelsUsed;
     private LiveModel _described;
     private byte[] _posted = [];
 
@@ -105,6 +106,7 @@ internal sealed class MonitorModel
     /// <summary>Opens a new model, if there is one. It publishes nothing.</summary>
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
+        var before = _modelsUsed;
         try
         {
             await (_watch is null ? Task.CompletedTask : TakeAsync(_watch, cancellationToken));
@@ -117,6 +119,12 @@ internal sealed class MonitorModel
         catch (StateException exception)
         {
             _host.Tell($"the monitor of '{_monitor.Terms.Dataset}' cannot store its model: {exception.Message}");
+        }
+
+        if (_watch is { HasLeftModel: true } && _modelsUsed == before)
+        {
+            _monitor.Model.Use(null);
+            _described = _described with { Classes = null };
         }
     }
 
@@ -141,6 +149,7 @@ internal sealed class MonitorModel
         }
 
         _monitor.Model.Use(opened);
+        _modelsUsed++;
         _described = _described with { Classes = opened is INumberModel ? null : opened.Classes, Refused = null };
         await AddClassesAsync(opened.Classes, cancellationToken);
         WarnOfOtherClasses(opened.Classes);

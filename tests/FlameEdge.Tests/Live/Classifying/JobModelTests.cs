@@ -13,6 +13,7 @@ public class JobModelTests
 {
     private static readonly byte[] s_first = LimitModel.File(5, "healthy", "bearing");
     private static readonly byte[] s_second = LimitModel.File(5.5f, "healthy", "bearing");
+    private static readonly byte[] s_third = LimitModel.File(6, "healthy", "bearing");
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
     private readonly PlayedRun _run = Played("machines");
     private int _turns;
@@ -178,6 +179,98 @@ public class JobModelTests
         pinned.Models.Offer(new Dictionary<string, string>(StringComparer.Ordinal) { ["machines"] = ContentExchange.HashOf(s_second) });
         await pinned.PlayAsync(2 * s_minute, s_minute, ("press-1", static () => [7, 0]));
         Assert.Contains(NameOf(s_first), pinned.Board.Retained[(string.Empty, LiveKind.Model)], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task After_two_reverts_a_model_that_the_monitor_never_had_or_has_refused_is_used_at_once(bool wasRefused)
+    {
+        string[] refused = wasRefused ? [ContentExchange.HashOf(s_first)] : [];
+        await _run.Models.RememberAsync("presses", new() { Model = "machines", Left = refused }, CancellationToken.None);
+        await _run.RestartAsync();
+        await UseAndTryAsync(s_second, s_third);
+        await _run.RestartAsync();
+
+        Withdraw(_run, s_third, s_second);
+        await OfferAsync(s_first);
+        await PlayAsync(s_minute);
+
+        Assert.Equal((NameOf(s_first), null, null), (Told().Model, Told().Previous, Told().Trial));
+    }
+
+    [Fact]
+    public async Task A_withdrawn_model_goes_although_no_other_has_arrived_and_has_a_trial_when_it_is_rolled_out_again()
+    {
+        await OfferAsync(s_second);
+        await PlayAsync(2 * s_minute);
+
+        Withdraw(_run, s_second);
+        _run.Models.Offer(new Dictionary<string, string>(StringComparer.Ordinal) { ["machines"] = ContentExchange.HashOf(s_first) });
+        await PlayAsync(2 * s_minute);
+        Assert.Contains($"{NameOf(s_second)} was taken back", Told().Waiting, StringComparison.Ordinal);
+        Assert.DoesNotContain("\"class\":\"", _run.Board.Retained[("press-1", LiveKind.State)], StringComparison.Ordinal);
+
+        Withdraw(_run);
+        await UseAndTryAsync(s_first, s_second);
+    }
+
+    [Fact]
+    public async Task The_trial_of_a_withdrawn_model_ends_also_if_a_third_one_is_offered()
+    {
+        await UseAndTryAsync(s_first, s_third);
+
+        Withdraw(_run, s_third);
+        await OfferAsync(s_second);
+        await PlayAsync(s_minute);
+
+        Assert.Equal((NameOf(s_first), NameOf(s_second)), (Told().Model, Told().Trial?.Model));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_withdrawn_file_stays_if_its_version_is_named_or_another_job_has_withdrawn_it(bool isNamed)
+    {
+        var name = isNamed ? NameOf(s_first) : "machines";
+        var run = Played(name);
+        await run.Models.KeepAsync(s_first, CancellationToken.None);
+        Withdraw(run, s_first);
+        run.Models.Offer(
+            new Dictionary<string, string>(StringComparer.Ordinal)
+            {
+                [name] = ContentExchange.HashOf(s_first),
+                [isNamed ? "machines" : "other"] = ContentExchange.HashOf(s_second),
+            }
+        );
+
+        await PlayAsync(run, 2 * s_minute);
+
+        Assert.Equal((NameOf(s_first), 2), (Told(run).Model, Told(run).Classes?.Count));
+    }
+
+    [Fact]
+    public async Task The_report_has_the_refusal_of_the_controller_while_it_lasts()
+    {
+        _run.Models.Refusals = new Dictionary<string, string>(StringComparer.Ordinal) { ["machines"] = "it is in no group" };
+        await PlayAsync(s_minute);
+        Assert.Equal(("it is in no group", null), (Told().Refused, Told().Waiting));
+
+        _run.Models.Refusals = null;
+        await PlayAsync(s_minute);
+        Assert.Null(Told().Refused);
+    }
+
+    private static void Withdraw(PlayedRun watched, params byte[][] files) =>
+        watched.Models.Withdrawn = [.. files.Select(static file => ContentExchange.HashOf(file)[..8])];
+
+    private async Task UseAndTryAsync(byte[] used, byte[] tried)
+    {
+        await OfferAsync(used);
+        await PlayAsync(s_minute);
+        await OfferAsync(tried);
+        await PlayAsync(s_minute);
+        Assert.Equal((NameOf(used), NameOf(tried)), (Told().Model, Told().Trial?.Model));
     }
 
     private static PlayedRun Played(string model) =>
