@@ -19,6 +19,9 @@ internal sealed class SimulatedStore : IStateStore
         _blobs = new(original?._blobs ?? []);
     }
 
+    /// <summary>Commits wait for this task, as those of an agent wait for room on its disk.</summary>
+    public Task Room { get; set; } = Task.CompletedTask;
+
     public int Items => _documents.Count + _blobs.Count;
 
     public long Bytes => _documents.Values.Concat(_blobs.Values).Sum(static bytes => bytes.LongLength);
@@ -45,8 +48,9 @@ internal sealed class SimulatedStore : IStateStore
         }
     }
 
-    public ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken)
+    public async ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken)
     {
+        await Room.WaitAsync(cancellationToken);
         lock (_documents)
         {
             foreach (var change in changes)
@@ -61,8 +65,6 @@ internal sealed class SimulatedStore : IStateStore
                 }
             }
         }
-
-        return ValueTask.CompletedTask;
     }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;

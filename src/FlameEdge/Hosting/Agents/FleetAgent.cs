@@ -147,7 +147,15 @@ public sealed partial class FleetAgent : IDisposable
     {
         await _notices.PostAsync(cancellationToken);
         var heartbeat = new Heartbeat(_core, _tasks);
-        await TaskGroup.RunAsync(cancellationToken, _notices.RunAsync, WatchTaskAsync, heartbeat.RunAsync, TurnAsync, FetchModelsAsync);
+        await TaskGroup.RunAsync(
+            cancellationToken,
+            _notices.RunAsync,
+            WatchTaskAsync,
+            token => _tasks.RunAsync(_changing, token),
+            heartbeat.RunAsync,
+            TurnAsync,
+            FetchModelsAsync
+        );
     }
 
     private Task FetchModelsAsync(CancellationToken cancellationToken) =>
@@ -223,16 +231,10 @@ public sealed partial class FleetAgent : IDisposable
             _notices.Changed();
             while (await next)
             {
-                await TakeAsync(notices.Current, cancellationToken);
+                await _tasks.TakeAsync(notices.Current, cancellationToken);
                 next = notices.MoveNextAsync().AsTask();
             }
         }
-    }
-
-    private async Task TakeAsync(Bulletin task, CancellationToken cancellationToken)
-    {
-        using var held = await _changing.EnterAsync(cancellationToken);
-        await _tasks.TakeAsync(task, cancellationToken);
     }
 
     // The main loop. It does periodic work, and a watchdog checks that it keeps running.
@@ -294,8 +296,7 @@ public sealed partial class FleetAgent : IDisposable
         if (await _setup.Bulletin.ReadAsync(topic, s_rereadBound, cancellationToken) is { } notice)
         {
             _core.MustReadTask = false;
-            await TakeAsync(notice, cancellationToken);
-            _tasks.Recheck();
+            await _tasks.TakeAsync(notice, cancellationToken);
         }
     }
 

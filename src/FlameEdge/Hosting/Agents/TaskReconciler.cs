@@ -1,11 +1,13 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
+using FlameEdge.Waiting;
 using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Applies an agent's tasks: checks their sender, and keeps each listed job running. Calls must not overlap.</summary>
+/// <summary>Applies an agent's tasks: checks their sender, and keeps each listed job running.</summary>
+/// <remarks>Storing a task may wait for a full disk. The folders that later tasks remove are deleted meanwhile.</remarks>
 internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
 {
     private static readonly TimeSpan s_publishTimeout = TimeSpan.FromSeconds(5);
@@ -13,6 +15,11 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     private readonly Dictionary<JobId, (AgentJob Job, Task Over)> _ending = [];
     private readonly Lock _gate = new();
     private readonly ILogger _logger = core.Setup.Loggers.CreateLogger<TaskReconciler>();
+    private readonly Signal _arrivals = new();
+    private volatile AcceptedTask? _newest;
+
+    // The jobs that had a folder before the first task. Some may have ended or moved while the agent was stopped.
+    private List<JobId>? _formerJobs;
 
     /// <summary>The revision of the last applied task; 0 if none was applied in this session.</summary>
     public long Revision { get; private set; }
@@ -44,7 +51,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         }
     }
 
-    /// <summary>Applies a received task. Receiving the same task again changes nothing.</summary>
+    /// <summary>Accepts a task in place of one that still waits. Receiving the same task again changes nothing.</summary>
     public async Task TakeAsync(Bulletin notice, CancellationToken cancellationToken)
     {
         if (notice.Json.IsEmpty)
@@ -59,38 +66,32 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             return;
         }
 
-        if (RefusalOf(task, notice.Signature) is { } refusal)
+        if (Accept(task, notice.Signature) is { } refusal)
         {
             await RefuseAsync(refusal, cancellationToken);
             return;
         }
 
-        var obeyed = memory.Known with
-        {
-            Epoch = task.Epoch,
-            Controller = task.Controller,
-            Revision = task.Revision,
-            SignedTask = notice.Signature?.Signer is null ? memory.Known.SignedTask : notice.Signature.Hash,
-        };
-        if (obeyed != memory.Known)
-        {
-            await memory.KeepAsync(obeyed, cancellationToken);
-        }
+        core.Kept.DeleteNamed();
+        _arrivals.Send();
+    }
 
-        // These jobs ended or moved while the agent was stopped.
-        var left = Controller is null ? core.Kept.SetAside.Select(static key => key.Job).Distinct().ToList() : [];
-        await core.Kept.FollowAsync(task, cancellationToken);
-        Act(task);
-        await core.Kept.TidyAsync(cancellationToken);
-        Controller = new(task.Controller);
-        core.Setup.Models?.Withdrawn = task.Withdrawn;
-        core.Setup.Models?.Offer(task.Models ?? new Dictionary<string, string>(StringComparer.Ordinal));
-        Revision = task.Revision;
-        core.TaskWasRead();
-        core.Changed();
-        foreach (var job in left.Except(Jobs.Select(static job => job.Key.Job)))
+    /// <summary>Stores and applies the newest accepted task, until cancelled.</summary>
+    /// <param name="changing">The lock for changes of the agent's stored values.</param>
+    public async Task RunAsync(AsyncLock changing, CancellationToken cancellationToken)
+    {
+        AcceptedTask? applied = null;
+        while (true)
         {
-            await core.ClearNoticesOfAsync(job);
+            var arrival = _arrivals.Next;
+            if (_newest is { } newest && !ReferenceEquals(newest, applied))
+            {
+                using var held = await changing.EnterAsync(cancellationToken);
+                await ApplyAsync(newest, cancellationToken);
+                applied = newest;
+            }
+
+            await arrival.WaitAsync(cancellationToken);
         }
     }
 
@@ -115,7 +116,57 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         }
     }
 
-    private string? RefusalOf(AgentTask task, NoticeSignature? signature)
+    // Returns why the task is refused. A deleted job stops at once, because its folder may be what fills the disk.
+    private string? Accept(AgentTask task, NoticeSignature? signature)
+    {
+        lock (_gate)
+        {
+            var last = _newest?.AddTo(memory.Known) ?? memory.Known;
+            if (RefusalOf(task, signature, last) is { } refusal)
+            {
+                return refusal;
+            }
+
+            _formerJobs ??= [.. core.Kept.SetAside.Select(static key => key.Job).Distinct()];
+            core.Kept.NoteRemovals(task);
+            End(core.Kept.IsNamed);
+            _newest = new(task, signature?.Signer is null ? last.SignedTask : signature.Hash);
+            return null;
+        }
+    }
+
+    private async Task ApplyAsync(AcceptedTask accepted, CancellationToken cancellationToken)
+    {
+        if (accepted.AddTo(memory.Known) is var obeyed && obeyed != memory.Known)
+        {
+            await memory.KeepAsync(obeyed, cancellationToken);
+        }
+
+        var task = accepted.Task;
+        var left = Controller is null ? _formerJobs ?? [] : [];
+        await core.Kept.FollowAsync(task, cancellationToken);
+        Act(task);
+        await core.Kept.TidyAsync(cancellationToken);
+        Controller = new(task.Controller);
+        core.Setup.Models?.Withdrawn = task.Withdrawn;
+        core.Setup.Models?.Refusals = task.RefusedModels;
+        core.Setup.Models?.Offer(task.Models ?? new Dictionary<string, string>(StringComparer.Ordinal));
+        var isRepeated = Revision == task.Revision;
+        Revision = task.Revision;
+        core.TaskWasRead();
+        core.Changed();
+        if (isRepeated)
+        {
+            Recheck(); // Workers that have lost the broker wait for this task.
+        }
+
+        foreach (var job in left.Except(Jobs.Select(static job => job.Key.Job)))
+        {
+            await core.ClearNoticesOfAsync(job);
+        }
+    }
+
+    private string? RefusalOf(AgentTask task, NoticeSignature? signature, RememberedAgent last)
     {
         var senders = core.Setup.Senders();
         if (!senders.MayControl(task.Controller))
@@ -123,16 +174,13 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             return $"the gateway's policy does not allow the controller '{task.Controller}'";
         }
 
-        if (
-            senders.SignatureFault(signature, task.Controller) is { } fault
-            && (signature is null || signature.Hash != memory.Known.SignedTask)
-        )
+        if (senders.SignatureFault(signature, task.Controller) is { } fault && (signature is null || signature.Hash != last.SignedTask))
         {
             return fault;
         }
 
         // The epoch of a controller that is no longer allowed is ignored. Removing its name from the list thus repairs the fleet.
-        var known = memory.Known is { Controller: { } former } && !senders.MayControl(former) ? new() : memory.Known;
+        var known = last is { Controller: { } former } && !senders.MayControl(former) ? new() : last;
         return task.Epoch < known.Epoch
                 ? $"{task.Controller} sent epoch {task.Epoch}, but the agent follows {known.Controller} with epoch {known.Epoch}"
             : task.Epoch == known.Epoch && known.Controller is { } obeyed && obeyed != task.Controller
@@ -147,13 +195,10 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         var listed = task.Jobs.ToDictionary(job => new JobKey(new(job.Job), job.Generation));
         lock (_gate)
         {
-            foreach (var job in _jobs.Values.Where(job => !listed.ContainsKey(job.Key)).ToList())
-            {
-                _jobs.Remove(job.Key);
-                _ending[job.Key.Job] = (job, EndAsync(job, OverOf(job.Key.Job)));
-            }
+            End(key => !listed.ContainsKey(key));
 
-            foreach (var (key, wanted) in listed)
+            // A later task may have deleted a job while this one waited for the disk.
+            foreach (var (key, wanted) in listed.Where(job => !core.Kept.IsNamed(job.Key)))
             {
                 if (_jobs.TryGetValue(key, out var job))
                 {
@@ -168,6 +213,16 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         }
     }
 
+    // The caller holds the lock.
+    private void End(Func<JobKey, bool> isOver)
+    {
+        foreach (var job in _jobs.Values.Where(job => isOver(job.Key)).ToList())
+        {
+            _jobs.Remove(job.Key);
+            _ending[job.Key.Job] = (job, EndAsync(job, OverOf(job.Key.Job)));
+        }
+    }
+
     private Task OverOf(JobId job) => _ending.TryGetValue(job, out var former) ? former.Over : Task.CompletedTask;
 
     // Runs in the background, so a worker with a long step delays only its own job's next submission.
@@ -178,6 +233,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         {
             await Task.WhenAll(before, job.EndAsync());
             core.Kept.Close(job);
+            core.Kept.DeleteNamed();
             await core.Kept.TidyAsync(CancellationToken.None);
         }
         catch (Exception error)
@@ -221,4 +277,16 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         Message = "Stopping job {Job} has failed; its folder stays at least until the agent's next start"
     )]
     private partial void LogNotStopped(string job, Exception error);
+
+    private sealed record AcceptedTask(AgentTask Task, string? SignedTask)
+    {
+        public RememberedAgent AddTo(RememberedAgent known) =>
+            known with
+            {
+                Epoch = Task.Epoch,
+                Controller = Task.Controller,
+                Revision = Task.Revision,
+                SignedTask = SignedTask,
+            };
+    }
 }

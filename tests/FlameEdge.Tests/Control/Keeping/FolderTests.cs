@@ -37,6 +37,29 @@ public sealed class FolderTests : IAsyncLifetime
         _fleet.PassUntil(() => device.IsWorking);
     }
 
+    [Theory]
+    [InlineData("stopped")]
+    [InlineData("running")]
+    public void A_deleted_job_leaves_a_full_disk_although_an_earlier_task_waits_for_room(string state)
+    {
+        _fleet.Run(SimulatedJobs.Canoe(), JobPhase.Running);
+        _fleet.Ask(state);
+        _fleet.Pass(SimulatedFleet.Step);
+        var device = _fleet.Devices[0];
+        var room = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        device.Disk.State.Room = room.Task;
+        _fleet.Submit(state == "stopped" ? SimulatedJobs.Flat(100) : """{"state":"paused"}""");
+        _fleet.PassUntil(() => _fleet.TaskOf(device)?.Revision > device.State?.Revision);
+
+        _fleet.Ask("deleted");
+
+        _fleet.PassUntil(() => device.Disk.Jobs.IsEmpty);
+        room.SetResult();
+        _fleet.PassUntil(() => _fleet.TaskOf(device)?.Revision == device.State?.Revision);
+        Assert.Empty(device.Disk.Jobs);
+        Assert.Single(device.Disk.Deleted);
+    }
+
     [Fact]
     public async Task A_renamed_gateway_keeps_its_site()
     {

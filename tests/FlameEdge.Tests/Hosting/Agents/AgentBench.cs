@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
@@ -303,7 +304,7 @@ internal sealed class AgentBench : IAsyncDisposable
     /// <summary>State stores that outlive the agent, as a disk does.</summary>
     public sealed class MemoryFolders : IJobFolders, IDisposable
     {
-        private readonly Dictionary<JobKey, MemoryStateStore> _stores = [];
+        private readonly ConcurrentDictionary<JobKey, MemoryStateStore> _stores = [];
         private readonly TemporaryFolder _files = new();
 
         public List<JobKey> Deleted { get; } = [];
@@ -317,7 +318,7 @@ internal sealed class AgentBench : IAsyncDisposable
         public void Delete(JobKey job)
         {
             Deleted.Add(job);
-            _stores.Remove(job);
+            _stores.TryRemove(job, out _);
         }
 
         public void Dispose() => _files.Dispose();

@@ -23,6 +23,10 @@ internal sealed partial class KeptJobs(AgentCore core)
     private readonly ILogger _logger = core.Setup.Loggers.CreateLogger<KeptJobs>();
     private readonly AsyncLock _gate = new();
     private readonly ConcurrentDictionary<AgentJob, bool> _open = [];
+
+    // Unlike the gate, this lock is never held while a write waits for the disk.
+    private readonly Lock _deleting = new();
+    private volatile HashSet<string> _named = [];
     private HashSet<JobKey> _listed = [];
 
     // In the order in which tasks last listed them.
@@ -39,6 +43,31 @@ internal sealed partial class KeptJobs(AgentCore core)
             ?? [];
         _known.RemoveAll(static job => job is not { Job: not null, Generation: not null });
         SetAside = Folders.List();
+    }
+
+    /// <summary>Notes in memory which folders the newest task removes.</summary>
+    public void NoteRemovals(AgentTask task)
+    {
+        lock (_deleting)
+        {
+            _named = [.. (task.Remove ?? []).Except(task.Jobs.Select(static job => $"{job.Job}.{job.Generation}"), StringComparer.Ordinal)];
+        }
+    }
+
+    /// <summary>True if the newest task removes this folder.</summary>
+    public bool IsNamed(JobKey key) => _named.Contains(key.ToString());
+
+    /// <summary>Deletes the closed folders that the newest task removes. It stores nothing, so it works on a full disk.</summary>
+    public void DeleteNamed()
+    {
+        lock (_deleting)
+        {
+            // A folder without a record may have a privacy ledger, which must be copied first.
+            foreach (var key in _known.Select(static job => job.Key()).Where(IsNamed).Except(_open.Keys.Select(static job => job.Key)))
+            {
+                DeleteUnwanted(key);
+            }
+        }
     }
 
     /// <summary>Stores which folders a task uses and which it removes. Call it before the agent confirms the task.</summary>
@@ -91,7 +120,7 @@ internal sealed partial class KeptJobs(AgentCore core)
         var idle = Idle().ToLookup(static job => job.IsUnwanted);
         foreach (var job in idle[true])
         {
-            await DeleteAsync(job, bound: null, cancellationToken);
+            DeleteUnwanted(job.Key());
         }
 
         foreach (var job in idle[false].GroupBy(static job => job.Job).SelectMany(static runs => runs.SkipLast(MaxSetAsideOfJob)))
@@ -157,14 +186,24 @@ internal sealed partial class KeptJobs(AgentCore core)
         core.Changed();
     }
 
-    private async Task DeleteAsync(KeptJob job, string? bound, CancellationToken cancellationToken)
+    private void DeleteUnwanted(JobKey key)
+    {
+        lock (_deleting)
+        {
+            if (Folders.List().Contains(key))
+            {
+                Folders.Delete(key);
+                LogDeleted(key);
+            }
+        }
+    }
+
+    private async Task DeleteAsync(KeptJob job, string bound, CancellationToken cancellationToken)
     {
         var key = job.Key();
-        Folders.Delete(key);
-        if (bound is null)
+        lock (_deleting)
         {
-            LogDeleted(key);
-            return;
+            Folders.Delete(key);
         }
 
         var removed = new AgentEvent
