@@ -1,6 +1,7 @@
 using FlameEdge.Cli.Operating;
 using FlameEdge.Cli.Output;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Diagnostics;
 using FlameEdge.Operating;
 using FlameEdge.Topology;

@@ -47,7 +47,7 @@ internal sealed class LearnFile(string folder, string dataset)
             );
         }
 
-        return isShared && Control.Jobs.JobText.IsLive(parcel.Text)
+        return isShared && Control.Jobs.Texts.JobText.IsLive(parcel.Text)
             ? throw new TopologyException(
                 $"{Path} has your changes, and is not a job with a shared model. Delete it, or leave out --shared"
             )

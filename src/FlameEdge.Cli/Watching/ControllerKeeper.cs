@@ -2,6 +2,7 @@ using FlameEdge.Agent.Files;
 using FlameEdge.Agent.Output;
 using FlameEdge.Channels;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Diagnostics;
 using FlameEdge.Hosting;
 using FlameEdge.Hosting.Agents;

@@ -1,4 +1,5 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;

@@ -1,6 +1,9 @@
 using System.ComponentModel;
 using System.Text.Json;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Members;
+using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;

@@ -1,5 +1,7 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Live;
 using FlameEdge.Live.Devices;
 using FlameEdge.Live.Notifying;

@@ -1,7 +1,9 @@
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Requests;
 using FlameEdge.Tests.Control.Jobs;
 
 namespace FlameEdge.Tests.Control.Fleet;

@@ -2,6 +2,8 @@ using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Listening;
 using FlameEdge.Tests.Control.Jobs;
 using FlameEdge.Topology;
 

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Members;
+using FlameEdge.Control.Jobs.Placing;
 
 namespace FlameEdge.Tests.Control.Jobs;
 

@@ -4,6 +4,7 @@ using CsCheck;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Members;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 

@@ -1,5 +1,5 @@
 using FlameEdge.Channels.Presence;
-using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Agents;
 
 namespace FlameEdge.Tests.Control.Jobs;
 

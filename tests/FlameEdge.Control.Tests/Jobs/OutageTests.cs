@@ -1,6 +1,8 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Posting;
 
 namespace FlameEdge.Tests.Control.Jobs;
 

@@ -3,6 +3,7 @@ using CsCheck;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Testing;
 
 namespace FlameEdge.Tests.Control.Jobs;

@@ -4,6 +4,8 @@ using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Members;
 using FlameEdge.Federated;
 using FlameEdge.State;
 using FlameEdge.Topology;

@@ -1,7 +1,6 @@
 using System.Text;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs;
 
 namespace FlameEdge.Tests.Control.Jobs;
 

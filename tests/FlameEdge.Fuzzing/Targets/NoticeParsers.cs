@@ -19,7 +19,7 @@ namespace FlameEdge.Fuzzing.Targets;
 /// <summary>The JSON that programs and people send each other.</summary>
 internal static class NoticeParsers
 {
-    private const string Intake = "Control.Jobs.NoticeIntake Control.Fleet.NoticeValues";
+    private const string Intake = "Control.Jobs.Listening.NoticeIntake Control.Fleet.NoticeValues";
 
     public static Parser[] All() => [.. Parsers().Select(static parser => parser with { Editor = JsonEditor.Apply })];
 
@@ -43,19 +43,19 @@ internal static class NoticeParsers
         );
         yield return Of(
             "request of an operator",
-            "Control.Jobs.OperatorIntake Control.Jobs.JobRequests Control.Jobs.SubmissionChecks",
+            "Control.Jobs.Requests.OperatorIntake Control.Jobs.Requests.JobRequests Control.Jobs.Requests.SubmissionChecks",
             BulletinTopic.OfJob(new("demo"), new("op"), BulletinKind.Desired),
             () => [Parts.Of(ScriptedFleet.Job(datasets: "[{'name':'all','onBoard':'d-*'}]")), Parts.Of("{'state':'stop'}")]
         );
         yield return Of(
             "configuration of a controller",
-            "Control.Jobs.OperatorIntake Control.Jobs.FleetRoster",
+            "Control.Jobs.Requests.OperatorIntake Control.Jobs.Agents.FleetRoster",
             BulletinTopic.OfFleet(new("controller"), BulletinKind.Config),
             () => [Parts.Of("{'draining':['a'],'replaced':{'b':'c'},'forgotten':{'a':true}}")]
         );
         yield return Of(
             "result of a round",
-            "Rounds.ConfusionMatrixJson Control.Jobs.TopAggregatorReport Control.Jobs.JobProgress",
+            "Rounds.ConfusionMatrixJson Control.Jobs.Life.TopAggregatorReport Control.Jobs.Life.JobProgress",
             BulletinTopic.OfJob(new("demo"), new("a"), BulletinKind.Round),
             () =>
                 [

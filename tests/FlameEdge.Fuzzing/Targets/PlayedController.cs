@@ -1,7 +1,8 @@
 using System.Text.Json;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Fuzzing.Inputs;
 using FlameEdge.Tests.Control.Jobs;
 

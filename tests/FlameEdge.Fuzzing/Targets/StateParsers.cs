@@ -54,7 +54,7 @@ internal static class StateParsers
             },
             new(
                 "jobs of a controller",
-                "Control.Jobs.ControllerJson",
+                "Control.Jobs.Life.ControllerJson",
                 () => [PlayedController.Stored()],
                 PlayedController.Load,
                 typeof(StateException)

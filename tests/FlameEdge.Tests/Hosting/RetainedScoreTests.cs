@@ -3,6 +3,7 @@ using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Posting;
 using FlameEdge.Hosting;
 using FlameEdge.Rounds;
 using FlameEdge.Tasklets;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 

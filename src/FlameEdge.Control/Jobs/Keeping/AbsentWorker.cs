@@ -1,3 +1,5 @@
+using FlameEdge.Control.Jobs.Life;
+
 namespace FlameEdge.Control.Jobs.Keeping;
 
 /// <summary>A worker whose dataset has left its job, and may return.</summary>

@@ -1,4 +1,6 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Life;
 
 namespace FlameEdge.Control.Jobs.Keeping;
 

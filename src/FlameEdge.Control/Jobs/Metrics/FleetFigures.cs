@@ -1,3 +1,5 @@
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Metrics;

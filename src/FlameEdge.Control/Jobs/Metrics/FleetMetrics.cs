@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Metrics;

@@ -1,3 +1,4 @@
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Metrics;

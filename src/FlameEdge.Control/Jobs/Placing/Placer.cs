@@ -1,4 +1,5 @@
 using System.Collections.ObjectModel;
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Placing;

@@ -1,6 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Texts;
 
 namespace FlameEdge.Control.Jobs.Repeating;
 

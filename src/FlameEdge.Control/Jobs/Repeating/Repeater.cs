@@ -1,3 +1,6 @@
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
+
 namespace FlameEdge.Control.Jobs.Repeating;
 
 /// <summary>Starts jobs again when their next run is due. If the controller has missed several runs, it starts only one.</summary>

@@ -1,3 +1,4 @@
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Repeating;

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Slices;

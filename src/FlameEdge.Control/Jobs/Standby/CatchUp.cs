@@ -1,5 +1,8 @@
 using System.Globalization;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
 
 namespace FlameEdge.Control.Jobs.Standby;
 

@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Diagnostics;
 using FlameEdge.Waiting;
 

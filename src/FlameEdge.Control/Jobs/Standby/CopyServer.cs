@@ -1,6 +1,8 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.State;
 using FlameEdge.Topology;
 

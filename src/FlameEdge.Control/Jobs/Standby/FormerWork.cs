@@ -1,5 +1,8 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Posting;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Standby;

@@ -1,5 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Posting;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Standby;

@@ -1,5 +1,7 @@
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Diagnostics;
 using FlameEdge.State;
 

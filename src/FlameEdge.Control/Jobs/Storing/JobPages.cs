@@ -1,3 +1,5 @@
+using FlameEdge.Control.Jobs.Life;
+
 namespace FlameEdge.Control.Jobs.Storing;
 
 /// <summary>The parts of a large job's record that are stored as content, by their SHA-256.</summary>

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.State;
 
 namespace FlameEdge.Control.Jobs.Storing;

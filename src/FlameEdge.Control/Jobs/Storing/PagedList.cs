@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization.Metadata;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Controlling;
 
 namespace FlameEdge.Control.Jobs.Storing;
 

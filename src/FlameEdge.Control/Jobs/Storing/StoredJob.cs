@@ -2,6 +2,9 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Members;
 using FlameEdge.State;
 
 namespace FlameEdge.Control.Jobs.Storing;

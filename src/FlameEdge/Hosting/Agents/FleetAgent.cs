@@ -1,6 +1,7 @@
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
-using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Members;
+using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;

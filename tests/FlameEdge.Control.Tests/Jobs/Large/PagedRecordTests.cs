@@ -3,6 +3,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Tests.Control.Jobs.Large;

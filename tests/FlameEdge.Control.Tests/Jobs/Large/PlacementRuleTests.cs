@@ -1,7 +1,10 @@
 using System.Text.Json;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Placing;
+using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Tests.Control.Jobs.Large;

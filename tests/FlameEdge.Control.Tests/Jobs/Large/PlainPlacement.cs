@@ -1,5 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Models.Declared;
 using FlameEdge.Topology;

@@ -3,6 +3,7 @@ using FlameEdge.Channels.InMemory;
 using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.State;
 using FlameEdge.Testing;
 using FlameEdge.Topology;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using FlameEdge.Channels;
-using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Testing;
 using FlameEdge.Topology;
 

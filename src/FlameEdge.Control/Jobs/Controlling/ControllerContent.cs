@@ -1,0 +1,201 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Content;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Placing;
+using FlameEdge.Control.Jobs.Results;
+using FlameEdge.Diagnostics;
+using FlameEdge.State;
+
+namespace FlameEdge.Control.Jobs.Controlling;
+
+/// <summary>The controller's large files: it fetches job files and checkpoints, makes models, and deletes what no job uses.</summary>
+internal sealed class ControllerContent : IAsyncDisposable
+{
+    private readonly ControllerParts _parts;
+    private readonly ControllerWork _work;
+    private readonly IBlobStore _blobs;
+    private readonly JobContentChannels _channels;
+    private readonly ModelMaker? _maker;
+    private readonly HashSet<string> _arriving = new(StringComparer.Ordinal);
+
+    // While a model is made nothing is deleted, because its file belongs to no job yet.
+    private readonly HashSet<ModelOrder> _making = [];
+    private bool _hasWaste;
+
+    public ControllerContent(ControllerParts parts, ControllerWork work, IChannelBackend backend)
+    {
+        _parts = parts;
+        _work = work;
+        _blobs = parts.State.BlobsOf(ContentEndpoint.Controller);
+        _maker = parts.MakeModel is { } make ? new(_blobs, make) : null;
+
+        // A channel's receive loop must not wait. If this note is dropped, the next checkpoint replaces it.
+        _channels = new(backend, _blobs, parts.Options, parts.Time, (job, agent, note) =>
+            parts.Inbox.PostOrDrop(_ => Offer(job, agent, note))
+        );
+    }
+
+    /// <summary>Stores the content that a review has made.</summary>
+    public async Task StoreAsync(Effects effects, CancellationToken cancellationToken)
+    {
+        foreach (var (job, slices) in effects.Slices)
+        {
+            _channels.Serve(job, slices);
+        }
+
+        foreach (var (_, content) in effects.Content)
+        {
+            await _blobs.PutAsync(new(content), cancellationToken);
+        }
+    }
+
+    /// <summary>Opens and closes the jobs' <c>spec</c> channels.</summary>
+    public async Task OpenChannelsAsync(Effects effects, CancellationToken cancellationToken)
+    {
+        var members = _parts.Core.ChannelMembers;
+        var wanted = members.Wanted(_parts.Inbox.Now, effects);
+        foreach (var (job, refusal) in await _channels.OpenAsync(wanted, _parts.Core.Epoch, cancellationToken))
+        {
+            members.Opened(job, refusal, _parts.Inbox.Now, effects);
+        }
+    }
+
+    /// <summary>Starts the fetches and models that a review asks for, and deletes unused content.</summary>
+    /// <param name="kept">Content that a standby may still fetch.</param>
+    public async Task FollowAsync(Effects effects, IEnumerable<string> kept, CancellationToken cancellationToken)
+    {
+        foreach (var submission in effects.Fetches)
+        {
+            _work.Start($"files of {submission.Job}", token => FetchFilesAsync(submission, token));
+        }
+
+        effects.Checkpoints.ForEach(wanted => Offer(wanted.Job, wanted.Agent, wanted.Note));
+        foreach (var order in effects.Models)
+        {
+            if (_maker is { } maker && _making.Add(order))
+            {
+                _work.Start($"model of {order.Job}", token => MakeModelAsync(maker, order, token));
+            }
+        }
+
+        _hasWaste |= effects.HasWaste;
+        if (_hasWaste && _making.Count == 0)
+        {
+            await SweepAsync(kept, cancellationToken);
+        }
+    }
+
+    /// <inheritdoc/>
+    public ValueTask DisposeAsync() => _channels.DisposeAsync();
+
+    // A job has one fetch at a time. Other offers are skipped, because a later round's checkpoint is more useful once the fetch ends.
+    private void Offer(string job, string agent, CheckpointNote note)
+    {
+        var name = $"checkpoint of {job}";
+        if (_parts.Core.Lives.GetValueOrDefault(job) is { } life && life.Wants(note, agent) && !_work.IsRunning(name))
+        {
+            life.IsCheckpointArriving = true;
+            _arriving.Add(note.Hash);
+
+            // Earlier releases name no generation, and the job may be replaced during the fetch.
+            var offer = note with { Generation = life.Record.Generation };
+            _work.Start(name, token => FetchCheckpointAsync(job, agent, offer, token));
+        }
+    }
+
+    private async Task FetchCheckpointAsync(string job, string agent, CheckpointNote note, CancellationToken cancellationToken)
+    {
+        var fault = await FetchAsync(job, agent, [note.Hash], cancellationToken);
+        if (fault is not null)
+        {
+            _parts.Log.LogNotFetched(job, fault);
+        }
+
+        await _parts.Inbox.PostAsync(Keep, cancellationToken);
+
+        void Keep(Moment now)
+        {
+            _arriving.Remove(note.Hash);
+            _hasWaste = true;
+            var life = _parts.Core.Lives.GetValueOrDefault(job);
+            life?.IsCheckpointArriving = false;
+            if (fault is null && life?.Wants(note, agent) == true)
+            {
+                life.Keep(note with { Generation = null });
+            }
+        }
+    }
+
+    private async Task FetchFilesAsync(Submission submission, CancellationToken cancellationToken)
+    {
+        var hashes = submission.Wish.Files?.Values.Distinct(StringComparer.Ordinal) ?? [];
+        var fault = await FetchAsync(submission.Job, submission.Operator, hashes, cancellationToken);
+        var examined = fault is null ? await ExamineAsync(submission, cancellationToken) : submission;
+        await _parts.Inbox.PostAsync(now => _parts.Core.Requests.Fetched(examined, fault, now), cancellationToken);
+    }
+
+    private async Task<Submission> ExamineAsync(Submission submission, CancellationToken cancellationToken)
+    {
+        try
+        {
+            if (WholeFiles.FileOf(submission.Wish) is not { } hash || await _blobs.ReadAsync(hash, cancellationToken) is not { } file)
+            {
+                return submission;
+            }
+
+            bool? isWhole = _parts.NeedsWholeFile is { } examine ? await Task.Run(() => examine(file), cancellationToken) : null;
+            return submission with { NeedsWholeFile = isWhole, ModelFileBytes = file.Length };
+        }
+        catch (Exception error) when (error is StateException or IOException)
+        {
+            // The agents report the file when they cannot fetch it.
+            return submission;
+        }
+    }
+
+    // Returns the reason for a failure, or null. A full disk counts as a failure, so that the operator or the job does not wait forever.
+    private async Task<string?> FetchAsync(string job, string agent, IEnumerable<string> hashes, CancellationToken cancellationToken)
+    {
+        try
+        {
+            foreach (var hash in hashes)
+            {
+                await _channels.FetchAsync(job, agent, hash, cancellationToken);
+            }
+
+            return null;
+        }
+        catch (Exception error) when (error is FlameEdgeException or IOException)
+        {
+            return error.Message;
+        }
+    }
+
+    private async Task MakeModelAsync(ModelMaker maker, ModelOrder order, CancellationToken cancellationToken)
+    {
+        var (model, fault) = await maker.MakeAsync(order, cancellationToken);
+        if (fault is not null)
+        {
+            _parts.Log.LogNoModel(order.Job, fault);
+        }
+
+        await _parts.Inbox.PostAsync(Keep, cancellationToken);
+
+        void Keep(Moment now)
+        {
+            _making.Remove(order);
+            _parts.Core.Models.Made(order, model);
+        }
+    }
+
+    private async Task SweepAsync(IEnumerable<string> kept, CancellationToken cancellationToken)
+    {
+        var used = _parts.Core.Used().Concat(kept).ToHashSet(StringComparer.Ordinal);
+        foreach (var hash in (await _blobs.ListAsync(cancellationToken)).Where(hash => !used.Contains(hash) && !_arriving.Contains(hash)))
+        {
+            await _blobs.DeleteAsync(hash, cancellationToken);
+        }
+
+        _hasWaste = false;
+    }
+}

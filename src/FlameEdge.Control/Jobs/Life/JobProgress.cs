@@ -1,0 +1,68 @@
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Members;
+
+namespace FlameEdge.Control.Jobs.Life;
+
+/// <summary>The phase and the reason that a job shows to operators.</summary>
+internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMembers members, JobEnding ending, ControllerOptions options)
+{
+    /// <summary>Why the controller cannot serve the job; null if it can.</summary>
+    public string? Obstacle { get; set; }
+
+    /// <summary>Updates the job's phase and reason. Returns true if the phase has changed.</summary>
+    public bool Update(FleetView fleet, Moment now, Effects effects)
+    {
+        record.HasRun |= record.Document is not null && record.Workers.TrueForAll(HasStarted);
+        MissingWorkers.Note(record, fleet, now);
+        var shortage = record is { Outcome: null, HasRun: true } ? QuorumCheck.Shortage(record, places.Reading) : null;
+        var before = record.Phase;
+        record.Phase = PhaseNow(fleet, now, shortage is not null);
+        if (record.Outcome is null)
+        {
+            record.Reason = (places.Reading, members.Warning) switch
+            {
+                ({ LacksData: true }, { } warning) => warning,
+                ({ Fault: { } fault }, { } warning) => $"{warning}; {fault}",
+                var (reading, warning) => reading.Fault
+                    ?? Obstacle
+                    ?? (shortage is null ? null : JobReasons.WithRefused(shortage, record))
+                    ?? AwaitedModel()
+                    ?? WorkerReasons()
+                    ?? warning,
+            };
+        }
+        else if (now.World - record.OverSince < options.StopGrace)
+        {
+            effects.Due(TimeSpan.FromSeconds(1));
+        }
+
+        return record.Phase != before;
+    }
+
+    private static bool HasStarted(WorkerRecord worker) =>
+        worker.Phase is WorkPhase.Running or WorkPhase.Waiting or WorkPhase.Done or WorkPhase.Failed
+        || worker is { Agent: null, Refused.Count: > 0 };
+
+    private JobPhase PhaseNow(FleetView fleet, Moment now, bool isShort) =>
+        record switch
+        {
+            { Outcome: JobPhase.Stopped } when !ending.IsQuiet(fleet, now) => JobPhase.Stopping,
+            { Outcome: { } outcome } => outcome,
+            { Wish: DesiredState.Pause } => JobPhase.Paused,
+            { Document: null } => JobPhase.Waiting,
+            _ when isShort => JobPhase.Waiting,
+            { HasRun: true } => JobPhase.Running,
+            _ => JobPhase.Deploying,
+        };
+
+    private string? AwaitedModel() =>
+        ending.Awaited is var (agent, note) ? $"waiting for the model of round {note.Round} from {agent}" : null;
+
+    private string? WorkerReasons()
+    {
+        var held = record.Workers.Where(worker => worker is { Why: not null, Phase: not WorkPhase.Running and not WorkPhase.Done });
+        return JobReasons.Sentences(held.Select(worker => (worker.Id, worker.Why!))) is { Length: > 0 } text ? text : null;
+    }
+}

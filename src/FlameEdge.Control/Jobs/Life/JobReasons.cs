@@ -1,0 +1,54 @@
+namespace FlameEdge.Control.Jobs.Life;
+
+/// <summary>Writes the readable reason for a job's state.</summary>
+internal static class JobReasons
+{
+    private const int Longest = 600;
+    private const int MaxWorkers = 4;
+
+    /// <summary>A reason, followed by the unplaced workers and why each agent refused them.</summary>
+    public static string WithUnplaced(string reason, JobRecord record) => With(reason, Unplaced(record));
+
+    /// <summary>A reason, followed by the workers that agents have refused and why.</summary>
+    public static string WithRefused(string reason, JobRecord record) =>
+        record.Workers.Exists(static worker => worker.MissingWhy == "refused") ? WithUnplaced(reason, record) : reason;
+
+    /// <summary>A reason, followed by all workers that took no part at the end and why.</summary>
+    public static string WithMissing(string reason, JobRecord record) =>
+        With(reason, Unplaced(record).Concat(MissingWorkers.AtEnd(record)));
+
+    /// <summary>A reason, followed by the round of the controller's model if that is not the last one.</summary>
+    public static string WithModelRound(string reason, JobRecord record) =>
+        record.Checkpoints is [var kept, ..] && kept.Round < record.Round
+            ? $"{reason}; the controller's model is of round {kept.Round}, and the last one is in results/{record.Job} "
+                + $"on {record.Workers.Find(worker => worker.Id == kept.Worker)?.Agent ?? "the aggregator's gateway"}"
+            : reason;
+
+    /// <summary>Workers with their reasons; equal reasons are named once.</summary>
+    public static string Sentences(IEnumerable<(string Worker, string Why)> found)
+    {
+        var whys = found
+            .GroupBy(entry => entry.Why, StringComparer.Ordinal)
+            .Select(group =>
+                $"{string.Join(", ", group.Take(MaxWorkers).Select(entry => entry.Worker))}"
+                + $"{(group.Count() > MaxWorkers ? $" and {group.Count() - MaxWorkers} more" : "")}: {group.Key}"
+            );
+        var text = string.Join("; ", whys);
+        return text.Length <= Longest ? text : $"{text[..Longest]}…";
+    }
+
+    private static string With(string reason, IEnumerable<(string Worker, string Why)> found) =>
+        Sentences(found) is { Length: > 0 } sentences ? $"{reason}; {sentences}" : reason;
+
+    private static IEnumerable<(string Worker, string Why)> Unplaced(JobRecord record) =>
+        record
+            .Workers.Where(worker => worker.Agent is null)
+            .Select(worker =>
+                (
+                    worker.Id,
+                    worker.Refused.Count > 0
+                        ? Placement.Grouped(worker.Refused.Select(refusal => (refusal.Value, refusal.Key)))
+                        : worker.Why ?? "no agent took it"
+                )
+            );
+}

@@ -1,0 +1,266 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Keeping;
+using FlameEdge.Control.Jobs.Members;
+using FlameEdge.Control.Jobs.Placing;
+using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Results;
+using FlameEdge.Control.Jobs.Standby;
+using FlameEdge.Control.Jobs.Storing;
+using FlameEdge.Control.Jobs.Texts;
+using FlameEdge.Rounds;
+
+namespace FlameEdge.Control.Jobs.Life;
+
+/// <summary>The stored state of a job. The controller stores each change before it publishes it.</summary>
+internal sealed class JobRecord
+{
+    public required string Job { get; set; }
+
+    public required string Generation { get; set; }
+
+    /// <summary>The last request acted on.</summary>
+    public string? Request { get; set; }
+
+    /// <summary>The job as it was submitted.</summary>
+    public required JsonElement Text { get; set; }
+
+    public Dictionary<string, string> Files { get; set; } = new(StringComparer.Ordinal);
+
+    public DateTimeOffset Submitted { get; set; }
+
+    /// <inheritdoc cref="TaskJob.Submission"/>
+    public int Submission { get; set; }
+
+    public DesiredState Wish { get; set; }
+
+    /// <summary>The job's outcome; null until the job has ended.</summary>
+    public JobPhase? Outcome { get; set; }
+
+    public DateTimeOffset? OverSince { get; set; }
+
+    /// <summary>When this controller last took the job back from one with another state; null for never.</summary>
+    public DateTimeOffset? TakenBackAt { get; set; }
+
+    /// <summary>The last published phase.</summary>
+    public JobPhase Phase { get; set; }
+
+    public string? Reason { get; set; }
+
+    /// <summary>
+    /// True if the job's document has the defaults of <see cref="FleetRounds"/>, and datasets are identified by agent and name. False if a
+    /// controller of the first release accepted the job; its document and names then stay unchanged.
+    /// </summary>
+    public bool IsByDevice { get; set; }
+
+    /// <summary>True if only agents that support <see cref="WholeFiles"/> train the model file. Decided when the job is accepted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool LearnsWholeFile { get; set; }
+
+    /// <summary>The size of the model file that came with the job; 0 if that is not known.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long ModelFileBytes { get; set; }
+
+    /// <summary>What placement needs to know of the job's model file.</summary>
+    [JsonIgnore]
+    public ModelFile ModelFile => new(LearnsWholeFile, ModelFileBytes);
+
+    /// <summary>The datasets on board that match the job's patterns, if they are identified by name alone.</summary>
+    public List<DatasetOnBoard> OnBoard { get; set; } = [];
+
+    /// <summary>The datasets on board that match the job's patterns, if they are identified by agent and name.</summary>
+    public List<JoinedDataset> Joined { get; set; } = [];
+
+    /// <summary>The labels that datasets of the job's own entries have taken from their agents; null for none.</summary>
+    public Dictionary<string, IReadOnlyDictionary<string, string>>? InheritedLabels { get; set; }
+
+    /// <summary>Names of datasets that have left the job. No other dataset gets them.</summary>
+    public List<string> UsedNames { get; set; } = [];
+
+    /// <summary>Maps each replaced agent to its replacement.</summary>
+    public Dictionary<string, string> Replaced { get; set; } = new(StringComparer.Ordinal);
+
+    /// <summary>SHA-256 of the newest document; null before the first.</summary>
+    public string? Document { get; set; }
+
+    public int Revision { get; set; }
+
+    public List<WorkerRecord> Workers { get; set; } = [];
+
+    /// <summary>Agents that have had a worker of this run, and may still have its folder.</summary>
+    public HashSet<string> FormerAgents { get; set; } = new(StringComparer.Ordinal);
+
+    /// <summary>Workers whose dataset has left the job. They keep their names, under which their state is stored.</summary>
+    public List<AbsentWorker> AbsentWorkers { get; set; } = [];
+
+    /// <summary>Datasets on board that have left the job. They get the same names when they return.</summary>
+    public List<JoinedDataset> AbsentDatasets { get; set; } = [];
+
+    /// <summary>The generations of the last runs before this one, the newest first.</summary>
+    public List<string> EarlierGenerations { get; set; } = [];
+
+    /// <summary>The next index of each role; names are never given twice.</summary>
+    public Dictionary<string, int> NextIndex { get; set; } = new(StringComparer.Ordinal);
+
+    /// <summary>True once all workers have run.</summary>
+    public bool HasRun { get; set; }
+
+    /// <summary>True once a round had a quorum.</summary>
+    public bool HasLearned { get; set; }
+
+    /// <summary>The last two checkpoints, the newest first.</summary>
+    public List<CheckpointNote> Checkpoints { get; set; } = [];
+
+    /// <summary>The checkpoint that a top aggregator has named as its last; null until one is done.</summary>
+    public CheckpointNote? LastCheckpoint { get; set; }
+
+    /// <summary>The model of an earlier run, until this run has one.</summary>
+    public EarlierModel? Earlier { get; set; }
+
+    /// <summary>SHA-256 of the files that <see cref="Earlier"/> needs.</summary>
+    public List<string>? EarlierFiles { get; set; }
+
+    /// <summary>SHA-256 of the job's models for live data, newest first. A later submission keeps them.</summary>
+    public List<string> Models { get; set; } = [];
+
+    /// <summary>Earlier models that agents have pinned by version; null for none.</summary>
+    public List<string>? PinnedModels { get; set; }
+
+    /// <summary>The state that is kept between runs; null if the job runs once and its models need no trial.</summary>
+    public JobRuns? Runs { get; set; }
+
+    /// <summary>The checkpoint from which the controller last tried to build a model.</summary>
+    public string? ModelFrom { get; set; }
+
+    /// <summary>Models that an operator has taken back.</summary>
+    public List<string> LeftModels { get; set; } = [];
+
+    public int Round { get; set; }
+
+    public double? Accuracy { get; set; }
+
+    public int? EvaluationRows { get; set; }
+
+    public ConfusionMatrix? Matrix { get; set; }
+
+    public IReadOnlyList<NumberScore>? Numbers { get; set; }
+
+    public double? Loss { get; set; }
+
+    public IReadOnlyDictionary<string, double>? Metrics { get; set; }
+
+    public IReadOnlyList<FeatureShare>? Importance { get; set; }
+
+    /// <summary>The parts that are stored beside the record; null for a small job.</summary>
+    public JobPages? Pages { get; set; }
+
+    /// <summary>True if the run has completed, and the controller has the checkpoint of its last round.</summary>
+    [JsonIgnore]
+    public bool HasFinalModel => Outcome == JobPhase.Completed && Checkpoints is [var newest, ..] && newest.Round >= Round;
+
+    /// <summary>True if the controller has a checkpoint of this run that has learned something.</summary>
+    [JsonIgnore]
+    public bool HasModel => Checkpoints is [{ Round: > 0 }, ..] && (HasLearned || Outcome == JobPhase.Completed);
+
+    /// <summary>True if a checkpoint has news. An aggregator stores its last round again with its score, or with the best model.</summary>
+    public bool Lacks(CheckpointNote offered) =>
+        Checkpoints.TrueForAll(known =>
+            known.Hash != offered.Hash
+            && (known.Run != offered.Run || known.Round < offered.Round || (known.Round, known.Worker) == (offered.Round, offered.Worker))
+        );
+
+    /// <summary>Gives a worker another agent or none, and remembers the one that has its state.</summary>
+    public void Move(WorkerRecord worker, string? agent)
+    {
+        if (worker.Agent is { } former && former != agent)
+        {
+            FormerAgents.Add(former);
+        }
+
+        worker.Agent = agent;
+    }
+
+    /// <summary>A copy that shares its lists.</summary>
+    public JobRecord Copy() => (JobRecord)MemberwiseClone();
+}
+
+/// <summary>The state that the operator has requested for a job.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<DesiredState>))]
+internal enum DesiredState
+{
+    Run,
+    Pause,
+    Stop,
+    Delete,
+}
+
+/// <summary>Source-generated JSON for the controller's stored state.</summary>
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
+[JsonSerializable(typeof(JobRecord))]
+[JsonSerializable(typeof(List<WorkerRecord>))]
+[JsonSerializable(typeof(List<JoinedDataset>))]
+[JsonSerializable(typeof(ControllerMemory))]
+[JsonSerializable(typeof(TopAggregatorReport))]
+[JsonSerializable(typeof(ModelNote))]
+[JsonSerializable(typeof(StateList))]
+internal sealed partial class ControllerJson : JsonSerializerContext;
+
+/// <summary>The controller's own stored state.</summary>
+internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draining)
+{
+    /// <summary>A random name that all copies of this state share; null if an earlier version wrote the state.</summary>
+    public string? Origin { get; init; }
+
+    /// <summary>The last ranges of epochs that other controllers have claimed; null for none.</summary>
+    public List<EpochRange>? OtherEpochs { get; init; }
+
+    /// <summary>Runs whose folders are still on agents; null for none.</summary>
+    public List<EndedRun>? EndedRuns { get; init; }
+
+    /// <summary>The agents that were retired; null for none.</summary>
+    public IReadOnlyList<string>? Forgotten { get; init; }
+
+    /// <summary>Maps each replaced agent to its replacement; null for none.</summary>
+    public IReadOnlyDictionary<string, string>? Replaced { get; init; }
+
+    /// <summary>The highest number of the signed requests of each operator; null for none.</summary>
+    public IReadOnlyDictionary<string, long>? Numbers { get; init; }
+
+    /// <summary>The number of the last signed configuration.</summary>
+    public long? ConfigNumber { get; init; }
+
+    /// <summary>The last signed configuration.</summary>
+    public Channels.AcceptedSignature? ConfigSignature { get; init; }
+}
+
+/// <summary>The fields that the controller reads from the messages of a job's top aggregator.</summary>
+internal sealed record TopAggregatorReport(string? State, int? Round, double? Accuracy, string? Reason)
+{
+    /// <summary>How the round ended, in the words of <see cref="RoundOutcome"/>; null in a message of the job's state.</summary>
+    public string? Outcome { get; init; }
+
+    public int? EvaluationRows { get; init; }
+
+    public ConfusionMatrix? Matrix { get; init; }
+
+    public IReadOnlyList<NumberScore>? Numbers { get; init; }
+
+    public IReadOnlyList<FeatureShare>? Importance { get; init; }
+
+    public double? Seconds { get; init; }
+
+    public double? Loss { get; init; }
+
+    public IReadOnlyDictionary<string, double>? Metrics { get; init; }
+
+    public int Counted { get; init; }
+
+    public int Workers { get; init; }
+
+    public IReadOnlyList<UncountedWorker>? NotCounted { get; init; }
+}

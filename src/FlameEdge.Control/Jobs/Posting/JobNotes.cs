@@ -1,0 +1,81 @@
+using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Texts;
+
+namespace FlameEdge.Control.Jobs.Posting;
+
+/// <summary>A job's retained messages.</summary>
+internal static class JobNotes
+{
+    // A retained message holds 4 KiB, and letters of other scripts take up to three bytes each.
+    private const int LongestReason = 700;
+    private const int MaxSites = 10;
+    private static readonly Dictionary<WorkPhase, string> s_phaseNames = Enum.GetValues<WorkPhase>()
+        .ToDictionary(static phase => phase, static phase => phase.ToString().ToLowerInvariant());
+
+    public static JobStatus Status(JobLife life, string controller, long epoch)
+    {
+        var record = life.Record;
+        return RunNotes.AddTo(
+            new()
+            {
+                Job = record.Job,
+                Generation = record.Generation,
+                State = record.Phase,
+                Reason = RetainedForm.Cut(record.Reason, LongestReason),
+                Round = record.Round,
+                Rounds = life.Job?.Rounds.Count ?? 0,
+                IsLive = JobText.IsLive(record.Text) ? true : null,
+                Accuracy = record.Accuracy,
+                EvaluationRows = record.EvaluationRows,
+                Matrix = record.Matrix,
+                Numbers = record.Numbers,
+                Loss = record.Loss,
+                Metrics = record.Metrics,
+                Importance = record.Importance,
+                Workers = new SortedDictionary<string, int>(
+                    record.Workers.CountBy(PhaseOf, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal),
+                    StringComparer.Ordinal
+                ),
+                Missing = life.IsOver ? null : MissingWorkers.Listed(record),
+                MissingCount =
+                    !life.IsOver && record.Workers.Count(worker => worker.MissingWhy is not null) is > 0 and var missing ? missing : null,
+                Sites = DoneSite.In(record, life.Job).Take(MaxSites).ToList() is [_, ..] sites ? sites : null,
+                Controller = controller,
+                Epoch = epoch,
+                Request = record.Request,
+            },
+            life
+        );
+    }
+
+    public static JobSummary Summary(JobLife life)
+    {
+        var record = life.Record;
+        return new()
+        {
+            Job = record.Job,
+            Title = life.Job?.Title is { Length: <= 200 } title ? title : record.Job,
+            Generation = record.Generation,
+            Rounds = life.Job?.Rounds.Count ?? 0,
+            Workers = new SortedDictionary<string, int>(
+                record.Workers.CountBy(worker => worker.Role.Value, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal),
+                StringComparer.Ordinal
+            ),
+            Document = record.Document,
+            Revision = record.Revision,
+            // People can fetch a model at any time.
+            Checkpoint = record.Checkpoints is [var newest, ..] ? newest.Hash : record.Runs?.Start?.Checkpoint,
+            CheckpointRound = record.Checkpoints is [var last, ..] ? last.Round : null,
+            Earlier = record.Earlier,
+        };
+    }
+
+    private static string PhaseOf(WorkerRecord worker) =>
+        worker.Agent is null ? "unplaced"
+        : worker.MissingWhy == "lost" ? "lost"
+        : worker.RetryAt is not null ? "failed"
+        : s_phaseNames.GetValueOrDefault(worker.Phase ?? WorkPhase.Starting) ?? $"{worker.Phase}";
+}

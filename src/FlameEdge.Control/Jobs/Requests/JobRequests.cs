@@ -1,0 +1,247 @@
+using System.Security.Cryptography;
+using System.Text;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Placing;
+using FlameEdge.Control.Jobs.Posting;
+using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Control.Jobs.Requests;
+
+/// <summary>Accepts or refuses what operators request for jobs: to run, change, pause, stop or delete them.</summary>
+internal sealed class JobRequests(
+    ControllerCore core,
+    SortedDictionary<string, JobLife> jobs,
+    PostedNotices posted,
+    ControllerOptions options
+)
+{
+    // A restored broker may show the task of an earlier run, which must not count as unknown work.
+    private const int MaxEarlierGenerations = 3;
+
+    private readonly Dictionary<string, Submission> _awaited = new(StringComparer.Ordinal);
+    private int _generations;
+
+    /// <summary>Submissions whose files have not arrived yet.</summary>
+    public IEnumerable<Submission> Awaited => _awaited.Values;
+
+    /// <summary>Handles a request that has been parsed and checked for its size.</summary>
+    public void Take(string job, string from, DesiredJob request, Moment now)
+    {
+        var known = jobs.GetValueOrDefault(job);
+        // An operator repeats its request until the answer comes, also while a large file is on its way.
+        if (request.Request is { } id && (id == known?.Record.Request || id == _awaited.GetValueOrDefault(job)?.Wish.Request))
+        {
+            return;
+        }
+
+        switch (request.State)
+        {
+            case "running" when request.Text is not null:
+                Submit(new Submission(job, from, request), known, now);
+                break;
+            case "running" when known is { IsOver: false }:
+                Turn(known, DesiredState.Run, request);
+                break;
+            case "running" when known is { Record: { Outcome: JobPhase.Failed, Wish: not DesiredState.Delete } }:
+                known.Reopen(now);
+                Turn(known, DesiredState.Run, request);
+                break;
+            case "paused" when known is { IsOver: false }:
+                Turn(known, DesiredState.Pause, request);
+                break;
+            case "stopped" when known is not null:
+                Turn(known, DesiredState.Stop, request);
+                break;
+            case "deleted" when known is not null:
+                Turn(known, DesiredState.Delete, request);
+                break;
+            case "deleted":
+                // A controller that has lost its state may have left the job's messages at the broker.
+                Delete(job);
+                break;
+            case "previous" when known is not null && core.Models.BringBack(job):
+                known.Record.Request = request.Request ?? known.Record.Request;
+                posted.Answered(job);
+                break;
+            case "previous" when known is not null:
+                Refuse(job, request.Request, now.Own, $"the controller has no earlier model of '{job}'");
+                break;
+            default:
+                Refuse(job, request.Request, now.Own, WhyImpossible(job, known, request));
+                break;
+        }
+    }
+
+    /// <summary>Accepts a submission whose files are stored, or refuses it with <paramref name="fault"/>.</summary>
+    public void Fetched(Submission submission, string? fault, Moment now)
+    {
+        if (_awaited.Remove(submission.Job, out var latest) && fault is null)
+        {
+            var isExamined = WholeFiles.FileOf(latest.Wish) == WholeFiles.FileOf(submission.Wish);
+            Accept(
+                isExamined
+                    ? latest with
+                    {
+                        NeedsWholeFile = submission.NeedsWholeFile,
+                        ModelFileBytes = submission.ModelFileBytes,
+                    }
+                    : latest,
+                jobs.GetValueOrDefault(latest.Job),
+                now
+            );
+        }
+        else if (fault is not null)
+        {
+            Refuse(submission.Job, submission.Wish.Request, passingAt: null, fault);
+        }
+    }
+
+    /// <summary>Starts a run of a job.</summary>
+    public void Begin(JobRecord record)
+    {
+        if (jobs.GetValueOrDefault(record.Job)?.Record is { } former)
+        {
+            record.EarlierGenerations = [former.Generation, .. former.EarlierGenerations.Take(MaxEarlierGenerations - 1)];
+            core.Removals.Replace(former);
+            KeepModel(former, record);
+        }
+
+        ForgetForeign(record.Job);
+        jobs[record.Job] = new JobLife(record, options);
+        posted.Answered(record.Job);
+        posted.AddEvent(
+            record.Job,
+            new()
+            {
+                Event = "phase",
+                Generation = record.Generation,
+                State = JobPhase.Submitted,
+                Request = record.Request,
+            }
+        );
+    }
+
+    /// <summary>Removes a job from the controller, the agents and the broker.</summary>
+    public void Delete(string job)
+    {
+        jobs.Remove(job, out var known);
+        core.Removals.RemoveJob(job, known?.Record);
+        ForgetForeign(job);
+        posted.Clear(job);
+    }
+
+    /// <summary>Creates a unique generation for a new run of a job.</summary>
+    public string NewGeneration(string job)
+    {
+        var text = $"{job}|{options.Name}|{options.Session}|{core.Epoch}|{_generations++}";
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)))[..12];
+    }
+
+    private void Submit(Submission submission, JobLife? known, Moment now)
+    {
+        // A renamed agent is listed under both names, and only one of them is online.
+        var agents = core.Fleet.Agents;
+        var onBoard = agents
+            .OrderByDescending(agent => agent.IsUp)
+            .SelectMany(agent => agent.Birth?.Datasets ?? [])
+            .DistinctBy(dataset => dataset.Name);
+        var kinds = agents.SelectMany(agent => SubmissionChecks.KindsOf(agent.Birth)).Distinct();
+        if (SubmissionChecks.Fault(submission, known?.Record, [.. onBoard], [.. kinds]) is { } fault)
+        {
+            Refuse(submission.Job, submission.Wish.Request, passingAt: null, fault);
+        }
+        else if (submission.Wish.Files is { Count: > 0 })
+        {
+            _awaited[submission.Job] = submission;
+        }
+        else
+        {
+            Accept(submission, known, now);
+        }
+    }
+
+    private void Accept(Submission submission, JobLife? known, Moment now)
+    {
+        var (job, _, request) = submission;
+        var text = request.Text!.Value; // A submission always has a text.
+        var files = request.Files ?? new Dictionary<string, string>(StringComparer.Ordinal);
+        if (known is { IsOver: false, Record: var record })
+        {
+            record.Request = request.Request ?? record.Request;
+            record.Wish = DesiredState.Run;
+            known.RetryRefused();
+            if (!SubmissionChecks.IsSame(record, request))
+            {
+                known.Change(text, files);
+            }
+
+            posted.Answered(job);
+            return;
+        }
+
+        Begin(
+            new JobRecord
+            {
+                Job = job,
+                Generation = NewGeneration(job),
+                Request = request.Request,
+                Text = text.Clone(),
+                Files = files.ToDictionary(StringComparer.Ordinal),
+                Submitted = now.World,
+                IsByDevice = true,
+                LearnsWholeFile = WholeFiles.AreLearned(submission, core.Fleet),
+                ModelFileBytes = submission.ModelFileBytes,
+                Models = known?.Record.Models ?? [],
+                PinnedModels = known?.Record.PinnedModels,
+                LeftModels = known?.Record.LeftModels ?? [],
+                Runs = NextRun.RunsAfter(known?.Record, text),
+            }
+        );
+    }
+
+    // A run without a model of its own passes on the one before it.
+    private static void KeepModel(JobRecord former, JobRecord next)
+    {
+        if (former is { Document: { } document, Checkpoints: [{ Round: > 0 } last, ..], Earlier: null })
+        {
+            next.Earlier = new(document, next.Runs?.Start?.Checkpoint ?? last.Hash);
+            next.EarlierFiles = [.. former.Files.Values];
+            return;
+        }
+
+        next.Earlier = former.Earlier;
+        next.EarlierFiles = former.EarlierFiles;
+    }
+
+    private void Turn(JobLife life, DesiredState state, DesiredJob request)
+    {
+        life.Record.Request = request.Request ?? life.Record.Request;
+        life.Record.Wish = life.Record.Wish is DesiredState.Delete ? DesiredState.Delete : state;
+        posted.Answered(life.Record.Job);
+    }
+
+    private void Refuse(string job, string? request, TimeSpan? passingAt, string why) =>
+        posted.Refused(job, request, why, jobs.ContainsKey(job), passingAt);
+
+    private string WhyImpossible(string job, JobLife? known, DesiredJob request)
+    {
+        if (known is not null)
+        {
+            return $"'{request.State}' is not possible for a job that is {known.Record.Phase.ToString().ToLowerInvariant()}";
+        }
+
+        var hint = NearestName.Of(job, jobs.Keys) is { } near ? $" (did you mean '{near}'?)" : "";
+        return $"there is no job '{job}' here{hint}; submit it first";
+    }
+
+    private void ForgetForeign(string job)
+    {
+        foreach (var agent in core.Fleet.Agents)
+        {
+            agent.Foreign = [.. agent.Foreign.Where(work => work.Job != job)];
+        }
+    }
+}
