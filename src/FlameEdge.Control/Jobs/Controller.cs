@@ -48,6 +48,9 @@ public sealed class Controller(
     /// <summary>Builds the model files that agents use on live data from the result of a job. If null, no such files are built.</summary>
     public MakeModel? MakeModel { get; init; }
 
+    /// <summary>Returns unused memory to the system, after a large model was built.</summary>
+    internal Func<Task>? GiveBackMemoryAsync { get; init; }
+
     /// <summary>Takes the content of a model file. Returns true if older agents cannot train all of it.</summary>
     internal Func<ReadOnlyMemory<byte>, bool>? NeedsWholeFile { get; init; }
 
@@ -63,6 +66,7 @@ public sealed class Controller(
         {
             TakeDownAsync = TakeDownAsync,
             MakeModel = MakeModel,
+            GiveBackMemoryAsync = GiveBackMemoryAsync,
             NeedsWholeFile = NeedsWholeFile,
             Live = Live,
             Loaded = _loaded,

@@ -72,11 +72,20 @@ public sealed record JobStatus
     [JsonConverter(typeof(UtcSeconds))]
     public DateTimeOffset? NextRun { get; init; }
 
-    /// <summary>Accuracy of the model that was in use when this run started.</summary>
+    /// <summary>Accuracy of the model that this run started from, on this run's rows.</summary>
     public double? FormerAccuracy { get; init; }
 
-    /// <summary>Errors of the model that was in use when this run started, in a job with <c>predict: number</c>.</summary>
+    /// <summary>Errors of that model, in a job with <c>predict: number</c>.</summary>
     public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
+
+    /// <summary><c>true</c> if that score is of the model's own run: before the first round, with trees, or with an older agent.</summary>
+    public bool? IsFormerOfOtherRows { get; init; }
+
+    /// <summary>The versions of each result, the newest first. Those that do not fit are left out.</summary>
+    public IReadOnlyList<JobVersion>? Versions { get; init; }
+
+    /// <summary>Number of all versions.</summary>
+    public int? VersionCount { get; init; }
 
     /// <summary>The job's model in use on live data, such as <c>machines@3fa1c0de</c>.</summary>
     public string? Model { get; init; }

@@ -24,12 +24,18 @@ public sealed record JobSummary
     /// <summary>Revision of the newest document.</summary>
     public int Revision { get; init; }
 
-    /// <summary>SHA-256 of the last checkpoint.</summary>
+    /// <summary>SHA-256 of the first result's last checkpoint, or of its current version if the job does not use that checkpoint.</summary>
     public string? Checkpoint { get; init; }
 
     /// <summary>Round of the last checkpoint.</summary>
     public int? CheckpointRound { get; init; }
 
-    /// <summary>The model of an earlier run. Missing once this run has a model.</summary>
+    /// <summary>The model of an earlier run. Missing if the job uses the model of this run.</summary>
     public EarlierModel? Earlier { get; init; }
+
+    /// <summary>SHA-256 of this run's last checkpoint, if <see cref="Checkpoint"/> is of an earlier run.</summary>
+    public string? RunCheckpoint { get; init; }
+
+    /// <summary>SHA-256 of the list of results and versions. Missing before 0.4.0, and for one result without a version.</summary>
+    public string? Versions { get; init; }
 }

@@ -17,6 +17,9 @@ public sealed class RdpAccountant
     private readonly double[] _orders;
     private readonly double[] _perStep;
 
+    // The divergences of earlier steps with any rate and noise; null for none.
+    private readonly double[]? _earlier;
+
     /// <param name="samplingRate">q, in [0, 1].</param>
     /// <param name="noiseMultiplier">σ, above 0.</param>
     /// <param name="orders">Orders α to try, above 1; null for <see cref="DefaultOrders"/>. More orders can only lower ε.</param>
@@ -25,6 +28,13 @@ public sealed class RdpAccountant
         _orders = [.. orders ?? DefaultOrders];
         ArgumentOutOfRangeException.ThrowIfZero(_orders.Length, nameof(orders));
         _perStep = [.. _orders.Select(order => Divergence(samplingRate, noiseMultiplier, order))];
+    }
+
+    private RdpAccountant(RdpAccountant steps, double[] earlier)
+    {
+        _orders = steps._orders;
+        _perStep = steps._perStep;
+        _earlier = earlier;
     }
 
     /// <summary>The default Rényi orders: 1.1 to 10.9 in steps of 0.1, 11 to 64 in steps of 1, and eight more up to 1024.</summary>
@@ -90,7 +100,7 @@ public sealed class RdpAccountant
         for (var i = 0; i < _orders.Length; i++)
         {
             var order = _orders[i];
-            var divergence = steps * _perStep[i];
+            var divergence = (steps * _perStep[i]) + (_earlier?[i] ?? 0);
             var epsilon =
                 conversion == RdpConversion.Classic
                     ? divergence - (Math.Log(delta) / (order - 1))
@@ -102,7 +112,7 @@ public sealed class RdpAccountant
         }
 
         // Without a release nothing is spent, although the conversion would give more than 0.
-        return steps == 0 ? (0, best.Order) : best with { Epsilon = Math.Max(0, best.Epsilon) };
+        return steps == 0 && _earlier is null ? (0, best.Order) : best with { Epsilon = Math.Max(0, best.Epsilon) };
     }
 
     /// <summary>The largest number of steps that fits the budget; 0 if not even one fits. Training must stop after it.</summary>
@@ -133,4 +143,8 @@ public sealed class RdpAccountant
 
         return fits;
     }
+
+    /// <summary>An accountant whose steps come after these earlier ones. Divergences of the same order add up.</summary>
+    internal RdpAccountant After(IEnumerable<(double Rate, double Noise, long Steps)> earlier) =>
+        new(this, [.. _orders.Select(order => earlier.Sum(one => one.Steps * Divergence(one.Rate, one.Noise, order)))]);
 }

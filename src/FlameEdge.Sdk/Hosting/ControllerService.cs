@@ -106,6 +106,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             Senders = () => rules.Present,
             TakeDownAsync = (agent, cancellation) => FormerNotices.TakeDownAsync(session, mqtt.Prefix, agent, cancellation),
             MakeModel = LearnedModel.PredictorAsync,
+            GiveBackMemoryAsync = Agents.MemoryReturn.Shared.GiveBackAsync,
             NeedsWholeFile = NewerNeeds.AreIn,
             Live = session.Live,
         };

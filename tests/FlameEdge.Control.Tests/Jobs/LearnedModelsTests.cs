@@ -22,7 +22,7 @@ public class LearnedModelsTests
         var order = Assert.Single(_fleet.Last.Models);
         Assert.Equal(("demo", new string('c', 64)), (order.Job, order.Checkpoint));
 
-        _fleet.Core.Models.Made(order, s_first);
+        _fleet.Core.Models.Made(order, new(s_first));
         Assert.Empty(_fleet.Review().Last.Models);
         Assert.Equal([("demo", s_first), ("demo@11111111", s_first)], Models());
         Assert.Null(_fleet.TaskOf("a")!.Models);
@@ -58,7 +58,7 @@ public class LearnedModelsTests
     public void What_cannot_be_made_is_not_tried_again_before_the_job_learns_more()
     {
         Complete(new string('c', 64));
-        _fleet.Core.Models.Made(_fleet.Last.Models[0], null);
+        _fleet.Core.Models.Made(_fleet.Last.Models[0], new(Predictor: null));
         Assert.Empty(_fleet.Review().Last.Models);
         Assert.Empty(Models());
         Complete(new string('d', 64));
@@ -79,7 +79,7 @@ public class LearnedModelsTests
     private void Leave(string model, char checkpoint)
     {
         Complete(new string(checkpoint, 64));
-        _fleet.Core.Models.Made(_fleet.Last.Models[0], model);
+        _fleet.Core.Models.Made(_fleet.Last.Models[0], new(model));
     }
 
     private void Complete(string checkpoint)

@@ -32,6 +32,10 @@ internal sealed class RepeatingJob
             FleetJson.Default.JobSummary
         )!; // not null: it is the controller's
 
+    /// <summary>The versions in the job's state, such as <c>12 Current, 11 Accepted</c>.</summary>
+    public string Versions =>
+        string.Join(", ", (Status.Versions ?? []).Select(static one => $"{Convert.ToInt32(one.Name[^8..], 16)} {one.State}"));
+
     /// <summary>What the agents were given for the present run.</summary>
     public JobDocument Document => Fleet.Documents[Fleet.TaskOf("a")!.Jobs[0].Document];
 
@@ -52,13 +56,30 @@ internal sealed class RepeatingJob
             """
         );
 
+    /// <summary>Sends a job or a request.</summary>
+    public void Send(string json)
+    {
+        Fleet.Wish("demo", json);
+        Fleet.Review();
+    }
+
+    /// <summary>The present run stores a round, and goes on.</summary>
+    public void Learn(int checkpoint)
+    {
+        Fleet.Report("a", WorkPhase.Running);
+        Fleet.Review();
+        Fleet.PostOfJob("demo", "a", BulletinKind.Round, """{"round":2,"outcome":"completed"}""");
+        Fleet.Core.Lives["demo"].Keep(new("aggregator_0", Hash(checkpoint), 2, "run"));
+        Fleet.Review();
+    }
+
     /// <summary>The present run fails.</summary>
     public void Fail(string why) => End(null, $$"""{"state":"failed","reason":"{{why}}"}""");
 
     /// <summary>The file for live data is made of what the run has learned.</summary>
-    public void Make(int model)
+    public void Make(int model, long bytes = 1000)
     {
-        Fleet.Core.Models.Made(Assert.Single(Fleet.Last.Models), Hash(model));
+        Fleet.Core.Models.Made(Assert.Single(Fleet.Last.Models), new(Hash(model), bytes));
         Fleet.Review();
     }
 

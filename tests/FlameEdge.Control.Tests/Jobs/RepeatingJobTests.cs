@@ -49,7 +49,7 @@ public class RepeatingJobTests
         job.Fleet.Pass(Day);
         Assert.Equal(1, job.Status.Run);
 
-        life.Keep(life.Record.Checkpoints[0] with { Hash = Hash(2), Round = 6 });
+        life.Keep(new("aggregator_0", Hash(2), 6, "run"));
         life.IsCheckpointArriving = false;
         job.Fleet.Review().Pass(2);
 

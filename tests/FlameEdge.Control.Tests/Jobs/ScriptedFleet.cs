@@ -237,7 +237,8 @@ internal sealed class ScriptedFleet
 
     /// <summary>Another process of the controller takes over, with what was stored and what stands at the broker.</summary>
     /// <param name="after">How long nobody was there.</param>
-    public void Restart(TimeSpan? after = null)
+    /// <param name="change">Changes each stored job.</param>
+    public void Restart(TimeSpan? after = null, Func<byte[], byte[]>? change = null)
     {
         Options = new() { Session = $"s{_sessions++}" };
         Core = new(Options);
@@ -245,7 +246,7 @@ internal sealed class ScriptedFleet
 
         // In memory: it is done already.
         var jobs = _state.ListAsync(ControllerCore.Jobs, CancellationToken.None).AsTask().GetAwaiter().GetResult();
-        Core.Load(Read(ControllerCore.Self), jobs.Select(entry => entry.Value), Content);
+        Core.Load(Read(ControllerCore.Self), jobs.Select(entry => change?.Invoke(entry.Value) ?? entry.Value), Content);
         foreach (var (topic, json) in Board.ToList())
         {
             Core.Intake.Take(new(topic, json), Now);

@@ -61,6 +61,14 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
                 life.Record.FormerAgents.Add(agent);
             }
 
+            foreach (var group in jobs.Values.SelectMany(static life => life.Record.Results, static (_, result) => result.Agents))
+            {
+                if (group?.Remove(former) == true)
+                {
+                    group.Add(agent);
+                }
+            }
+
             Retired.Add(former, now.Own);
         }
     }

@@ -29,11 +29,11 @@ internal sealed class ChannelMembers(ControllerCore core, ControllerOptions opti
     public IReadOnlyDictionary<string, HashSet<string>> Wanted(Moment now, Effects effects)
     {
         var members = new SortedDictionary<string, HashSet<string>>(StringComparer.Ordinal);
-        var users = core.Models.Users();
+        var users = core.Offers.Users();
         foreach (var (job, life) in core.Lives)
         {
             members[job] = [.. WorkersOf(life, now), .. ReadersOf(job, now, effects)];
-            members[job].UnionWith(life.Record is { Models.Count: > 0 } or { Runs.Trial.Model: not null } ? users[job] : []);
+            members[job].UnionWith(life.Record.Results.Exists(static result => result.Versions.Count > 0) ? users[job] : []);
         }
 
         foreach (var submission in core.Requests.Awaited)

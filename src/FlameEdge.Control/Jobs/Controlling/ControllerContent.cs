@@ -11,12 +11,17 @@ namespace FlameEdge.Control.Jobs.Controlling;
 /// <summary>The controller's large files: it fetches job files and checkpoints, makes models, and deletes what no job uses.</summary>
 internal sealed class ControllerContent : IAsyncDisposable
 {
+    // Each fetch holds a model in memory.
+    private const int MaxFetchesOfJob = 4;
+
+    // Building a smaller model leaves too little garbage to pause the process for.
+    private const long LargeModelBytes = 4_000_000;
     private readonly ControllerParts _parts;
     private readonly ControllerWork _work;
     private readonly IBlobStore _blobs;
     private readonly JobContentChannels _channels;
     private readonly ModelMaker? _maker;
-    private readonly HashSet<string> _arriving = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Job, string? Group), string> _arriving = [];
 
     // While a model is made nothing is deleted, because its file belongs to no job yet.
     private readonly HashSet<ModelOrder> _making = [];
@@ -28,6 +33,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         _work = work;
         _blobs = parts.State.BlobsOf(ContentEndpoint.Controller);
         _maker = parts.MakeModel is { } make ? new(_blobs, make) : null;
+        parts.Core.Models.CanMake = _maker is not null;
 
         // A channel's receive loop must not wait. If this note is dropped, the next checkpoint replaces it.
         _channels = new(backend, _blobs, parts.Options, parts.Time, (job, agent, note) =>
@@ -88,38 +94,57 @@ internal sealed class ControllerContent : IAsyncDisposable
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _channels.DisposeAsync();
 
-    // A job has one fetch at a time. Other offers are skipped, because a later round's checkpoint is more useful once the fetch ends.
+    // A result has one fetch at a time. Other offers are skipped, because a later round's checkpoint is more useful once the fetch ends.
     private void Offer(string job, string agent, CheckpointNote note)
     {
-        var name = $"checkpoint of {job}";
-        if (_parts.Core.Lives.GetValueOrDefault(job) is { } life && life.Wants(note, agent) && !_work.IsRunning(name))
+        if (_parts.Core.Lives.GetValueOrDefault(job) is not { } life || !life.Wants(note, agent) || FetchesOf(job) >= MaxFetchesOfJob)
+        {
+            return;
+        }
+
+        var group = life.Results.Of(note.Worker)?.Group;
+        if (_arriving.TryAdd((job, group), note.Hash))
         {
             life.IsCheckpointArriving = true;
-            _arriving.Add(note.Hash);
 
             // Earlier releases name no generation, and the job may be replaced during the fetch.
             var offer = note with { Generation = life.Record.Generation };
-            _work.Start(name, token => FetchCheckpointAsync(job, agent, offer, token));
+            _work.Start($"checkpoint of {job}", token => FetchCheckpointAsync(job, group, agent, offer, token));
         }
     }
 
-    private async Task FetchCheckpointAsync(string job, string agent, CheckpointNote note, CancellationToken cancellationToken)
-    {
-        var fault = await FetchAsync(job, agent, [note.Hash], cancellationToken);
-        if (fault is not null)
-        {
-            _parts.Log.LogNotFetched(job, fault);
-        }
+    private int FetchesOf(string job) => _arriving.Keys.Count(fetch => fetch.Job == job);
 
-        await _parts.Inbox.PostAsync(Keep, cancellationToken);
+    private async Task FetchCheckpointAsync(
+        string job,
+        string? group,
+        string agent,
+        CheckpointNote note,
+        CancellationToken cancellationToken
+    )
+    {
+        var isStored = false;
+        try
+        {
+            var fault = await FetchAsync(job, agent, [note.Hash], cancellationToken);
+            isStored = fault is null;
+            if (fault is not null)
+            {
+                _parts.Log.LogNotFetched(job, fault);
+            }
+        }
+        finally
+        {
+            await _parts.Inbox.PostAsync(Keep, cancellationToken);
+        }
 
         void Keep(Moment now)
         {
-            _arriving.Remove(note.Hash);
+            _arriving.Remove((job, group));
             _hasWaste = true;
             var life = _parts.Core.Lives.GetValueOrDefault(job);
-            life?.IsCheckpointArriving = false;
-            if (fault is null && life?.Wants(note, agent) == true)
+            life?.IsCheckpointArriving = FetchesOf(job) > 0;
+            if (isStored && life?.Wants(note, agent) == true)
             {
                 life.Keep(note with { Generation = null });
             }
@@ -173,25 +198,29 @@ internal sealed class ControllerContent : IAsyncDisposable
 
     private async Task MakeModelAsync(ModelMaker maker, ModelOrder order, CancellationToken cancellationToken)
     {
-        var (model, fault) = await maker.MakeAsync(order, cancellationToken);
-        if (fault is not null)
-        {
-            _parts.Log.LogNoModel(order.Job, fault);
-        }
-
+        var made = await maker.MakeAsync(order, cancellationToken);
         await _parts.Inbox.PostAsync(Keep, cancellationToken);
+        if (made.Bytes > LargeModelBytes && _parts.GiveBackMemoryAsync is { } giveBack)
+        {
+            await giveBack();
+        }
 
         void Keep(Moment now)
         {
             _making.Remove(order);
-            _parts.Core.Models.Made(order, model);
+            _hasWaste = true;
+            _parts.Core.Models.Made(order, made);
+            if (made.Fault is { } fault && _parts.Core.Lives.GetValueOrDefault(order.Job)?.Record.IsUsedLive == true)
+            {
+                _parts.Log.LogNoModel(order.Job, fault);
+            }
         }
     }
 
     private async Task SweepAsync(IEnumerable<string> kept, CancellationToken cancellationToken)
     {
-        var used = _parts.Core.Used().Concat(kept).ToHashSet(StringComparer.Ordinal);
-        foreach (var hash in (await _blobs.ListAsync(cancellationToken)).Where(hash => !used.Contains(hash) && !_arriving.Contains(hash)))
+        var used = _parts.Core.Used().Concat(kept).Concat(_arriving.Values).ToHashSet(StringComparer.Ordinal);
+        foreach (var hash in (await _blobs.ListAsync(cancellationToken)).Where(hash => !used.Contains(hash)))
         {
             await _blobs.DeleteAsync(hash, cancellationToken);
         }

@@ -6,6 +6,7 @@ using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Listening;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Posting;
+using FlameEdge.Control.Jobs.Privacy;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Requests;
 using FlameEdge.Control.Jobs.Results;
@@ -47,8 +48,9 @@ internal sealed class ControllerCore
         Controllers = new(options);
         Former = new(this, _posted, options.Name);
         IsStandby = options.IsStandby;
-        Models = new(Fleet, _jobs);
-        _trials = new(Fleet, Models, MayWork);
+        Offers = new(Fleet, _jobs);
+        Models = new(Fleet, Offers, _jobs);
+        _trials = new(Fleet, Offers, MayWork);
         _repeater = new(_jobs, Requests.NewGeneration, Requests.Begin);
     }
 
@@ -80,8 +82,11 @@ internal sealed class ControllerCore
 
     public IReadOnlyDictionary<string, JobLife> Lives => _jobs;
 
-    /// <summary>The models of completed jobs, for use on live data.</summary>
     public LearnedModels Models { get; }
+
+    public ModelOffers Offers { get; }
+
+    public PrivacyAccounts Privacy { get; } = new();
 
     /// <summary>The agents that were retired.</summary>
     public RetiredAgents Retired => Roster.Retired;
@@ -160,7 +165,6 @@ internal sealed class ControllerCore
         effects.Fetches.AddRange(Requests.Awaited.Where(submission => submission.Wish.Files is not null && _posted.IsNewFetch(submission)));
         ReviewAgents(now, effects);
         ReviewJobs(now, effects);
-        effects.Models.AddRange(Models.Due());
         if (TakeOwnChange() is { } change)
         {
             effects.Changes.Add(change);
@@ -176,17 +180,7 @@ internal sealed class ControllerCore
     /// <summary>The content that is still in use.</summary>
     public IReadOnlySet<string> Used() =>
         _jobs
-            .Values.SelectMany(life =>
-                life.Record.Files.Values.Concat(life.Record.Checkpoints.Select(checkpoint => checkpoint.Hash))
-                    .Concat(life.Record.Workers.Select(worker => worker.Checkpoint).OfType<string>())
-                    .Concat(life.Record.Pages?.Hashes() ?? [])
-                    .Concat(life.Record.Models)
-                    .Concat(life.Record.PinnedModels ?? [])
-                    .Concat(life.Record.Runs?.Content ?? [])
-                    .Concat(life.Record.Earlier is { } earlier ? [earlier.Document, earlier.Checkpoint] : [])
-                    .Concat(life.Record.EarlierFiles ?? [])
-                    .Append(life.Record.Document ?? "")
-            )
+            .Values.SelectMany(static life => life.Record.Content())
             .Concat(Requests.Awaited.SelectMany(submission => submission.Wish.Files?.Values ?? []))
             .ToHashSet(StringComparer.Ordinal);
 
@@ -221,16 +215,16 @@ internal sealed class ControllerCore
             Removals.Runs = memory.EndedRuns?.FindAll(static run => run is { Name: not null, Agents: not null }) ?? [];
             Roster.Load(memory);
             Numbers.Load(memory.Numbers ?? new Dictionary<string, long>());
+            Privacy.Spent = memory.SpentPrivacy ?? [];
             Origin = memory.Origin;
             ConfigNumber = memory.ConfigNumber;
             ConfigSignature = memory.ConfigSignature;
             _stored = self!; // The memory was read from these bytes, so they are not null.
         }
 
-        foreach (var record in PageReading.Records(records))
+        foreach (var life in records.Select(json => StoredJob.Open(json, pages, _options)).OfType<JobLife>())
         {
-            PageReading.Fill(record, pages);
-            _jobs[record.Job] = new JobLife(record, _options);
+            _jobs[life.Record.Job] = life;
         }
     }
 
@@ -241,6 +235,7 @@ internal sealed class ControllerCore
             Origin = Origin,
             OtherEpochs = Claims.Others.Count > 0 ? Claims.Others : null,
             EndedRuns = Removals.Runs.Count > 0 ? Removals.Runs : null,
+            SpentPrivacy = Privacy.Spent.Count > 0 ? Privacy.Spent : null,
             Numbers = Numbers.Highest,
             ConfigNumber = ConfigNumber,
             ConfigSignature = ConfigSignature,
@@ -301,8 +296,10 @@ internal sealed class ControllerCore
     {
         _repeater.Step(now, effects);
         var load = new FleetLoad(Fleet, LargestTask);
+        var users = Offers.Users();
         foreach (var life in _jobs.Values)
         {
+            life.Record.IsUsedLive |= users.Contains(life.Record.Job);
             life.Record.TakenBackAt = _followsOther ? now.World : life.Record.TakenBackAt;
             life.Forgive();
             life.AddTo(load);
@@ -312,8 +309,8 @@ internal sealed class ControllerCore
 
         foreach (var life in _jobs.Values.ToList())
         {
-            life.Step(Fleet, load, now, effects);
-            if (life.Record.HasFinalModel)
+            life.Step(Fleet, load, Models, now, effects);
+            if (life.HasFinalModels)
             {
                 Removals.RemoveEarlier(life.Record.Job);
             }

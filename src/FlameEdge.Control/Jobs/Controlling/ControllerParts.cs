@@ -27,6 +27,9 @@ internal sealed record ControllerParts(
     /// <inheritdoc cref="Controller.TakeDownAsync"/>
     public Func<AgentId, CancellationToken, Task>? TakeDownAsync { get; init; }
 
+    /// <inheritdoc cref="Controller.GiveBackMemoryAsync"/>
+    public Func<Task>? GiveBackMemoryAsync { get; init; }
+
     /// <inheritdoc cref="Controller.MakeModel"/>
     public MakeModel? MakeModel { get; init; }
 

@@ -175,7 +175,12 @@ internal sealed class JobContentChannels(
         }
 
         var isHash = hash.Length == 64 && hash.All(char.IsAsciiHexDigitLower);
-        return isHash && await blobs.ReadAsync(hash, cancellationToken) is { } content ? content : null;
+        if (isHash && await blobs.ReadAsync(hash, cancellationToken) is { } content)
+        {
+            return content;
+        }
+
+        return null;
     }
 
     private void OnCheckpointNote(string job, WorkerId worker, ReadOnlyMemory<byte> note)

@@ -1,13 +1,15 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Federated.HeldOut;
 
 namespace FlameEdge.Control.Jobs.Life;
 
 /// <summary>Decides when a job has ended, and with which outcome.</summary>
-internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ControllerOptions options)
+internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWorkers results, TopReports reports, ControllerOptions options)
 {
     // The aggregator's report may arrive after its agent's "done", because they have different topics.
     private static readonly TimeSpan s_reportGrace = TimeSpan.FromSeconds(5);
@@ -15,13 +17,13 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
     // Trainers finish and write their personal models after the aggregator's end.
     private static readonly TimeSpan s_personalGrace = TimeSpan.FromMinutes(10);
 
+    // The members of a ring end together. One that has missed the last round waits for peers that have left.
+    private static readonly TimeSpan s_ringGrace = TimeSpan.FromSeconds(30);
+
     private static readonly TimeSpan s_fetchPause = TimeSpan.FromSeconds(10);
 
     private TimeSpan? _doneSince;
     private TimeSpan _nextFetch;
-
-    /// <summary>The top aggregator's latest report of the job's state.</summary>
-    public TopAggregatorReport? Report { get; set; }
 
     private JobReading Reading => places.Reading;
 
@@ -35,22 +37,27 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
     private bool HasNoPlacedLearner =>
         record.Workers.FindAll(Reading.IsLearner) is { Count: > 0 } learners && learners.TrueForAll(worker => worker.Agent is null);
 
-    /// <summary>The last checkpoint of a job whose aggregators are done, with its agent, while the controller lacks it.</summary>
-    public (string Agent, CheckpointNote Note)? Awaited =>
-        record.LastCheckpoint is { } last
-        && record.Lacks(last)
-        && record.Workers.Find(worker => worker.Id == last.Worker) is { Phase: WorkPhase.Done, Agent: { } agent }
-            ? (agent, last)
-            : null;
-
-    /// <summary>Notes the last checkpoint of a top aggregator. Of several aggregators, one whose checkpoint is stored is enough.</summary>
-    public void NoteLast(CheckpointNote last)
+    /// <summary>The last checkpoints that the controller lacks, of results whose top worker is done, with their agents.</summary>
+    public IEnumerable<(string Agent, CheckpointNote Note)> Awaited
     {
-        if (record.LastCheckpoint is not { } known || known.Worker == last.Worker || !record.Lacks(last))
+        get
         {
-            record.LastCheckpoint = last;
+            foreach (var (result, tops) in results.All)
+            {
+                if (
+                    result.Run.Last is { } last
+                    && result.Run.Lacks(last)
+                    && tops.Find(top => top.Id == last.Worker) is { Phase: WorkPhase.Done, Agent: { } agent }
+                )
+                {
+                    yield return (agent, last);
+                }
+            }
         }
     }
+
+    /// <summary>Ends the pause between fetches, because the last one has succeeded.</summary>
+    public void FetchNext() => _nextFetch = TimeSpan.Zero;
 
     /// <summary>Ends the job, unless it has ended.</summary>
     public void End(JobPhase outcome, string reason, Moment now)
@@ -78,7 +85,8 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         }
         else if (IsPast(terms.Deadline, now, effects))
         {
-            End(JobPhase.Stopped, $"its deadline of {terms.Deadline:g} has passed; its last checkpoint is kept", now);
+            var reason = $"its deadline of {terms.Deadline:g} has passed; its last checkpoint is kept";
+            End(JobPhase.Stopped, string.Join("; ", RunNotes.Doubts(record).Prepend(reason)), now);
         }
         else if (record.Document is null && IsPast(terms.Patience, now, effects))
         {
@@ -116,9 +124,24 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
     // Prefers the aggregator's own doubts about its model. Uses the scores if the aggregator is of an earlier release or its report is
     // lost.
     private IReadOnlyList<string> Doubts() =>
-        Report is { State: "completed", Reason: { Length: > 0 } reason } ? [reason]
+        Reasons("completed") is [_, ..] reasons ? reasons
         : Reading.Job is { } job && !ModelDoubts.IsJudged(job) ? []
         : ModelDoubts.Of(record.EvaluationRows, record.Matrix, record.Numbers);
+
+    private List<string> Reasons(string state) =>
+        [
+            .. from one in results.All
+            let report = reports.EndOf(one.Tops)
+            where report?.State == state && report.Reason is { Length: > 0 }
+            select results.All.Count > 1 ? $"{one.Result.Group ?? one.Result.Name}: {report.Reason}" : report.Reason,
+        ];
+
+    private bool IsDone() =>
+        results.All.Count > 0
+            ? results.All.All(static one => one.Tops.Exists(static top => top.Phase == WorkPhase.Done))
+            : record.Workers.FindAll(worker => !IsLeftOut(worker)) is { Count: > 0 } last
+                && !(Reading.HasSites && HasNoPlacedLearner)
+                && last.TrueForAll(static worker => worker.Phase == WorkPhase.Done);
 
     // The other sites end without one that is refused or keeps failing.
     private bool IsLeftOut(WorkerRecord worker) =>
@@ -128,48 +151,52 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
 
     private void JudgeDone(Moment now, Effects effects)
     {
-        var last = Tops.ToList() is { Count: > 0 } tops ? tops : record.Workers.FindAll(worker => !IsLeftOut(worker));
-        if (last.Count == 0 || (Reading.HasSites && HasNoPlacedLearner) || !last.TrueForAll(worker => worker.Phase == WorkPhase.Done))
+        var isFetching = Fetch(now, effects);
+        if (!IsDone())
         {
             _doneSince = null;
             return;
         }
 
         _doneSince ??= now.Own;
-        if (Report?.State == "failed")
+        var ends = results.All.Select(one => reports.EndOf(one.Tops)?.State).ToList();
+        var grace =
+            IsPersonalModelOpen ? s_personalGrace
+            : Tops.Any(static top => top is { Phase: not WorkPhase.Done, MissingWhy: null }) ? s_ringGrace
+            : ends.Count == 0 || ends.Contains(null) ? s_reportGrace
+            : TimeSpan.Zero;
+        if (ends.Contains("failed"))
         {
-            End(JobPhase.Failed, Report.Reason ?? "by its own stop rules", now);
+            End(JobPhase.Failed, string.Join("; ", Reasons("failed").DefaultIfEmpty("by its own stop rules")), now);
         }
-        else if (Awaited is var (agent, note))
+        else if (now.Own - _doneSince < grace)
         {
-            Fetch(agent, note, now, effects);
+            effects.Due(grace - (now.Own - _doneSince.Value));
         }
-        else if (IsPersonalModelOpen && now.Own - _doneSince < s_personalGrace)
-        {
-            effects.Due(s_personalGrace - (now.Own - _doneSince.Value));
-        }
-        else if (Report?.State == "completed" || now.Own - _doneSince >= s_reportGrace)
+        else if (!isFetching)
         {
             var outcome = DoneSite.In(record, Reading.Job).Any(static site => site.Result is not null)
                 ? $"each site's results stay on its gateway, in results/{record.Job}/"
                 : JobReasons.WithModelRound($"after round {record.Round}", record);
-            var reason = string.Join("; ", Doubts().Prepend(outcome));
+            var reason = string.Join("; ", RunNotes.Doubts(record).Concat(Doubts()).Prepend(outcome));
             End(JobPhase.Completed, JobReasons.WithMissing(reason, record), now);
-        }
-        else
-        {
-            effects.Due(s_reportGrace - (now.Own - _doneSince.Value));
         }
     }
 
-    private void Fetch(string agent, CheckpointNote note, Moment now, Effects effects)
+    private bool Fetch(Moment now, Effects effects)
     {
+        if (!Awaited.Any())
+        {
+            return false;
+        }
+
         if (now.Own >= _nextFetch)
         {
             _nextFetch = now.Own + s_fetchPause;
-            effects.Checkpoints.Add((record.Job, agent, note));
+            effects.Checkpoints.AddRange(Awaited.Select(wanted => (record.Job, wanted.Agent, wanted.Note)));
         }
 
         effects.Due(_nextFetch - now.Own);
+        return true;
     }
 }

@@ -3,12 +3,11 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Members;
-using FlameEdge.Control.Jobs.Metrics;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Posting;
+using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Control.Jobs.Slices;
 using FlameEdge.Control.Jobs.Texts;
-using FlameEdge.Rounds;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Life;
@@ -21,19 +20,20 @@ internal sealed class JobLife
     private readonly WorkerPlaces _places;
     private readonly WorkerRetries _retries;
     private readonly DrainedWorkers _drained;
-    private readonly ReportedRounds _rounds;
+    private readonly TopReports _reports;
     private bool _hasNewRounds;
 
     public JobLife(JobRecord record, ControllerOptions options)
     {
         Record = record;
-        _rounds = new(record.Job);
         var patterns = JobText.Patterns(record.Text);
         _places = new(record, new(record, patterns), _events);
         _drained = new(record, _places, _events);
         _retries = new(record, _places, _events, options.RetryAfter);
         Members = new(record, patterns, _places, _events);
-        Ending = new(record, _places, options);
+        Results = new(record, _places);
+        _reports = new(record, _places, Results);
+        Ending = new(record, _places, Results, _reports, options);
         Tasks = new(record, _places, Ending, options);
         Progress = new(record, _places, Members, Ending, options);
     }
@@ -41,6 +41,8 @@ internal sealed class JobLife
     public JobRecord Record { get; }
 
     public JobMembers Members { get; }
+
+    public ResultWorkers Results { get; }
 
     public JobEnding Ending { get; }
 
@@ -55,6 +57,12 @@ internal sealed class JobLife
 
     /// <inheritdoc cref="JobReading.FleetSettings"/>
     public FleetSpec FleetSettings => Reading.FleetSettings;
+
+    /// <summary>True if the run has completed, and the controller has the checkpoint of each result's last round.</summary>
+    public bool HasFinalModels =>
+        Record.Outcome == JobPhase.Completed
+        && Results.All is [_, ..] all
+        && all.All(static one => one.Result.Run.Newest?.Round >= one.Result.Run.Round);
 
     private JobReading Reading => _places.Reading;
 
@@ -81,53 +89,16 @@ internal sealed class JobLife
     }
 
     /// <summary>Handles a report from the agent of the top aggregator.</summary>
-    public void TakeReport(string agent, TopAggregatorReport report)
-    {
-        if (!Record.Workers.Exists(worker => worker.Agent == agent && Reading.IsTop(worker) && worker.Phase is not null))
-        {
-            return;
-        }
-
-        _rounds.Take(agent, report);
-        if (report.State is not null)
-        {
-            // After a restart the retained round may arrive later than the retained state.
-            Ending.Report = report;
-            Record.Importance = report
-                .Importance?.Where(static one => one is { Feature: not null, Share: >= 0 and <= 1 })
-                .Take(FeatureShare.MaxPosted)
-                .ToList();
-        }
-
-        Record.Round = Math.Max(Record.Round, Possible(report.Round));
-        Record.HasLearned |= report.Outcome == "completed";
-        if (report.EvaluationRows > 0 && Job?.Model is { IsOwn: true })
-        {
-            Record.Accuracy = report.Accuracy is >= 0 and <= 1 ? report.Accuracy : null;
-            Record.Loss = report.Loss is { } loss && double.IsFinite(loss) ? loss : null;
-            Record.Metrics = OwnMetrics.Checked(report.Metrics);
-            Record.EvaluationRows = report.EvaluationRows;
-        }
-        else if (report.Accuracy is >= 0 and <= 1)
-        {
-            Record.Accuracy = report.Accuracy;
-            Record.Matrix = report.Matrix;
-            Record.EvaluationRows = report.EvaluationRows;
-        }
-        else if (report.Numbers is { Count: > 0 } numbers && numbers.All(static number => number is { Label: not null, Mae: >= 0 }))
-        {
-            Record.Numbers = numbers;
-            Record.EvaluationRows = report.EvaluationRows;
-        }
-    }
+    public void TakeReport(string agent, TopAggregatorReport report) => _reports.Take(agent, report);
 
     /// <summary>True while the controller fetches or stores a checkpoint of this run.</summary>
     public bool IsCheckpointArriving { get; set; }
 
-    /// <summary>Notes a stored checkpoint. Only the last two are kept.</summary>
+    /// <summary>Notes a stored checkpoint. Each result keeps its last two.</summary>
     public void Keep(CheckpointNote checkpoint)
     {
-        Record.Checkpoints = [checkpoint, .. Record.Checkpoints.Where(known => known.Hash != checkpoint.Hash).Take(1)];
+        Results.Of(checkpoint.Worker)?.Run.Keep(checkpoint);
+        Ending.FetchNext();
         Record.Round = Math.Max(Record.Round, checkpoint.Round);
     }
 
@@ -135,7 +106,10 @@ internal sealed class JobLife
     public bool Wants(CheckpointNote offered, string agent) =>
         (offered.Generation is null || offered.Generation == Record.Generation)
         && Record.Workers.Exists(worker => worker.Id == offered.Worker && worker.Agent == agent)
-        && Record.Lacks(offered);
+        && Results.Of(offered.Worker)?.Run is { } run
+        && run.Lacks(offered)
+        // A member of a ring may return after the end, with an earlier round.
+        && (run.Versioned is null || offered.Round >= run.Newest?.Round);
 
     /// <summary>Notes that an agent has restarted or has new data. It may then get the workers that it refused or failed before.</summary>
     public void Forget(string agent) => _restarted.Add(agent);
@@ -173,7 +147,8 @@ internal sealed class JobLife
         Record.Outcome = null;
         Record.OverSince = null;
         Record.Submitted = now.World;
-        Ending.Report = null;
+        _reports.Clear();
+        Record.Results.ForEach(static result => result.Run.IsPassedOver = false);
         RetryRefused();
         foreach (var worker in Record.Workers)
         {
@@ -197,7 +172,7 @@ internal sealed class JobLife
     }
 
     /// <summary>Reads what has changed in the fleet, and does what is due.</summary>
-    public void Step(FleetView fleet, FleetLoad load, Moment now, Effects effects)
+    public void Step(FleetView fleet, FleetLoad load, LearnedModels models, Moment now, Effects effects)
     {
         if (!IsOver)
         {
@@ -208,13 +183,7 @@ internal sealed class JobLife
             Ending.Judge(now, effects, IsCheckpointArriving);
         }
 
-        if (Record is { Earlier: not null, HasModel: true })
-        {
-            Record.Earlier = null;
-            Record.EarlierFiles = null;
-            effects.HasWaste = true;
-        }
-
+        Progress.IsMakingModel = models.Step(this, now, effects);
         if (!IsOver && Job is { } job)
         {
             if (_hasNewRounds)
@@ -263,10 +232,13 @@ internal sealed class JobLife
             worker.Phase = report.Phase;
             worker.Why = report.Reason;
             worker.DoneSince = report.Phase == WorkPhase.Done ? worker.DoneSince ?? now.World : null;
-            Record.Round = Math.Max(Record.Round, Reading.IsTop(worker) ? Possible(report.Round) : 0);
-            if (report is { Phase: WorkPhase.Done, Checkpoint: { } last } && last.Worker == worker.Id && last.IsValid())
+            if (Results.Of(worker.Id) is { } result)
             {
-                Ending.NoteLast(last);
+                _reports.NoteRound(result, report.Round);
+                if (report is { Phase: WorkPhase.Done, Checkpoint: { } last } && last.Worker == worker.Id && last.IsValid())
+                {
+                    result.Run.NoteLast(last, id => IsOnline(id, fleet));
+                }
             }
 
             if (report.Phase == WorkPhase.Failed && _retries.Fail(worker, Reading, now) && !IsOver)
@@ -308,6 +280,6 @@ internal sealed class JobLife
         effects.Slices[Record.Job] = Tasks.Slices = JobSlices.Of(Record, Reading);
     }
 
-    // Limits a reported round to the job's number of rounds, because an agent may report any number.
-    private int Possible(int? round) => Math.Min(round ?? 0, Job?.Rounds.Count ?? 0);
+    private bool IsOnline(string worker, FleetView fleet) =>
+        Record.Workers.Find(known => known.Id == worker)?.Agent is { } agent && fleet.Find(agent)?.IsUp == true;
 }

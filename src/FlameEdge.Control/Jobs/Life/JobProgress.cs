@@ -2,6 +2,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Members;
+using FlameEdge.Control.Jobs.Repeating;
 
 namespace FlameEdge.Control.Jobs.Life;
 
@@ -10,6 +11,9 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
 {
     /// <summary>Why the controller cannot serve the job; null if it can.</summary>
     public string? Obstacle { get; set; }
+
+    /// <summary>True while a new version has no name. Scripts that wait for the job's end then wait for that too.</summary>
+    public bool IsMakingModel { get; set; }
 
     /// <summary>Updates the job's phase and reason. Returns true if the phase has changed.</summary>
     public bool Update(FleetView fleet, Moment now, Effects effects)
@@ -30,7 +34,8 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
                     ?? (shortage is null ? null : JobReasons.WithRefused(shortage, record))
                     ?? AwaitedModel()
                     ?? WorkerReasons()
-                    ?? warning,
+                    ?? warning
+                    ?? RunNotes.Doubts(record).LastOrDefault(),
             };
         }
         else if (now.World - record.OverSince < options.StopGrace)
@@ -49,6 +54,7 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
         record switch
         {
             { Outcome: JobPhase.Stopped } when !ending.IsQuiet(fleet, now) => JobPhase.Stopping,
+            { Outcome: JobPhase.Completed, Phase: not JobPhase.Completed } when IsMakingModel => JobPhase.Running,
             { Outcome: { } outcome } => outcome,
             { Wish: DesiredState.Pause } => JobPhase.Paused,
             { Document: null } => JobPhase.Waiting,
@@ -58,7 +64,7 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
         };
 
     private string? AwaitedModel() =>
-        ending.Awaited is var (agent, note) ? $"waiting for the model of round {note.Round} from {agent}" : null;
+        ending.Awaited.Select(static one => $"waiting for the model of round {one.Note.Round} from {one.Agent}").FirstOrDefault();
 
     private string? WorkerReasons()
     {

@@ -19,7 +19,7 @@ internal static class JobReasons
 
     /// <summary>A reason, followed by the round of the controller's model if that is not the last one.</summary>
     public static string WithModelRound(string reason, JobRecord record) =>
-        record.Checkpoints is [var kept, ..] && kept.Round < record.Round
+        record.Results.Find(static result => result.Run.Newest?.Round < result.Run.Round)?.Run.Newest is { } kept
             ? $"{reason}; the controller's model is of round {kept.Round}, and the last one is in results/{record.Job} "
                 + $"on {record.Workers.Find(worker => worker.Id == kept.Worker)?.Agent ?? "the aggregator's gateway"}"
             : reason;

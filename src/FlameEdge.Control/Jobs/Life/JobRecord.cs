@@ -4,6 +4,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Keeping;
 using FlameEdge.Control.Jobs.Members;
 using FlameEdge.Control.Jobs.Placing;
+using FlameEdge.Control.Jobs.Privacy;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Control.Jobs.Standby;
@@ -109,32 +110,29 @@ internal sealed class JobRecord
     /// <summary>True once a round had a quorum.</summary>
     public bool HasLearned { get; set; }
 
-    /// <summary>The last two checkpoints, the newest first.</summary>
-    public List<CheckpointNote> Checkpoints { get; set; } = [];
+    /// <summary>The models that the job learns, with their versions. Those of the present run come first.</summary>
+    public List<ResultRecord> Results { get; set; } = [];
 
-    /// <summary>The checkpoint that a top aggregator has named as its last; null until one is done.</summary>
-    public CheckpointNote? LastCheckpoint { get; set; }
+    /// <summary>SHA-256 of the last two lists of versions, the newest first.</summary>
+    public List<string> VersionLists { get; set; } = [];
 
-    /// <summary>The model of an earlier run, until this run has one.</summary>
-    public EarlierModel? Earlier { get; set; }
+    /// <summary>True once a monitor has named the job.</summary>
+    public bool IsUsedLive { get; set; }
 
-    /// <summary>SHA-256 of the files that <see cref="Earlier"/> needs.</summary>
-    public List<string>? EarlierFiles { get; set; }
+    /// <summary>Counts all runs of the job from 1; 0 in the record of a controller that knows no results.</summary>
+    public int Serial { get; set; }
 
-    /// <summary>SHA-256 of the job's models for live data, newest first. A later submission keeps them.</summary>
-    public List<string> Models { get; set; } = [];
+    /// <summary>Counts the runs since the job's model or seed has changed, from 1.</summary>
+    public int Run { get; set; } = 1;
 
-    /// <summary>Earlier models that agents have pinned by version; null for none.</summary>
-    public List<string>? PinnedModels { get; set; }
+    /// <summary>The version that this run starts from; null if it starts from the seed or from the job's file.</summary>
+    public RunStart? Start { get; set; }
 
-    /// <summary>The state that is kept between runs; null if the job runs once and its models need no trial.</summary>
-    public JobRuns? Runs { get; set; }
+    /// <summary>What operators should know about the start of this run.</summary>
+    public string? StartNote { get; set; }
 
-    /// <summary>The checkpoint from which the controller last tried to build a model.</summary>
-    public string? ModelFrom { get; set; }
-
-    /// <summary>Models that an operator has taken back.</summary>
-    public List<string> LeftModels { get; set; } = [];
+    /// <summary>The rounds that earlier runs have left of the privacy budget; null if they have spent nothing.</summary>
+    public int? MaxRounds { get; set; }
 
     public int Round { get; set; }
 
@@ -155,20 +153,17 @@ internal sealed class JobRecord
     /// <summary>The parts that are stored beside the record; null for a small job.</summary>
     public JobPages? Pages { get; set; }
 
-    /// <summary>True if the run has completed, and the controller has the checkpoint of its last round.</summary>
-    [JsonIgnore]
-    public bool HasFinalModel => Outcome == JobPhase.Completed && Checkpoints is [var newest, ..] && newest.Round >= Round;
+    /// <summary>SHA-256 of a top worker's newest checkpoint; null if the controller has none.</summary>
+    public string? CheckpointOf(WorkerRecord worker) =>
+        Results.SelectMany(static result => result.Run.Checkpoints).FirstOrDefault(checkpoint => checkpoint.Worker == worker.Id)?.Hash;
 
-    /// <summary>True if the controller has a checkpoint of this run that has learned something.</summary>
-    [JsonIgnore]
-    public bool HasModel => Checkpoints is [{ Round: > 0 }, ..] && (HasLearned || Outcome == JobPhase.Completed);
-
-    /// <summary>True if a checkpoint has news. An aggregator stores its last round again with its score, or with the best model.</summary>
-    public bool Lacks(CheckpointNote offered) =>
-        Checkpoints.TrueForAll(known =>
-            known.Hash != offered.Hash
-            && (known.Run != offered.Run || known.Round < offered.Round || (known.Round, known.Worker) == (offered.Round, offered.Worker))
-        );
+    /// <summary>SHA-256 of all content that the job needs.</summary>
+    public IEnumerable<string> Content() =>
+        Results
+            .SelectMany(static result => result.Content())
+            .Concat(Workers.Select(static worker => worker.Checkpoint))
+            .Concat([Document, Start?.Checkpoint, .. Files.Values, .. VersionLists, .. Pages?.Hashes() ?? []])
+            .OfType<string>();
 
     /// <summary>Gives a worker another agent or none, and remembers the one that has its state.</summary>
     public void Move(WorkerRecord worker, string? agent)
@@ -206,6 +201,7 @@ internal enum DesiredState
 [JsonSerializable(typeof(List<JoinedDataset>))]
 [JsonSerializable(typeof(ControllerMemory))]
 [JsonSerializable(typeof(TopAggregatorReport))]
+[JsonSerializable(typeof(FormerModels))]
 [JsonSerializable(typeof(ModelNote))]
 [JsonSerializable(typeof(StateList))]
 internal sealed partial class ControllerJson : JsonSerializerContext;
@@ -221,6 +217,9 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
 
     /// <summary>Runs whose folders are still on agents; null for none.</summary>
     public List<EndedRun>? EndedRuns { get; init; }
+
+    /// <inheritdoc cref="PrivacyAccounts.Spent"/>
+    public Dictionary<string, List<SpentRounds>>? SpentPrivacy { get; init; }
 
     /// <summary>The agents that were retired; null for none.</summary>
     public IReadOnlyList<string>? Forgotten { get; init; }
@@ -243,6 +242,12 @@ internal sealed record TopAggregatorReport(string? State, int? Round, double? Ac
 {
     /// <summary>How the round ended, in the words of <see cref="RoundOutcome"/>; null in a message of the job's state.</summary>
     public string? Outcome { get; init; }
+
+    public string? Worker { get; init; }
+
+    public double? FormerAccuracy { get; init; }
+
+    public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
 
     public int? EvaluationRows { get; init; }
 

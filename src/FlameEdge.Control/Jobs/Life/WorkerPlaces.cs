@@ -163,7 +163,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     {
         record.Move(worker, agent);
         worker.Attempt++;
-        record.LastCheckpoint = record.LastCheckpoint?.Worker == worker.Id ? null : record.LastCheckpoint;
+        record.Results.Find(result => result.Run.Last?.Worker == worker.Id)?.Run.Last = null;
         worker.BeganAt = now.World;
         worker.BeganAfterRound = record.Round;
         worker.DoneSince = null;
@@ -172,7 +172,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         worker.LeaseSeconds = worker.IsLeaseSure ? 0 : null;
         worker.Phase = null;
         worker.Why = null;
-        worker.Checkpoint = worker.Attempt > 1 ? record.Checkpoints.Find(checkpoint => checkpoint.Worker == worker.Id)?.Hash : null;
+        worker.Checkpoint = worker.Attempt > 1 ? record.CheckpointOf(worker) : null;
         HasChanged = true;
     }
 

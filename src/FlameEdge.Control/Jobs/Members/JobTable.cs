@@ -71,7 +71,7 @@ internal static class JobTable
                         .Select(worker => new PlacedWorker(worker.Id, worker.Agent!, worker.Dataset, worker.Groups, worker.Attempt)),
                 ], // Only workers with an agent are selected, so Agent is not null.
                 Files = record.Files,
-                Start = record.Runs?.Start?.Checkpoint,
+                Start = record.Start?.Checkpoint,
                 OnBoard = OnBoard(record),
             },
             FleetJson.Default.JobDocument

@@ -2,6 +2,7 @@ using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Control.Jobs.Texts;
 
 namespace FlameEdge.Control.Jobs.Posting;
@@ -18,43 +19,41 @@ internal static class JobNotes
     public static JobStatus Status(JobLife life, string controller, long epoch)
     {
         var record = life.Record;
-        return RunNotes.AddTo(
-            new()
-            {
-                Job = record.Job,
-                Generation = record.Generation,
-                State = record.Phase,
-                Reason = RetainedForm.Cut(record.Reason, LongestReason),
-                Round = record.Round,
-                Rounds = life.Job?.Rounds.Count ?? 0,
-                IsLive = JobText.IsLive(record.Text) ? true : null,
-                Accuracy = record.Accuracy,
-                EvaluationRows = record.EvaluationRows,
-                Matrix = record.Matrix,
-                Numbers = record.Numbers,
-                Loss = record.Loss,
-                Metrics = record.Metrics,
-                Importance = record.Importance,
-                Workers = new SortedDictionary<string, int>(
-                    record.Workers.CountBy(PhaseOf, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal),
-                    StringComparer.Ordinal
-                ),
-                Missing = life.IsOver ? null : MissingWorkers.Listed(record),
-                MissingCount =
-                    !life.IsOver && record.Workers.Count(worker => worker.MissingWhy is not null) is > 0 and var missing ? missing : null,
-                Sites = DoneSite.In(record, life.Job).Take(MaxSites).ToList() is [_, ..] sites ? sites : null,
-                Controller = controller,
-                Epoch = epoch,
-                Request = record.Request,
-            },
-            life
-        );
+        var status = new JobStatus
+        {
+            Job = record.Job,
+            Generation = record.Generation,
+            State = record.Phase,
+            Reason = RetainedForm.Cut(record.Reason, LongestReason),
+            Round = record.Round,
+            Rounds = life.Job?.Rounds.Count ?? 0,
+            IsLive = JobText.IsLive(record.Text) ? true : null,
+            Accuracy = record.Accuracy,
+            EvaluationRows = record.EvaluationRows,
+            Matrix = record.Matrix,
+            Numbers = record.Numbers,
+            Loss = record.Loss,
+            Metrics = record.Metrics,
+            Importance = record.Importance,
+            Workers = new SortedDictionary<string, int>(
+                record.Workers.CountBy(PhaseOf, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal),
+                StringComparer.Ordinal
+            ),
+            Missing = life.IsOver ? null : MissingWorkers.Listed(record),
+            MissingCount =
+                !life.IsOver && record.Workers.Count(worker => worker.MissingWhy is not null) is > 0 and var missing ? missing : null,
+            Sites = DoneSite.In(record, life.Job).Take(MaxSites).ToList() is [_, ..] sites ? sites : null,
+            Controller = controller,
+            Epoch = epoch,
+            Request = record.Request,
+        };
+        return RunNotes.AddTo(VersionNotes.AddTo(status, record), life);
     }
 
     public static JobSummary Summary(JobLife life)
     {
         var record = life.Record;
-        return new()
+        var summary = new JobSummary
         {
             Job = record.Job,
             Title = life.Job?.Title is { Length: <= 200 } title ? title : record.Job,
@@ -66,11 +65,8 @@ internal static class JobNotes
             ),
             Document = record.Document,
             Revision = record.Revision,
-            // People can fetch a model at any time.
-            Checkpoint = record.Checkpoints is [var newest, ..] ? newest.Hash : record.Runs?.Start?.Checkpoint,
-            CheckpointRound = record.Checkpoints is [var last, ..] ? last.Round : null,
-            Earlier = record.Earlier,
         };
+        return VersionNotes.AddTo(summary, record);
     }
 
     private static string PhaseOf(WorkerRecord worker) =>

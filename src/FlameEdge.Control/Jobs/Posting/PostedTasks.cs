@@ -11,6 +11,9 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
     // Further folders follow when the agent has confirmed these.
     private const int MaxRemovals = 8;
 
+    // A full task still has room for these withdrawn versions of each model.
+    private const int MinWithdrawn = 4;
+
     private readonly Dictionary<string, (byte[] Body, long Revision)> _tasks = new(StringComparer.Ordinal);
 
     /// <summary>Notes that a retired agent's task is deleted. Its revision stays, because the agent refuses a lower one.</summary>
@@ -59,22 +62,21 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         var isRetired = core.Retired.Contains(agent.Name);
         List<TaskJob> jobs = isRetired ? [] : [.. wanted];
         jobs.Sort(static (one, other) => string.CompareOrdinal(one.Job, other.Job));
-        return new()
+        var task = new AgentTask
         {
             Epoch = core.Epoch,
             Controller = controller,
             Revision = 0,
             Jobs = jobs,
             IsDraining = agent.IsDraining,
-            Models = core.Models.Of(agent),
-            Withdrawn = core.Models.WithdrawnFrom(agent),
             Remove = removals.Take(isRetired ? int.MaxValue : MaxRemovals).ToList() is { Count: > 0 } folders ? folders : null,
         };
+        return core.Offers.AddTo(task, agent);
     }
 
     // An empty task makes a released agent delete all its jobs. So it goes only to an agent whose work this controller knows.
     private bool NeedsFirst(SeenAgent agent, AgentTask task) =>
-        task is not { Jobs.Count: 0, Models: null, Remove: null }
+        task is not { Jobs.Count: 0, Models: null, RefusedModels: null, Remove: null }
         || (agent.Birth is not null && (agent.Foreign.Count > 0 || (agent.State is { Incarnation: > 0 } state && Knows(state))));
 
     private bool Knows(AgentState state) =>
@@ -85,6 +87,9 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
     {
         var json = FleetJson.Write(task, FleetJson.Default.AgentTask);
         return json.Length <= core.LargestTask ? (task, json)
+            : task.Withdrawn is { } left && left.Count > MinWithdrawn * (task.Models?.Count ?? 0)
+                ? Fit(task with { Withdrawn = [.. left.SkipLast(1)] })
+            : task.RefusedModels is not null ? Fit(task with { RefusedModels = null })
             : task.Remove is { } folders ? Fit(task with { Remove = folders.Count > 1 ? [.. folders.Take(folders.Count * 3 / 4)] : null })
             : null;
     }
@@ -94,6 +99,7 @@ internal sealed class PostedTasks(ControllerCore core, string controller)
         (last.Epoch, last.IsDraining, last.Models?.Count) == (next.Epoch, next.IsDraining, next.Models?.Count)
         && last.Jobs.SequenceEqual(next.Jobs)
         && (last.Models is null || next.Models?.SequenceEqual(last.Models) == true)
+        && (last.RefusedModels?.AsEnumerable() ?? []).SequenceEqual(next.RefusedModels?.AsEnumerable() ?? [])
         && (last.Withdrawn ?? []).SequenceEqual(next.Withdrawn ?? [])
         && next.Remove?.Except(last.Remove ?? []).Any() != true;
 }

@@ -1,13 +1,17 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Control.Jobs.Texts;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Repeating;
 
-/// <summary>The next run of a job: a new generation with the same text, which starts from the model in use.</summary>
+/// <summary>The next run of a job: when it begins, what it takes over, and which model it starts from.</summary>
 internal static class NextRun
 {
     private const string Repeat = "repeat";
@@ -15,7 +19,8 @@ internal static class NextRun
     /// <summary>When the next run starts; null if the job is running, does not repeat, was stopped, or has a model on trial.</summary>
     public static DateTimeOffset? TimeOf(JobLife life) =>
         life.FleetSettings.Repeat is { } pause
-        && life.Record is { Outcome: not null, Wish: DesiredState.Run, OverSince: { } end, Runs: null or { Trial: null } }
+        && life.Record is { Outcome: not null, Wish: DesiredState.Run, OverSince: { } end }
+        && life.Record.Results.TrueForAll(static result => result.OnTrial is null)
             ? end + pause
             : null;
 
@@ -33,26 +38,48 @@ internal static class NextRun
             LearnsWholeFile = former.LearnsWholeFile,
             ModelFileBytes = former.ModelFileBytes,
             Replaced = former.Replaced,
-            Models = former.Models,
-            PinnedModels = former.PinnedModels,
-            LeftModels = former.LeftModels,
-            Runs = RunsAfter(former, former.Text),
         };
 
-    /// <summary>The state that passes from a job's last run to a run with this text; null if the text describes a different job.</summary>
-    public static JobRuns? RunsAfter(JobRecord? former, JsonElement text) =>
-        former?.Runs is not { } runs || JobText.Differences(former.Text, text).Count > 0
-            ? null
-            : new()
+    /// <summary>Passes a job's results from one run to the next, and chooses the model that it starts from.</summary>
+    public static void Inherit(JobRecord former, JobRecord next)
+    {
+        next.Serial = former.Serial + 1;
+        next.Run = OriginOf(former) == OriginOf(next) ? former.Run + 1 : 1;
+        next.Results = former.Results;
+        next.VersionLists = former.VersionLists;
+        next.IsUsedLive = former.IsUsedLive;
+        if (JobText.ValueOf(next.Text, "fleet", Repeat) is not null && !JobText.OnlyScores(next.Text))
+        {
+            ChooseStart(next);
+        }
+
+        foreach (var result in next.Results)
+        {
+            if (next.Start is null && result.Unfinished(former) is { } last)
             {
-                Count = runs.Count + 1,
-                Start =
-                    (JsonObject.Create(text)?["fleet"] as JsonObject)?.ContainsKey(Repeat) == true ? runs.Accepted.FirstOrDefault() : null,
-                Accepted = runs.Accepted,
-                Trial = runs.Trial,
-                Last = runs.Last,
-                Refused = runs.Refused,
-            };
+                var kept = new StoredVersion
+                {
+                    State = VersionState.Unfinished,
+                    Serial = former.Serial,
+                    Time = former.OverSince,
+                    Score = result.Run.Score,
+                    Source = VersionSource.Of(former, last.Hash),
+                    IsMade = true,
+                };
+                result.Versions = [kept, .. result.Versions.Where(static version => version.State != VersionState.Unfinished)];
+            }
+
+            result.Run = new();
+        }
+    }
+
+    /// <summary>A hash of what decides a job's first model: its section <c>model</c>, the file that this names, and the seed.</summary>
+    public static string OriginOf(JobRecord record)
+    {
+        var job = JsonObject.Create(record.Text);
+        var file = JobText.ValueOf(record.Text, "model", "path") is { } path ? record.Files.GetValueOrDefault(path) : null;
+        return ContentExchange.HashOf(Encoding.UTF8.GetBytes($"{Sorted(job?["model"])} {file} {job?["seed"]}"))[..16];
+    }
 
     /// <summary>
     /// Removes the keys that only controllers need from a job's text, because agents of the first release reject unknown keys.
@@ -61,4 +88,42 @@ internal static class NextRun
         JsonObject.Create(text) is { } job && job["fleet"] is JsonObject fleet && (fleet.Remove(Repeat) | fleet.Remove("canary"))
             ? JsonSerializer.SerializeToElement(job, FleetJson.Default.JsonObject)
             : text;
+
+    private static void ChooseStart(JobRecord record)
+    {
+        var serial = record.Results.Max(static result => result.Newest?.Serial);
+        var results = record.Results.FindAll(result => result.Newest?.Serial == serial);
+        if (results is not [{ Newest: { } newest } first, ..])
+        {
+            return;
+        }
+
+        var version = first.Current ?? newest;
+        var name = version.NameIn(record.Job);
+        var obstacle =
+            results.Count > 1 ? "each group of the last run has its own model"
+            : version.Source is null ? $"the controller has only the predictor of {name}"
+            : version.Source.Origin != OriginOf(record) ? $"its model or seed is not that of {name}"
+            : null;
+        if (obstacle is null && version.Source is { IsGiven: false } source)
+        {
+            record.Start = new(source.Checkpoint, name, version.Score);
+        }
+
+        record.StartNote =
+            obstacle is not null ? $"this run began anew, because {obstacle}"
+            : JobText.KindOfModel(record.Text) == ModelSpec.TreesKind ? "each run grows new trees"
+            : version != newest ? $"this run started from {name}, because {newest.NameIn(record.Job)} was still on trial"
+            : null;
+    }
+
+    // The order of keys and the quotes around a value make no other model.
+    private static string Sorted(JsonNode? node) =>
+        node switch
+        {
+            JsonObject map =>
+                $"{{{string.Join(',', map.Select(static one => $"{one.Key}:{Sorted(one.Value)}").Order(StringComparer.Ordinal))}}}",
+            JsonArray list => $"[{string.Join(',', list.Select(Sorted))}]",
+            _ => $"{node}",
+        };
 }

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Results;
 
 namespace FlameEdge.Control.Jobs.Repeating;
 
@@ -46,6 +47,5 @@ internal sealed class Repeater(IReadOnlyDictionary<string, JobLife> jobs, Func<s
 
     // An aggregator reports its end once it has sent its last checkpoint. The controller may not have stored or judged that yet.
     private static bool AwaitsLastModel(JobLife life) =>
-        life.IsCheckpointArriving
-        || (life.Record is { Outcome: JobPhase.Completed, Checkpoints: [var newest, ..], Runs: { } runs } && runs.Last != newest.Hash);
+        life.IsCheckpointArriving || life.Progress.IsMakingModel || life.Record.Phase is JobPhase.Stopping || VersionChanges.AreDue(life);
 }

@@ -1,37 +1,74 @@
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Repeating;
 
-/// <summary>The part of a job's status that describes its runs and models.</summary>
+/// <summary>What a job's status says about its runs, and about the model that the present one started from.</summary>
 internal static class RunNotes
 {
-    private const int MaxAgents = 10;
+    // A smaller change is the usual drift of a month.
+    private const double LeastFall = 0.15;
+    private const double LeastErrorFactor = 2;
+    private const int MinRows = 30;
 
-    /// <summary>Adds the runs and models to a status.</summary>
     public static JobStatus AddTo(JobStatus status, JobLife life)
     {
         var record = life.Record;
-        var withModel = status with { Model = NameOf(record, record.Models.FirstOrDefault()) };
-        return record.Runs is not { } runs
-            ? withModel
-            : withModel with
-            {
-                Run = life.FleetSettings.Repeat is null ? null : runs.Count,
-                NextRun = NextRun.TimeOf(life),
-                FormerAccuracy = runs.Start?.Accuracy,
-                FormerNumbers = runs.Start?.Numbers?.Select(static number => number with { Mean = null, Last = null }).ToList(),
-                Trial = runs.Trial is { } trial ? TrialOf(record, trial) : null,
-                RefusedModel = runs.Refused,
-            };
+        var measured = record.Results.FirstOrDefault()?.Run.FormerScore;
+        var former = measured ?? record.Start?.Score;
+        return status with
+        {
+            Run = life.FleetSettings.Repeat is null ? null : record.Run,
+            NextRun = NextRun.TimeOf(life),
+            FormerAccuracy = former?.Accuracy,
+            FormerNumbers = former?.Numbers,
+            IsFormerOfOtherRows = measured is null && former is not null ? true : null,
+        };
     }
 
-    private static JobTrial TrialOf(JobRecord record, FleetTrial trial) =>
-        new([.. trial.Agents.Order(StringComparer.Ordinal).Take(MaxAgents)], trial.Agents.Count, trial.Agents.Count(trial.Taken.Contains))
+    /// <summary>Warnings about the start of the run.</summary>
+    public static IEnumerable<string> Doubts(JobRecord record)
+    {
+        if (record.StartNote is { } note)
         {
-            Model = NameOf(record, trial.Model),
-            Until = trial.Until,
-        };
+            yield return note;
+        }
 
-    private static string? NameOf(JobRecord record, string? model) => model is null ? null : LearnedModelName.Of(record.Job, model);
+        if (record is not { Start: { } start, Results: [var result, ..] })
+        {
+            yield break;
+        }
+
+        if (result.Left.Exists(model => LearnedModelName.Of(record.Job, model) == start.Name))
+        {
+            yield return $"this run started from {start.Name}, which was taken back: revert its model too";
+        }
+        else if (start.Score is { } then && result.Run.FormerScore is { } now && Fall(then, now, record.EvaluationRows) is { } fall)
+        {
+            yield return $"{start.Name} had {fall} on this run's rows, so the machines or the labels have changed: "
+                + $"if the labels are wrong, run 'flame-edge job revert {record.Job}'";
+        }
+    }
+
+    // A model learns wrong labels as well as right ones. Only the old model shows that they contradict the earlier ones.
+    private static string? Fall(ModelScore then, ModelScore now, int? rows)
+    {
+        if (rows is not { } count || count < MinRows)
+        {
+            return null;
+        }
+
+        if (then.Accuracy is { } before && now.Accuracy is { } after)
+        {
+            var chance = 3 * Math.Sqrt((before * (1 - before) / (then.Rows ?? count)) + (after * (1 - after) / count));
+            return before - after > Math.Max(LeastFall, chance) ? $"accuracy {before:0.00}, and has {after:0.00}" : null;
+        }
+
+        return (then.Numbers ?? [])
+            .Join(now.Numbers ?? [], static one => one.Label, static one => one.Label, static (old, present) => (old, present))
+            .Where(static pair => pair.present.Mae > (LeastErrorFactor * pair.old.Mae) + (pair.old.Class is null ? 0 : LeastFall))
+            .Select(static pair => $"{pair.old}, and has {pair.present.Error}")
+            .FirstOrDefault();
+    }
 }

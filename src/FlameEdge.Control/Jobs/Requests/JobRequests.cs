@@ -6,6 +6,7 @@ using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Posting;
 using FlameEdge.Control.Jobs.Repeating;
+using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs.Requests;
@@ -62,7 +63,7 @@ internal sealed class JobRequests(
                 // A controller that has lost its state may have left the job's messages at the broker.
                 Delete(job);
                 break;
-            case "previous" when known is not null && core.Models.BringBack(job):
+            case "previous" when known is not null && VersionChanges.Revert(known.Record):
                 known.Record.Request = request.Request ?? known.Record.Request;
                 posted.Answered(job);
                 break;
@@ -102,11 +103,17 @@ internal sealed class JobRequests(
     /// <summary>Starts a run of a job.</summary>
     public void Begin(JobRecord record)
     {
-        if (jobs.GetValueOrDefault(record.Job)?.Record is { } former)
+        if (jobs.GetValueOrDefault(record.Job) is { Record: var former } ended)
         {
+            if (VersionChanges.AreDue(ended))
+            {
+                VersionChanges.Add(ended, record.Submitted);
+            }
+
             record.EarlierGenerations = [former.Generation, .. former.EarlierGenerations.Take(MaxEarlierGenerations - 1)];
             core.Removals.Replace(former);
-            KeepModel(former, record);
+            core.Privacy.Close(former);
+            NextRun.Inherit(former, record);
         }
 
         ForgetForeign(record.Job);
@@ -127,7 +134,11 @@ internal sealed class JobRequests(
     /// <summary>Removes a job from the controller, the agents and the broker.</summary>
     public void Delete(string job)
     {
-        jobs.Remove(job, out var known);
+        if (jobs.Remove(job, out var known))
+        {
+            core.Privacy.Close(known.Record);
+        }
+
         core.Removals.RemoveJob(job, known?.Record);
         ForgetForeign(job);
         posted.Clear(job);
@@ -182,38 +193,26 @@ internal sealed class JobRequests(
             return;
         }
 
-        Begin(
-            new JobRecord
-            {
-                Job = job,
-                Generation = NewGeneration(job),
-                Request = request.Request,
-                Text = text.Clone(),
-                Files = files.ToDictionary(StringComparer.Ordinal),
-                Submitted = now.World,
-                IsByDevice = true,
-                LearnsWholeFile = WholeFiles.AreLearned(submission, core.Fleet),
-                ModelFileBytes = submission.ModelFileBytes,
-                Models = known?.Record.Models ?? [],
-                PinnedModels = known?.Record.PinnedModels,
-                LeftModels = known?.Record.LeftModels ?? [],
-                Runs = NextRun.RunsAfter(known?.Record, text),
-            }
-        );
-    }
-
-    // A run without a model of its own passes on the one before it.
-    private static void KeepModel(JobRecord former, JobRecord next)
-    {
-        if (former is { Document: { } document, Checkpoints: [{ Round: > 0 } last, ..], Earlier: null })
+        var next = new JobRecord
         {
-            next.Earlier = new(document, next.Runs?.Start?.Checkpoint ?? last.Hash);
-            next.EarlierFiles = [.. former.Files.Values];
+            Job = job,
+            Generation = NewGeneration(job),
+            Request = request.Request,
+            Text = text.Clone(),
+            Files = files.ToDictionary(StringComparer.Ordinal),
+            Submitted = now.World,
+            IsByDevice = true,
+            LearnsWholeFile = WholeFiles.AreLearned(submission, core.Fleet),
+            ModelFileBytes = submission.ModelFileBytes,
+            Serial = 1,
+        };
+        if (core.Privacy.Limit(next, known?.Record) is { } refusal)
+        {
+            Refuse(job, request.Request, passingAt: null, refusal);
             return;
         }
 
-        next.Earlier = former.Earlier;
-        next.EarlierFiles = former.EarlierFiles;
+        Begin(next);
     }
 
     private void Turn(JobLife life, DesiredState state, DesiredJob request)
@@ -230,7 +229,12 @@ internal sealed class JobRequests(
     {
         if (known is not null)
         {
-            return $"'{request.State}' is not possible for a job that is {known.Record.Phase.ToString().ToLowerInvariant()}";
+            var advice =
+                known.Record.Outcome == JobPhase.Stopped && request.State == "running"
+                    ? $": fetch its model with 'job show {job} --out DIR', and name that model.onnx in a new run. "
+                        + "Only a job that is paused or has failed can be resumed: see 'job pause'"
+                    : "";
+            return $"'{request.State}' is not possible for a job that is {known.Record.Phase.ToString().ToLowerInvariant()}{advice}";
         }
 
         var hint = NearestName.Of(job, jobs.Keys) is { } near ? $" (did you mean '{near}'?)" : "";

@@ -1,6 +1,10 @@
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated;
+using FlameEdge.Models.Loops;
 using FlameEdge.State;
+using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs.Results;
@@ -11,27 +15,44 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
 {
     private readonly AsyncLock _turn = new();
 
-    /// <summary>Builds and stores a model file. Returns its SHA-256, or the reason for the failure.</summary>
-    public async Task<(string? Model, string? Fault)> MakeAsync(ModelOrder order, CancellationToken cancellationToken)
+    /// <summary>Builds and stores a model file. A job waits for the answer, so each failure is an answer too.</summary>
+    public async Task<MadeModel> MakeAsync(ModelOrder order, CancellationToken cancellationToken)
     {
         using var turn = await _turn.EnterAsync(cancellationToken);
+        var made = new MadeModel(Predictor: null);
         try
         {
             var document = FleetJson.Read((await ReadAsync(order.Document)).Span, FleetJson.Default.JobDocument)
                 ?? throw new ModelMismatchException("its job file cannot be read");
+            if (JobText.KindOfModel(document.Text) == ModelSpec.OwnKind)
+            {
+                using var weights = await blobs.OpenAsync(order.Checkpoint, cancellationToken);
+                return made with { Bytes = weights?.Bytes.Length ?? 0, Fault = OwnModel.NoPredictor };
+            }
+
             var snapshot = await ReadAsync(order.Checkpoint);
-            return (
-                await blobs.PutAsync(new(await Task.Run(() => make(document, snapshot, ReadAsync), cancellationToken)), cancellationToken),
-                null
-            );
+            made = made with { Bytes = snapshot.Length, Score = await Task.Run(() => ScoreOf(snapshot), cancellationToken) };
+            var file = await Task.Run(() => make(document, snapshot, ReadAsync), cancellationToken);
+            return made with { Predictor = await blobs.PutAsync(new(file), cancellationToken), Bytes = file.Length };
         }
-        catch (Exception error)
-            when (error is ModelMismatchException or TopologyException or PayloadException or StateException or IOException)
+        catch (Exception error) when (!cancellationToken.IsCancellationRequested)
         {
-            return (null, error.Message);
+            return made with { Fault = error is FlameEdgeException or IOException ? error.Message : error.ToString() };
         }
 
         async Task<ReadOnlyMemory<byte>> ReadAsync(string hash) =>
             await blobs.ReadAsync(hash, cancellationToken) ?? throw new ModelMismatchException($"content {hash[..12]} is no longer here");
     }
+
+    // The aggregator's messages can be lost, and those of older agents do not name their group.
+    private static ModelScore? ScoreOf(ReadOnlyMemory<byte> snapshot) =>
+        RunSnapshot.RoundsOf(snapshot) is [.., var last]
+            ? ModelScore.Of(last.Accuracy, last.Numbers, last.Loss, last.EvaluationRows)
+            : null;
 }
+
+/// <summary>What the controller has made of a checkpoint.</summary>
+/// <param name="Predictor">SHA-256 of the file; null if none can be built.</param>
+/// <param name="Bytes">The size of that file, or else of the checkpoint.</param>
+/// <param name="Fault">Why there is no file.</param>
+internal sealed record MadeModel(string? Predictor, long Bytes = 0, ModelScore? Score = null, string? Fault = null);

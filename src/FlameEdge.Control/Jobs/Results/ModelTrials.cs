@@ -2,7 +2,6 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
-using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Results;
@@ -11,9 +10,8 @@ namespace FlameEdge.Control.Jobs.Results;
 /// Decides which models of a job are accepted. A new model first goes to a few canaries, or to all agents that use the job's models. Their
 /// reports decide. Without such agents, the model is accepted at once.
 /// </summary>
-/// <param name="models">The models for live data.</param>
 /// <param name="mayWork">Returns false for agents that were retired.</param>
-internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<string, bool> mayWork)
+internal sealed class ModelTrials(FleetView fleet, ModelOffers offers, Func<string, bool> mayWork)
 {
     // A trial takes a day if the agent is online. After this limit, offline agents no longer delay the job.
     private static readonly TimeSpan s_longest = TimeSpan.FromDays(7);
@@ -28,8 +26,7 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
         if (
             FleetJson.Read(json, ControllerJson.Default.ModelNote) is not { Model: { } used } note
             || LearnedModelName.Read(used) is not { } name
-            || jobs.GetValueOrDefault(name.Job)?.Record.Runs?.Trial is not { Model: { } hash } trial
-            || !trial.Agents.Contains(agent)
+            || TriedBy(agent, jobs.GetValueOrDefault(name.Job)) is not { Predictor: { } hash, Trial: { } trial }
         )
         {
             return;
@@ -54,42 +51,29 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
         }
     }
 
-    /// <summary>Begins and ends trials.</summary>
+    /// <summary>Chooses the agents of each trial, and ends the trials that are decided.</summary>
     public void Step(IEnumerable<JobLife> jobs, Moment now, Effects effects)
     {
-        ILookup<string, string>? users = null;
+        ILookup<ResultRecord, string>? users = null;
         foreach (var life in jobs)
         {
-            var record = life.Record;
-            if (life.FleetSettings is { Repeat: not null } or { Canary: not null })
+            foreach (var result in life.Record.Results)
             {
-                Begin(record, record.Runs ??= new(), now);
-            }
-
-            if (record.Runs is { Trial: { } trial } runs)
-            {
-                users ??= models.Followers();
-                List<string> own = [.. users[record.Job].Order(StringComparer.Ordinal)];
-                Choose(trial, life.FleetSettings.Canary, own, now, effects);
-                Judge(record, runs, trial, own.Count > 0, now, effects);
+                if (result.OnTrial is { Trial: { } trial } version)
+                {
+                    users ??= offers.Followers();
+                    List<string> own = [.. users[result].Order(StringComparer.Ordinal)];
+                    Choose(trial, life.FleetSettings.Canary, own, now, effects);
+                    Judge(result, version, trial, own.Count > 0, now, effects);
+                }
             }
         }
     }
 
-    private static void Begin(JobRecord record, JobRuns runs, Moment now)
-    {
-        if (record is { Outcome: JobPhase.Completed, Checkpoints: [var newest, ..] } && runs.Last != newest.Hash)
-        {
-            runs.Last = newest.Hash;
-            runs.Trial = new()
-            {
-                Checkpoint = newest.Hash,
-                Accuracy = record.Accuracy,
-                Numbers = record.Numbers,
-                Since = now.World,
-            };
-        }
-    }
+    private static StoredVersion? TriedBy(string agent, JobLife? life) =>
+        life
+            ?.Record.Results.Select(static result => result.OnTrial)
+            .FirstOrDefault(version => version?.Trial?.Agents.Contains(agent) == true);
 
     // An agent that has been lost for long leaves the trial, unless no other agent is available.
     private void Choose(FleetTrial trial, int? canaries, List<string> users, Moment now, Effects effects)
@@ -122,42 +106,23 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
         return over <= now.Own;
     }
 
-    private void Judge(JobRecord record, JobRuns runs, FleetTrial trial, bool isUsed, Moment now, Effects effects)
+    private static void Judge(ResultRecord result, StoredVersion version, FleetTrial trial, bool isUsed, Moment now, Effects effects)
     {
         var taken = trial.Agents.Count(trial.Taken.Contains);
         var refused = trial.Agents.Count(trial.Refused.ContainsKey);
         var isOver = now.World - trial.Since >= s_longest;
-        if (trial.Model is { } model && record.LeftModels.Contains(model))
+        var canBeTried = (isUsed || trial.Agents.Count > 0) && version is not { IsMade: true, Predictor: null };
+        if (refused > 0 && (refused * 2 >= trial.Agents.Count || (isOver && refused > taken)))
         {
-            End(runs, "it was taken back before", effects);
+            result.Reject(version, VersionState.Refused, trial.Refused.First(refusal => trial.Agents.Contains(refusal.Key)).Value);
         }
-        else if (refused > 0 && (refused * 2 >= trial.Agents.Count || (isOver && refused > taken)))
+        else if (isOver || taken * 2 > trial.Agents.Count || !canBeTried)
         {
-            models.Leave(record, trial.Model);
-            End(runs, trial.Refused.First(refusal => trial.Agents.Contains(refusal.Key)).Value, effects);
+            version.Become(VersionState.Accepted);
         }
-        else if (isOver || taken * 2 > trial.Agents.Count || !(isUsed || trial.Agents.Count > 0) || IsNoNews(record, trial))
-        {
-            runs.Accept(trial);
-            models.Use(record, trial.Model);
-            End(runs, null, effects);
-        }
-        else
-        {
-            effects.HasTrial = true;
-            effects.Due(trial.Since + s_longest - now.World);
-        }
-    }
 
-    // True if the model cannot be used on live data, or is already in use there.
-    private static bool IsNoNews(JobRecord record, FleetTrial trial) =>
-        trial.IsMade && (trial.Model is null || trial.Model == record.Models.FirstOrDefault());
-
-    // Requests another review for the work that waited for the end of the trial.
-    private static void End(JobRuns runs, string? refused, Effects effects)
-    {
-        runs.EndTrial(refused);
-        effects.HasWaste = true;
-        effects.Due(TimeSpan.Zero);
+        // After the end, another review starts the run that has waited for it.
+        effects.HasTrial |= version.Trial is not null;
+        effects.Due(version.Trial is null ? TimeSpan.Zero : trial.Since + s_longest - now.World);
     }
 }

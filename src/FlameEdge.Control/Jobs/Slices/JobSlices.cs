@@ -68,7 +68,7 @@ internal sealed class JobSlices
             Text = shared.Text,
             Workers = [],
             Files = record.Files,
-            Start = record.Runs?.Start?.Checkpoint,
+            Start = record.Start?.Checkpoint,
         };
         return [.. FleetJson.Write(document, FleetJson.Default.JobDocument)[..^1], .. ",\"slice\":"u8];
     }

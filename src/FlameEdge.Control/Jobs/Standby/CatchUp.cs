@@ -25,6 +25,7 @@ internal static class CatchUp
             record.Outcome = former.State;
             record.OverSince = now.World;
             record.Round = former.Round;
+            record.Results.ForEach(result => result.Run.Round = former.Round);
             record.Reason = former is { State: JobPhase.Completed, Reason: { } why }
                 ? JobReasons.WithModelRound(why, record)
                 : former.Reason;
@@ -84,7 +85,7 @@ internal static class CatchUp
             task?.Leased.Contains(worker.Id) == true ? task.LeaseSeconds
             : worker.IsLeaseSure ? 0
             : null;
-        worker.Checkpoint = attempt > 1 ? record.Checkpoints.Find(checkpoint => checkpoint.Worker == worker.Id)?.Hash : null;
+        worker.Checkpoint = attempt > 1 ? record.CheckpointOf(worker) : null;
     }
 
     // An agent joined the job after the copy was made. Its worker gets a new name when it joins again, so that no name is used twice.

@@ -5,6 +5,8 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Members;
+using FlameEdge.Control.Jobs.Posting;
+using FlameEdge.Control.Jobs.Results;
 using FlameEdge.State;
 
 namespace FlameEdge.Control.Jobs.Storing;
@@ -34,9 +36,34 @@ internal sealed class StoredJob
     private (string Hash, byte[] Content)? _text;
     private byte[] _stored = [];
 
+    /// <summary>Opens a stored job of any version; null if the JSON is no record.</summary>
+    /// <exception cref="InvalidDataException">A part of the record is missing or cannot be read.</exception>
+    public static JobLife? Open(byte[] json, IReadOnlyDictionary<string, byte[]>? pages, ControllerOptions options)
+    {
+        if (FleetJson.ReadStored(json, ControllerJson.Default.JobRecord) is not { } record)
+        {
+            return null;
+        }
+
+        PageReading.Fill(record, pages);
+        var life = new JobLife(record, options);
+        if (record.Serial == 0)
+        {
+            record.Serial = 1;
+            var former = FleetJson.ReadStored(json, ControllerJson.Default.FormerModels)
+                ?? throw new InvalidDataException($"the models of job '{record.Job}' cannot be read");
+            new ModelMigration(life, former).Apply();
+        }
+
+        // Damage shows here, where it is reported as such, and not in the first review.
+        _ = JobNotes.Summary(life);
+        return life;
+    }
+
     /// <summary>Adds the writes that the record needs.</summary>
     public void Store(JobRecord record, Effects effects)
     {
+        VersionNotes.Store(record, effects);
         var before = record.Pages?.Hashes() ?? [];
         var pages = new JobPages(
             _workers.Store(record.Workers, effects),
@@ -62,7 +89,7 @@ internal sealed class StoredJob
             head.Text = s_noText;
         }
 
-        var json = FleetJson.Write(head, ControllerJson.Default.JobRecord);
+        var json = FormerModels.AddTo(FleetJson.Write(head, ControllerJson.Default.JobRecord), record);
         if (!json.AsSpan().SequenceEqual(_stored))
         {
             _stored = json;

@@ -19,7 +19,8 @@ internal static class FleetRounds
     private const string Patience = "168h";
 
     /// <summary>Adds these defaults to the job's text.</summary>
-    public static JsonElement AddTo(JsonElement text, JobSpec job)
+    /// <param name="maxRounds">A limit for the number of rounds; null for none.</param>
+    public static JsonElement AddTo(JsonElement text, JobSpec job, int? maxRounds = null)
     {
         // Canoe sites use these settings as limits for their requests, so they get no defaults here.
         if (HasSites(job) || JsonObject.Create(text) is not { } changed)
@@ -30,6 +31,11 @@ internal static class FleetRounds
         if (changed["rounds"] is not JsonObject rounds)
         {
             changed["rounds"] = rounds = [];
+        }
+
+        if (job.Rounds.Count > maxRounds)
+        {
+            rounds["count"] = maxRounds;
         }
 
         if (!NeedsAll(job))

@@ -25,7 +25,7 @@ internal sealed class JobReading
         Job = isEmpty ? null : JobText.Read(Filled, problems);
         if (record.IsByDevice && Job is not null)
         {
-            Filled = FleetRounds.AddTo(Filled, Job);
+            Filled = FleetRounds.AddTo(Filled, Job, record.MaxRounds);
             Job = JobText.OnDevices(JobText.Read(Filled, problems), joined, record.Replaced);
         }
 

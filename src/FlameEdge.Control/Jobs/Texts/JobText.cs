@@ -46,6 +46,16 @@ internal static class JobText
         && canoe.TryGetProperty("live", out var live)
         && string.Equals(live.ToString(), bool.TrueString, StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>True for a job that only scores its model file.</summary>
+    public static bool OnlyScores(JsonElement text) => double.TryParse(ValueOf(text, "rounds", "count"), out var count) && count == 0;
+
+    /// <summary>The model's kind in lower case; null if the job names none.</summary>
+    public static string? KindOfModel(JsonElement text) => ValueOf(text, "model", "kind")?.ToLowerInvariant();
+
+    /// <summary>The value of a key in a section; null if either is missing.</summary>
+    public static string? ValueOf(JsonElement text, string section, string key) =>
+        (JsonObject.Create(text)?[section] as JsonObject)?[key]?.ToString();
+
     /// <summary>The names of the job's datasets that are not <c>onBoard</c> entries.</summary>
     public static IEnumerable<string> OwnDatasets(JsonElement text) =>
         (JsonObject.Create(text)?["datasets"] as JsonArray)

@@ -1,0 +1,94 @@
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Control.Jobs.Results;
+using FlameEdge.Rounds;
+
+namespace FlameEdge.Control.Jobs.Life;
+
+/// <summary>Reads what a job's top workers publish about its rounds and its end.</summary>
+internal sealed class TopReports(JobRecord record, WorkerPlaces places, ResultWorkers results)
+{
+    private readonly ReportedRounds _rounds = new(record.Job);
+    private readonly Dictionary<string, TopAggregatorReport> _states = new(StringComparer.Ordinal);
+
+    /// <summary>The end that these workers of one result have reported. One member of a ring that has completed is enough.</summary>
+    public TopAggregatorReport? EndOf(IEnumerable<WorkerRecord> tops) =>
+        tops.Where(static top => top.Phase == WorkPhase.Done)
+            .Select(top => _states.GetValueOrDefault(top.Id))
+            .Where(static report => report?.State is "completed" or "failed")
+            .MaxBy(static report => report?.State == "completed");
+
+    public void Clear() => _states.Clear();
+
+    public void Take(string agent, TopAggregatorReport report)
+    {
+        // Agents up to 3bb77835 do not name the worker, so their report counts for all their top workers.
+        var tops = record.Workers.FindAll(worker =>
+            worker.Agent == agent && places.Reading.IsTop(worker) && worker.Phase is not null && (report.Worker ?? worker.Id) == worker.Id
+        );
+        if (tops.Count == 0)
+        {
+            return;
+        }
+
+        _rounds.Take(agent, report);
+        record.HasLearned |= report.Outcome == "completed";
+        var named = tops.Select(top => results.Of(top.Id)).Distinct().ToList();
+        NoteRound(named is [var only] ? only : null, report.Round);
+        if (report.State is not null)
+        {
+            // After a restart the retained round may arrive later than the retained state.
+            tops.ForEach(top => _states[top.Id] = report);
+        }
+
+        if (named is [{ Run: var run }])
+        {
+            run.Score = ModelScore.Of(report.Accuracy, report.Numbers, report.Loss, report.EvaluationRows) ?? run.Score;
+            run.FormerScore = ModelScore.Of(report.FormerAccuracy, report.FormerNumbers) ?? run.FormerScore;
+        }
+
+        if (named.Contains(record.Results[0]))
+        {
+            TakeScores(report);
+        }
+    }
+
+    /// <summary>Notes a reported round. It is limited to the job's number of rounds, because an agent may report any number.</summary>
+    public void NoteRound(ResultRecord? result, int? reported)
+    {
+        var round = Math.Min(reported ?? 0, places.Reading.Job?.Rounds.Count ?? 0);
+        record.Round = Math.Max(record.Round, round);
+        result?.Run.Round = Math.Max(result.Run.Round, round);
+    }
+
+    // The job's status has the scores of its first result.
+    private void TakeScores(TopAggregatorReport report)
+    {
+        if (report.State is not null)
+        {
+            record.Importance = report
+                .Importance?.Where(static one => one is { Feature: not null, Share: >= 0 and <= 1 })
+                .Take(FeatureShare.MaxPosted)
+                .ToList();
+        }
+
+        if (report.EvaluationRows > 0 && places.Reading.Job?.Model is { IsOwn: true })
+        {
+            record.Accuracy = report.Accuracy is >= 0 and <= 1 ? report.Accuracy : null;
+            record.Loss = report.Loss is { } loss && double.IsFinite(loss) ? loss : null;
+            record.Metrics = OwnMetrics.Checked(report.Metrics);
+            record.EvaluationRows = report.EvaluationRows;
+        }
+        else if (report.Accuracy is >= 0 and <= 1)
+        {
+            record.Accuracy = report.Accuracy;
+            record.Matrix = report.Matrix;
+            record.EvaluationRows = report.EvaluationRows;
+        }
+        else if (report.Numbers is { Count: > 0 } numbers && numbers.All(static number => number is { Label: not null, Mae: >= 0 }))
+        {
+            record.Numbers = numbers;
+            record.EvaluationRows = report.EvaluationRows;
+        }
+    }
+}

@@ -1,0 +1,112 @@
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
+
+namespace FlameEdge.Control.Jobs.Results;
+
+/// <summary>Decides which version of a job each agent gets for its monitors.</summary>
+internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, JobLife> jobs)
+{
+    /// <summary>The agents that use each job's models.</summary>
+    public ILookup<string, string> Users() =>
+        Uses().Select(static use => (use.Name.Job, use.Agent.Name)).Distinct().ToLookup(static use => use.Job, static use => use.Name);
+
+    /// <summary>The agents that use each result's newest model. Agents that pin a version try no newer one.</summary>
+    public ILookup<ResultRecord, string> Followers() =>
+        (
+            from use in Uses()
+            where use.Name.Version is null
+            let results = ResultsFor(use.Agent, use.Name.Job)
+            where results.Count == 1
+            select (Result: results[0], use.Agent.Name)
+        )
+            .Distinct()
+            .ToLookup(static use => use.Result, static use => use.Name);
+
+    /// <summary>True if an agent names this predictor by its version.</summary>
+    public bool IsPinned(string job, string model) =>
+        Uses().Any(use => use.Name.Job == job && use.Name.Version is not null && use.Name.Means(model));
+
+    /// <summary>Adds the agent's models to its task, and the versions that it must leave at once.</summary>
+    public AgentTask AddTo(AgentTask task, SeenAgent agent)
+    {
+        if (agent.Birth?.Uses is null)
+        {
+            return task;
+        }
+
+        var models = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        var refusals = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        List<(int Age, string Model)> left = [];
+        foreach (var name in NamesOf(agent))
+        {
+            var results = ResultsFor(agent, name.Job);
+            left.AddRange(results.SelectMany(static result => result.Left.Index()));
+            if (ModelOf(name, agent.Name, results) is { } model)
+            {
+                models[name.ToString()] = model;
+            }
+            else if (name.Version is null && Refusal(name.Job, results) is { } why)
+            {
+                refusals[name.ToString()] = why;
+            }
+        }
+
+        return task with
+        {
+            Models = models.Count > 0 ? models : null,
+            RefusedModels = refusals.Count > 0 ? refusals : null,
+            Withdrawn = [.. left.OrderBy(static one => one.Age).Select(static one => LearnedModelName.VersionOf(one.Model)).Distinct()],
+        };
+    }
+
+    private static IEnumerable<LearnedModelName> NamesOf(SeenAgent agent) =>
+        (agent.Birth?.Uses ?? []).Take(LearnedModelName.Most).Select(LearnedModelName.Read).OfType<LearnedModelName>();
+
+    private static bool HasLabel(SeenAgent agent, ResultRecord result) =>
+        agent.Birth?.Labels.Any(label => (result.Label ?? label.Key) == label.Key && SafeName.From(label.Value) == result.Group) == true;
+
+    private IEnumerable<(SeenAgent Agent, LearnedModelName Name)> Uses() =>
+        fleet.Agents.Where(static agent => agent.Birth?.Uses is not null).SelectMany(NamesOf, static (agent, name) => (agent, name));
+
+    private List<ResultRecord> ResultsOf(string job) => jobs.GetValueOrDefault(job)?.Record.Results ?? [];
+
+    // An agent belongs to the group of its data, or else of its label. If the job's graph has changed, the later run counts.
+    private List<ResultRecord> ResultsFor(SeenAgent agent, string job)
+    {
+        var all = ResultsOf(job).FindAll(static result => result.Versions.Exists(static one => one.State != VersionState.Unfinished));
+        if (all.Count < 2)
+        {
+            return all;
+        }
+
+        bool HasData(ResultRecord result) => result.Agents?.Contains(agent.Name) == true;
+        var hasData = all.Exists(HasData);
+        var own = all.FindAll(result => result.Group is null || (hasData ? HasData(result) : HasLabel(agent, result)));
+        var serial = own.Max(static result => result.Newest?.Serial);
+        return own.FindAll(result => result.Newest?.Serial == serial);
+    }
+
+    private string? ModelOf(LearnedModelName name, string agent, List<ResultRecord> results) =>
+        results switch
+        {
+            _ when name.Version is not null => ResultsOf(name.Job)
+                .SelectMany(static result => result.Versions, static (_, version) => version.Predictor)
+                .FirstOrDefault(model => model is not null && name.Means(model)),
+            [{ OnTrial: { Predictor: { } tried, Trial: { } trial } }] when trial.Agents.Contains(agent) => tried,
+            [var result] => result.Offered?.Predictor,
+            _ => null,
+        };
+
+    private string? Refusal(string job, List<ResultRecord> results) =>
+        results switch
+        {
+            [{ Current.IsMade: true }] => "the job's model has no predictor; job show --out says why",
+            [] when ResultsOf(job).Exists(static result => result.Newest is not null) =>
+                "each group has its own model, and this gateway is in none; give it a group's label, or name a version",
+            [_, _, ..] => "each group has its own model, and this gateway is in several; name a version",
+            _ => null,
+        };
+}

@@ -1,0 +1,75 @@
+using System.Text.Json.Serialization;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Life;
+
+namespace FlameEdge.Control.Jobs.Results;
+
+/// <summary>One model that a job learns, with its versions. Groups that no role connects have one result each.</summary>
+internal sealed class ResultRecord
+{
+    private const int MaxLeft = 16;
+
+    /// <summary>The group of its top workers, by which the next run finds it; null for the default group.</summary>
+    public string? Group { get; set; }
+
+    /// <summary>The label that gives agents this group; null if the job names none.</summary>
+    public string? Label { get; set; }
+
+    /// <summary>The agents with the data of this group; null without a group.</summary>
+    public HashSet<string>? Agents { get; set; }
+
+    /// <summary>Its first top worker.</summary>
+    public string Name { get; set; } = "model";
+
+    /// <summary>The <see cref="JobRecord.Serial"/> of the last run that had this result.</summary>
+    public int Serial { get; set; }
+
+    public ResultProgress Run { get; set; } = new();
+
+    /// <summary>The newest first.</summary>
+    public List<StoredVersion> Versions { get; set; } = [];
+
+    /// <summary>The last predictors that were withdrawn or refused, the newest first. They outlast their versions.</summary>
+    public List<string> Left { get; set; } = [];
+
+    /// <summary>Why the model of the last run is not in use, if a trial or a ban has decided that.</summary>
+    public string? Refusal { get; set; }
+
+    /// <summary>True if a version was added since the bound was applied.</summary>
+    [JsonIgnore]
+    public bool HasGrown { get; set; }
+
+    [JsonIgnore]
+    public StoredVersion? Current => Find(VersionState.Accepted);
+
+    [JsonIgnore]
+    public StoredVersion? OnTrial => Find(VersionState.Trial);
+
+    /// <summary>The version for monitors: the current one, unless that has no predictor.</summary>
+    [JsonIgnore]
+    public StoredVersion? Offered => Versions.Find(static version => version is { State: VersionState.Accepted, Predictor: not null });
+
+    /// <summary>The newest version that is accepted or on trial.</summary>
+    [JsonIgnore]
+    public StoredVersion? Newest => Versions.Find(static version => version.IsUsable);
+
+    public StoredVersion? Find(VersionState state) => Versions.Find(version => version.State == state);
+
+    /// <summary>Refuses or withdraws a version. Monitors leave its model, and do not get it again if a later run learns the same.</summary>
+    public void Reject(StoredVersion version, VersionState state, string? why)
+    {
+        version.Become(state);
+        Refusal = why ?? Refusal;
+        if (version.Predictor is { } model)
+        {
+            Left = [model, .. Left.Where(known => known != model).Take(MaxLeft - 1)];
+        }
+    }
+
+    /// <summary>The newest checkpoint of the present run, if it has learned something and is neither a version nor taken back.</summary>
+    public CheckpointNote? Unfinished(JobRecord record) =>
+        record.HasLearned && Run is { IsPassedOver: false, Newest: { Round: > 0 } newest } && newest.Hash != Run.Versioned ? newest : null;
+
+    public IEnumerable<string?> Content() =>
+        Versions.SelectMany(static version => version.Content()).Concat(Run.Checkpoints.Select(static checkpoint => checkpoint.Hash));
+}

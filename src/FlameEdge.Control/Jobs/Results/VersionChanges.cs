@@ -1,0 +1,152 @@
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Texts;
+
+namespace FlameEdge.Control.Jobs.Results;
+
+/// <summary>Adds the versions that runs leave, and takes them back.</summary>
+internal static class VersionChanges
+{
+    /// <summary>True if the run has ended with a model that is no version yet.</summary>
+    public static bool AreDue(JobLife life) =>
+        LeavesVersions(life) && life.Results.All.Any(one => DueOf(life.Record, one.Result) is not null);
+
+    /// <summary>Makes a version of each result's last checkpoint.</summary>
+    public static void Add(JobLife life, DateTimeOffset now)
+    {
+        var record = life.Record;
+        life.Results.NoteAgents();
+        foreach (var (result, _) in life.Results.All)
+        {
+            if (DueOf(record, result) is not { } last)
+            {
+                continue;
+            }
+
+            // With no other version, the one on trial is the model that monitors already use.
+            var hasCurrent = result.Current is not null;
+            result.OnTrial?.Become(hasCurrent ? VersionState.Refused : VersionState.Accepted);
+            var isTried = life.FleetSettings is { Repeat: not null } or { Canary: not null };
+            var version = new StoredVersion
+            {
+                State = isTried ? VersionState.Trial : VersionState.Accepted,
+                Trial = isTried ? new() { Since = now } : null,
+                Serial = record.Serial,
+                Time = record.OverSince,
+                Score = result.Run.Score,
+                Source = VersionSource.Of(record, last.Hash),
+            };
+            result.Versions.Insert(0, version);
+            result.Run.Versioned = last.Hash;
+            result.Refusal = null;
+            result.HasGrown = true;
+        }
+    }
+
+    /// <summary>Records a version's predictor. The list has each model once, because the predictor gives it its name.</summary>
+    public static void Made(ResultRecord result, StoredVersion version, MadeModel made)
+    {
+        var same = made.Predictor is null ? null : result.Versions.Find(known => known.Predictor == made.Predictor);
+        var isGiven = version.Source?.IsGiven == true;
+        version.IsMade = true;
+        version.Predictor = made.Predictor;
+        version.Score = made.Score ?? version.Score;
+        version.Bytes = made.Bytes;
+        result.HasGrown = true;
+        if (same is not null && !Replaces(result, version, same))
+        {
+            return;
+        }
+
+        if (version.State == VersionState.Withdrawn)
+        {
+            result.Reject(version, version.State, why: null);
+        }
+        else if (made.Predictor is { } model && version.IsUsable && result.Left.Contains(model))
+        {
+            // An operator who submits the file itself wants it back.
+            if (isGiven || !HasOther(result, version))
+            {
+                result.Left.Remove(model);
+            }
+            else
+            {
+                result.Reject(version, VersionState.Withdrawn, "it was taken back before");
+            }
+        }
+    }
+
+    /// <summary>
+    /// Ends a trial, or withdraws the current version if an older one exists. Tools then also pass over an unfinished run.
+    /// </summary>
+    /// <returns>False if there is nothing to go back to.</returns>
+    public static bool Revert(JobRecord record)
+    {
+        // A group that has missed the last run keeps its version.
+        var serial = record.Results.Max(static result =>
+            result.Newest is { } newest && HasOther(result, newest) ? newest.Serial : (int?)null
+        );
+        var hasChanged = false;
+        foreach (var result in record.Results)
+        {
+            if (result.Newest is not { } newest)
+            {
+                continue;
+            }
+
+            var isWithdrawn = newest.Serial == serial && HasOther(result, newest);
+            if (isWithdrawn)
+            {
+                result.Reject(newest, VersionState.Withdrawn, newest.Trial is null ? null : "an operator has taken it back");
+            }
+
+            var hadUnfinished = result.Versions.RemoveAll(static version => version.State == VersionState.Unfinished) > 0;
+            if (isWithdrawn || hadUnfinished || (record.Outcome is not null && result.Unfinished(record) is not null))
+            {
+                result.Run.IsPassedOver = true;
+                hasChanged = true;
+            }
+        }
+
+        return hasChanged;
+    }
+
+    // Keeps the newer of two equal versions, unless that would take back an accepted one.
+    private static bool Replaces(ResultRecord result, StoredVersion version, StoredVersion same)
+    {
+        if (result.Versions.IndexOf(same) < result.Versions.IndexOf(version) || (!version.IsUsable && same.IsUsable))
+        {
+            same.Source ??= version.Source;
+            result.Versions.Remove(version);
+            return false;
+        }
+
+        if (same == result.Current)
+        {
+            version.Become(VersionState.Accepted);
+        }
+
+        // A run can start only from the learned one.
+        version.Source = version.Source?.IsGiven == true ? same.Source ?? version.Source : version.Source;
+        result.Versions.Remove(same);
+        return true;
+    }
+
+    private static bool HasOther(ResultRecord result, StoredVersion version) =>
+        result.Versions.Exists(other => other != version && other.State == VersionState.Accepted);
+
+    // A job that no operator has stopped has reached its deadline.
+    private static bool LeavesVersions(JobLife life) =>
+        life.Record.Outcome == JobPhase.Completed
+        || (
+            life.Record is { Outcome: JobPhase.Stopped, Wish: DesiredState.Run, HasLearned: true } && life.FleetSettings.Repeat is not null
+        );
+
+    // A late checkpoint must not bring back a run that an operator has left.
+    private static CheckpointNote? DueOf(JobRecord record, ResultRecord result) =>
+        result.Run is { Newest: { } newest } and not { IsPassedOver: true, Versioned: not null }
+        && newest.Hash != result.Run.Versioned
+        && (newest.Round > 0 || (record.Outcome == JobPhase.Completed && JobText.OnlyScores(record.Text)))
+            ? newest
+            : null;
+}

@@ -1,0 +1,120 @@
+using FlameEdge.Control.Content;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Texts;
+
+namespace FlameEdge.Control.Jobs.Results;
+
+/// <summary>Describes a job's results and versions for tools.</summary>
+internal static class VersionNotes
+{
+    // More do not fit a retained message.
+    private const int MaxInStatus = 32;
+    private const int MaxAgents = 10;
+
+    /// <summary>Stores the list of versions if it has changed. The list before it stays for a tool that has just read its hash.</summary>
+    public static void Store(JobRecord record, Effects effects)
+    {
+        if (record is { VersionLists: [], Results: [] or [{ Versions: [] }] })
+        {
+            return;
+        }
+
+        var content = FleetJson.Write(new JobVersionList(ResultsOf(record)), VersionJson.Default.JobVersionList);
+        var hash = ContentExchange.HashOf(content);
+        if (hash != record.VersionLists.FirstOrDefault())
+        {
+            record.VersionLists = [hash, .. record.VersionLists.Take(1)];
+            effects.Content.Add((hash, content));
+            effects.HasWaste = true;
+        }
+    }
+
+    /// <summary>Adds the list's hash, and the first result's model for tools that know no list.</summary>
+    public static JobSummary AddTo(JobSummary summary, JobRecord record)
+    {
+        var run = record.Results.FirstOrDefault()?.Run.Newest;
+        var model = ResultsOf(record).Find(static result => result.HasModel);
+        var earlier =
+            model is { Document: { } document, Checkpoint: { } hash } && hash != run?.Hash ? new EarlierModel(document, hash) : null;
+
+        // The oldest tools know only the key "checkpoint".
+        var isPassedOver = earlier is not null && run?.Round > 0;
+        return summary with
+        {
+            Checkpoint = isPassedOver ? earlier?.Checkpoint : run?.Hash ?? record.Start?.Checkpoint,
+            CheckpointRound = isPassedOver ? null : run?.Round,
+            RunCheckpoint = isPassedOver ? run?.Hash : null,
+            Earlier = earlier,
+            Versions = record.VersionLists.FirstOrDefault(),
+        };
+    }
+
+    /// <summary>Adds the versions, and what monitors use and try.</summary>
+    public static JobStatus AddTo(JobStatus status, JobRecord record)
+    {
+        var results = record.Results;
+        var count = results.Sum(static result => result.Versions.Count);
+        var versions = results.SelectMany(result => VersionsOf(record, result)).Take(MaxInStatus);
+        return status with
+        {
+            Model = record.IsUsedLive ? FirstOf(results, static result => result.Offered)?.NameIn(record.Job) : null,
+            Trial = FirstOf(results, static result => result.OnTrial) is { Trial: { } trial } tried ? TrialOf(record, tried, trial) : null,
+            RefusedModel = FirstOf(results, static result => result.Refusal),
+            Versions =
+                count == 0 ? null : [.. versions.Select(static one => one with { Document = null, Checkpoint = null, Predictor = null })],
+            VersionCount = count == 0 ? null : count,
+        };
+    }
+
+    // The results of a former graph give no model once a later one has any.
+    private static List<ListedResult> ResultsOf(JobRecord record)
+    {
+        var listed = record.Results.ConvertAll(result => (result.Serial, Result: Listed(record, result)));
+        var serial = listed.Max(static one => one.Result.HasModel ? one.Serial : (int?)null);
+        if (serial is null && record.Results is [{ Run.Newest: { } first }, ..] && !JobText.OnlyScores(record.Text))
+        {
+            listed[0] = (listed[0].Serial, listed[0].Result with { Document = record.Document, Checkpoint = first.Hash });
+        }
+
+        return listed.ConvertAll(one =>
+            one.Serial < serial ? new(one.Result.Name, one.Result.Versions) { Group = one.Result.Group } : one.Result
+        );
+    }
+
+    private static ListedResult Listed(JobRecord record, ResultRecord result)
+    {
+        var listed = new ListedResult(result.Name, VersionsOf(record, result)) { Group = result.Group };
+        var chosen = result.Find(VersionState.Unfinished) ?? result.Current ?? result.Versions.FirstOrDefault();
+        return result.Unfinished(record) is { } checkpoint ? listed with { Document = record.Document, Checkpoint = checkpoint.Hash }
+            : chosen is null ? listed
+            : listed.With(listed.Versions[result.Versions.IndexOf(chosen)]);
+    }
+
+    private static List<JobVersion> VersionsOf(JobRecord record, ResultRecord result) =>
+        result.Versions.ConvertAll(version => new JobVersion
+        {
+            Name = version.NameIn(record.Job),
+            State = version == result.Current ? VersionState.Current : version.State,
+            Group = result.Group,
+            Time = version.Time,
+            Accuracy = version.Score?.Accuracy,
+            Numbers = version.Score?.Numbers,
+            Loss = version.Score?.Loss,
+            EvaluationRows = version.Score?.Rows,
+            Document = version.Source?.Document,
+            Checkpoint = version.Source?.Checkpoint,
+            Predictor = version.Predictor,
+        });
+
+    private static T? FirstOf<T>(List<ResultRecord> results, Func<ResultRecord, T?> find)
+        where T : class => results.Select(find).FirstOrDefault(static found => found is not null);
+
+    private static JobTrial TrialOf(JobRecord record, StoredVersion version, FleetTrial trial) =>
+        new([.. trial.Agents.Order(StringComparer.Ordinal).Take(MaxAgents)], trial.Agents.Count, trial.Agents.Count(trial.Taken.Contains))
+        {
+            Model = version.Predictor is null ? null : version.NameIn(record.Job),
+            Until = trial.Until,
+        };
+}

@@ -1,0 +1,32 @@
+using System.Text.Json.Serialization;
+
+namespace FlameEdge.Control.Jobs;
+
+/// <summary>Whether a job uses one of its versions.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<VersionState>))]
+public enum VersionState
+{
+    /// <summary>The newest accepted version. Monitors use it, and a repeating job starts from it.</summary>
+    [JsonStringEnumMemberName("current")]
+    Current,
+
+    /// <summary>An older version, to which <c>job revert</c> can return.</summary>
+    [JsonStringEnumMemberName("accepted")]
+    Accepted,
+
+    /// <summary>Agents try it on live data.</summary>
+    [JsonStringEnumMemberName("trial")]
+    Trial,
+
+    /// <summary>It has not passed its trial.</summary>
+    [JsonStringEnumMemberName("refused")]
+    Refused,
+
+    /// <summary>An operator has taken it back.</summary>
+    [JsonStringEnumMemberName("withdrawn")]
+    Withdrawn,
+
+    /// <summary>Its run was stopped or has failed. It can be fetched until a later run has a model.</summary>
+    [JsonStringEnumMemberName("unfinished")]
+    Unfinished,
+}

@@ -1,0 +1,133 @@
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Posting;
+using FlameEdge.Control.Jobs.Results;
+using static FlameEdge.Tests.Control.Jobs.RepeatingJob;
+
+namespace FlameEdge.Tests.Control.Jobs.Results;
+
+/// <summary>The list of a job's versions: what enters it, what leaves it, and what each reader takes from it.</summary>
+public sealed class VersionTests
+{
+    private const string Revert = """{"state":"previous"}""";
+    private readonly RepeatingJob _job = new("{}", "user");
+
+    private string? Fetched =>
+        FleetJson.Read(_job.Fleet.Content[_job.Summary.Versions!], VersionJson.Default.JobVersionList)!.Results[0].Checkpoint;
+
+    [Theory]
+    [InlineData(100_000_000, "17 Current, 16 Accepted, 15 Accepted, 14 Accepted, 13 Accepted", 3)]
+    [InlineData(100_000_001, "17 Current, 16 Accepted", 6)]
+    public void The_controller_keeps_five_versions_or_two_large_ones(long bytes, string kept, int oldest)
+    {
+        for (var run = 1; run <= 7; run++)
+        {
+            Run(run, bytes: bytes);
+        }
+
+        _job.Fleet.Restart();
+
+        Assert.Equal(kept, _job.Versions);
+        Assert.Equal(Enumerable.Range(oldest, 8 - oldest), Enumerable.Range(1, 7).Where(run => _job.Fleet.Core.Used().Contains(Hash(run))));
+        Assert.All(_job.Status.Versions!, static one =>
+            Assert.Equal((0.9, 100, true), (one.Accuracy, one.EvaluationRows, one.Time.HasValue))
+        );
+    }
+
+    [Fact]
+    public void Each_revert_goes_back_one_version_for_monitors_and_for_old_and_new_tools()
+    {
+        Enumerable.Range(1, 5).ToList().ForEach(run => Run(run));
+        for (var run = 4; run >= 1; run--)
+        {
+            _job.Send(Revert);
+            Assert.Equal((Hash(run), Hash(run), Hash(run)), (Fetched, _job.Summary.Checkpoint, _job.Summary.Earlier?.Checkpoint));
+            Assert.Equal([Hash(10 + run)], _job.Offered("user"));
+            Assert.Equal(5 - run, _job.Fleet.TaskOf("user")?.Withdrawn?.Count);
+        }
+
+        _job.Send(Revert);
+        Assert.Contains("no earlier model", _job.Status.Refusal, StringComparison.Ordinal);
+
+        Run(6);
+        Assert.Equal("16 Current, 15 Withdrawn, 14 Withdrawn, 13 Withdrawn, 11 Accepted", _job.Versions);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_revert_passes_over_a_stopped_run_to_the_only_version(bool isSubmittedAgain)
+    {
+        Run(1);
+        _job.Send(ScriptedFleet.Job());
+        _job.Learn(2);
+        _job.Send("""{"state":"stopped"}""");
+        if (isSubmittedAgain)
+        {
+            _job.Send(ScriptedFleet.Job());
+        }
+
+        Assert.Equal((Hash(2), Hash(11)), (Fetched, _job.Offered("user")[0]));
+
+        _job.Send(Revert);
+        Assert.Equal((Hash(1), "11 Current", null), (Fetched, _job.Versions, _job.Status.Refusal));
+    }
+
+    [Fact]
+    public void A_model_that_is_learned_again_displaces_none_and_the_job_completes_when_it_has_its_name()
+    {
+        _job.Fleet.Core.Models.CanMake = true;
+        Enumerable.Range(1, 5).ToList().ForEach(run => Run(run));
+        _job.Send(ScriptedFleet.Job());
+        _job.Complete(6);
+        Assert.Equal(JobPhase.Running, _job.Status.State);
+
+        _job.Make(13);
+
+        Assert.Equal(
+            (JobPhase.Completed, "13 Current, 15 Accepted, 14 Accepted, 12 Accepted, 11 Accepted"),
+            (_job.Status.State, _job.Versions)
+        );
+    }
+
+    [Fact]
+    public void A_controller_that_dies_three_times_over_a_predictor_builds_it_only_for_a_monitor()
+    {
+        var job = new RepeatingJob("{}");
+        job.Complete(1);
+        for (var death = 0; death < 3; death++)
+        {
+            Assert.Single(job.Fleet.Last.Models);
+            job.Fleet.Restart();
+        }
+
+        Assert.Empty(job.Fleet.Last.Models);
+        Assert.Single(job.Fleet.Up(ScriptedFleet.Birth("user") with { Uses = ["demo"] }).Review().Last.Models);
+    }
+
+    [Fact]
+    public void A_state_has_as_many_versions_as_fit_and_loses_nothing_for_them()
+    {
+        Run(1);
+        var status = _job.Status with
+        {
+            Reason = new('r', 700),
+            Versions = [.. Enumerable.Repeat(_job.Status.Versions![0], 40)],
+            VersionCount = 40,
+        };
+
+        var json = JobStatusText.Write(status);
+
+        var read = FleetJson.Read(json, FleetJson.Default.JobStatus)!;
+        Assert.InRange(json.Length, 3500, 4096);
+        Assert.Equal((status.Reason, 40), (read.Reason, read.VersionCount));
+        Assert.InRange(read.Versions!.Count, 20, 39);
+    }
+
+    private void Run(int number, long bytes = 1000)
+    {
+        _job.Send(ScriptedFleet.Job());
+        _job.Complete(number);
+        _job.Make(10 + number, bytes);
+    }
+}
