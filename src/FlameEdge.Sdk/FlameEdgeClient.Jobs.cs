@@ -98,6 +98,22 @@ public sealed partial class FlameEdgeClient
     public Task<IReadOnlyList<RoundResult>> ReadRoundsAsync(string job, CancellationToken cancellationToken = default) =>
         ReadFromControllerAsync(job, JobResults.ReadRoundsAsync, cancellationToken);
 
+    /// <summary>Lists the versions of a job's results with their time and score, each result's newest first.</summary>
+    /// <param name="job">Name of the job.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <returns>The versions, whose names <see cref="FetchModelAsync"/> takes. A controller before 0.4.0 lists none.</returns>
+    /// <exception cref="TopologyException">The controller has no such job.</exception>
+    /// <exception cref="ChannelException">The controller does not answer, or the broker cannot be reached.</exception>
+    public async Task<IReadOnlyList<JobVersion>> ListVersionsAsync(string job, CancellationToken cancellationToken = default)
+    {
+        var id = IdOf(job);
+        var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
+        var status = await session.StatusAsync(id, cancellationToken).ConfigureAwait(false)
+            ?? throw await JobStates.UnknownAsync(session, job, cancellationToken).ConfigureAwait(false);
+        return JobResults.VersionsIn(status)
+            ?? await ReadFromControllerAsync(job, JobResults.ReadVersionsAsync, cancellationToken).ConfigureAwait(false);
+    }
+
     /// <summary>Submits the job of a telemetry dataset, as <c>flame-edge learn</c> does.</summary>
     /// <exception cref="TopologyException">The fleet cannot learn the dataset, or the controller refuses the job.</exception>
     internal async Task<JobStatus> LearnAsync(string dataset, bool isShared, CancellationToken cancellationToken)
@@ -111,17 +127,23 @@ public sealed partial class FlameEdgeClient
 
     /// <summary>The content of a job's <c>predictor.onnx</c>.</summary>
     internal Task<ReadOnlyMemory<byte>> FetchPredictorAsync(string job, CancellationToken cancellationToken) =>
-        ReadFromControllerAsync(job, JobResults.FetchPredictorAsync, cancellationToken);
+        ReadModelAsync(job, JobResults.FetchPredictorAsync, cancellationToken);
+
+    private Task<T> ReadModelAsync<T>(string name, Func<StoredJobContent, string?, Task<T>> readAsync, CancellationToken cancellationToken)
+    {
+        var (job, version) = (string.IsNullOrEmpty(name) ? null : LearnedModelName.Read(name)) ?? new(name);
+        return ReadFromControllerAsync(job, content => readAsync(content, version), cancellationToken);
+    }
 
     private async Task<T> ReadFromControllerAsync<T>(
         string job,
-        Func<OperatorSession, JobId, TimeSpan, CancellationToken, Task<T>> readAsync,
+        Func<StoredJobContent, Task<T>> readAsync,
         CancellationToken cancellationToken
     )
     {
         var id = IdOf(job);
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
         using var held = await _jobChannelLock.EnterAsync(cancellationToken).ConfigureAwait(false);
-        return await readAsync(session, id, _options.Timeout, cancellationToken).ConfigureAwait(false);
+        return await StoredJobContent.UseAsync(session, id, _options.Timeout, readAsync, cancellationToken).ConfigureAwait(false);
     }
 }

@@ -103,8 +103,8 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         return StreamAsync((session, token) => JobStates.WatchAsync(session, id, token), cancellationToken);
     }
 
-    /// <summary>Fetches the model of a job's last checkpoint. The controller has one after the first round.</summary>
-    /// <param name="job">Name of the job.</param>
+    /// <summary>Fetches a job's current version, or the last checkpoint of a later, unfinished run. Of several groups, the first.</summary>
+    /// <param name="job">Name of the job, or of a version such as <c>machines@3fa1c0de</c>.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>The model, which the caller must dispose.</returns>
     /// <exception cref="DatasetException">There is no checkpoint yet.</exception>
@@ -114,12 +114,12 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public async Task<FlameEdgeModel> FetchModelAsync(string job, CancellationToken cancellationToken = default) =>
         FlameEdgeModel.Of(
-            (await ReadFromControllerAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).ToArray(),
+            (await ReadModelAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).ToArray(),
             $"the model of '{job}'"
         );
 
-    /// <summary>Writes the weights of the last checkpoint of a job with <c>kind: own</c> as a safetensors file.</summary>
-    /// <param name="job">Name of the job.</param>
+    /// <summary>Writes the weights of a job with <c>kind: own</c> as a safetensors file.</summary>
+    /// <param name="job">Name of the job or of a version, as for <see cref="FetchModelAsync"/>.</param>
     /// <param name="path">The file to write or replace.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <exception cref="DatasetException">There is no checkpoint yet.</exception>
@@ -128,7 +128,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     public async Task SaveWeightsAsync(string job, string path, CancellationToken cancellationToken = default)
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
-        var weights = await ReadFromControllerAsync(job, JobResults.FetchWeightsAsync, cancellationToken).ConfigureAwait(false);
+        var weights = await ReadModelAsync(job, JobResults.FetchWeightsAsync, cancellationToken).ConfigureAwait(false);
         DurableFile.Write(path, new ReadOnlySequence<byte>(weights));
     }
 

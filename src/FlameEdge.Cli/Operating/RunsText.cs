@@ -13,17 +13,18 @@ internal static class RunsText
 
     private static IEnumerable<string?> Parts(JobStatus status)
     {
-        yield return status.Run is { } run ? $"run {run}{FormerScore(status)}" : null;
+        var former = FormerScore(status) is { } score ? $"{score}{(status.IsFormerOfOtherRows == true ? " on earlier rows" : "")}" : null;
+        yield return status.Run is { } run ? $"run {run}{(former is null ? "" : $", {former}")}" : former;
         yield return status.NextRun is { } next ? $"next run {next.UtcDateTime:u}" : null;
         yield return status.Model is { } model ? $"{model} in use" : null;
         yield return status.Trial is { } trial ? $"{trial.Model ?? "a new model"} on trial{Agents(trial)}" : null;
         yield return status.RefusedModel is { } why ? $"the newest model is not in use: {why}" : null;
     }
 
-    private static string FormerScore(JobStatus status) =>
-        status.FormerNumbers is { Count: > 0 } numbers ? $", {string.Join(", ", numbers)} before it"
-        : status.FormerAccuracy is { } former ? $", accuracy before it {Figures.Score(former)}"
-        : "";
+    private static string? FormerScore(JobStatus status) =>
+        status.FormerNumbers is { Count: > 0 } numbers ? $"{string.Join(", ", numbers)} before it"
+        : status.FormerAccuracy is { } former ? $"accuracy before it {Figures.Score(former)}"
+        : null;
 
     private static string Agents(JobTrial trial) =>
         trial.AgentCount == 0

@@ -25,8 +25,8 @@ internal static class JobControlVerbs
             Ask("pause", "Stop the workers of a job for now. They keep their state.", "paused"),
             Ask("resume", "Continue a paused or failed job.", "running"),
             Ask("stop", "Stop a job for good. Its last checkpoint is kept.", "stopped"),
-            Ask("delete", "Stop a job, and delete it with its checkpoint.", "deleted"),
-            Ask("revert", "Return to the previous model of a job on all gateways that use it on live data.", "previous"),
+            Ask("delete", "Stop a job, and delete it with all its versions.", "deleted"),
+            Ask("revert", "Go back one version of a job: for monitors, for job show --out, and for the next run.", "previous"),
         ];
 
     /// <summary>The argument that names a job.</summary>
@@ -96,6 +96,10 @@ internal static class JobControlVerbs
                 if (await session.AskAsync(new JobId(job), new DesiredJob { State = state }, cancellationToken) is { } status)
                 {
                     JobViews.WriteStatus(output, status, asking.IsJson(parsed));
+                    if (state == "previous" && !asking.IsJson(parsed))
+                    {
+                        VersionTable.Write(output, status);
+                    }
                 }
                 else
                 {

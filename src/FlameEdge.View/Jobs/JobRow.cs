@@ -55,6 +55,14 @@ internal sealed record JobRow
     /// <summary>The model on trial.</summary>
     public string? Trial { get; init; }
 
+    /// <summary>The versions that the job's state has room for. Only the job's own page gets them.</summary>
+    public IReadOnlyList<VersionRow>? Versions { get; init; }
+
+    public int? VersionCount { get; init; }
+
+    public static string? ErrorsOf(IReadOnlyList<NumberScore>? numbers) =>
+        numbers is { Count: > 0 } ? string.Join(", ", numbers.Select(static number => $"{number.Label} {number.Error}")) : null;
+
     /// <summary>The row of a job.</summary>
     public static JobRow Of(FleetJob job)
     {
@@ -80,9 +88,7 @@ internal sealed record JobRow
             IsLive = status.IsLive,
             Accuracy = status.Accuracy,
             EvaluationRows = status.EvaluationRows,
-            Errors = status.Numbers is { Count: > 0 } numbers
-                ? string.Join(", ", numbers.Select(static number => $"{number.Label} {number.Error}"))
-                : null,
+            Errors = ErrorsOf(status.Numbers),
             Scores = status is { Loss: null, Metrics: null }
                 ? null
                 : OwnMetrics.TextOf(status.Accuracy, status.Loss, OwnMetrics.Checked(status.Metrics)),
@@ -90,6 +96,7 @@ internal sealed record JobRow
             Missing = status.MissingCount ?? status.Missing?.Count ?? 0,
             Run = status.Run,
             NextRun = status.NextRun,
+            VersionCount = status.VersionCount,
             Model = status.Model,
             Trial = status.Trial is { } trial ? trial.Model ?? "a new model" : null,
         };

@@ -19,7 +19,12 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
         if (!ReferenceEquals(job, _job))
         {
             var row = JobRow.Of(job ?? _job! with { IsGone = true }); // job and _job differ, so at most one of them is null.
-            row = row with { Classes = job?.Status.Matrix?.Classes, Importance = job?.Status.Importance };
+            row = row with
+            {
+                Classes = job?.Status.Matrix?.Classes,
+                Importance = job?.Status.Importance,
+                Versions = job?.Status.Versions?.Select(VersionRow.Of).ToList(),
+            };
             await page.SendAsync("job", row, JobJson.Default.JobRow, cancellationToken);
             _job = job;
         }

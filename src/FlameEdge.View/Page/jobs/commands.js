@@ -5,7 +5,11 @@ import { goesOn, hasEnded } from "./states.js";
 const commands = {
   pause: { label: "Pause", effect: "Its workers stop for now.", fits: row => !hasEnded(row) && row.state !== "paused" && row.state !== "stopping" },
   resume: { label: "Resume", effect: "Its workers continue where they were.", fits: row => row.state === "paused" },
-  previousModel: { label: "Take back the model", effect: "Gateways return to its former model.", fits: row => Boolean(row.model) },
+  previousModel: {
+    label: "Take back the model",
+    effect: "Gateways return to its former model.",
+    fits: row => Boolean(row.model) || row.versionCount > 1,
+  },
   stop: {
     label: "Stop",
     effect: "Ends it for good and keeps its model.",

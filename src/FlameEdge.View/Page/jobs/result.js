@@ -28,7 +28,7 @@ export class Result {
 
   /** Shows a job's current state. */
   show(row) {
-    this.element.hidden = row.round === 0 && !row.model;
+    this.element.hidden = row.round === 0 && !row.model && !row.versionCount;
     const classes = row.classes ?? [];
     const untested = classes.filter(one => one.rows === 0).map(one => one.name);
     const rows = classes.map(one => one.rows === 0

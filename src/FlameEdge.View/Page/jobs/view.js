@@ -13,6 +13,7 @@ import { Result } from "./result.js";
 import { Rounds } from "./rounds.js";
 import { sitesOf } from "./sites.js";
 import { hasEnded, stateOf } from "./states.js";
+import { Versions } from "./versions.js";
 import { Workers } from "./workers.js";
 
 const drawEvery = 500;
@@ -73,6 +74,7 @@ export class JobView {
     Object.assign(this, { row: null, isNew: false, openedAt: performance.now(), problems: {}, crew: new Crew(), commands: new Commands(), graph: new Graph(), workers: new Workers(), rounds: new Rounds(this.#name), help: new Help(), events: new Events() });
     this.knowledge = new Knowledge();
     this.result = new Result(this.#name);
+    this.versions = new Versions();
     this.state = element("span", {});
     this.shape = shape("running");
     this.why = element("p", { class: "why" });
@@ -81,7 +83,7 @@ export class JobView {
     this.missing = element("p", { class: "report problem", hidden: "" }, `There is no job ${this.#name}. It may have been deleted.`);
     this.places = element("section", { class: "panel" }, element("h3", {}, "Who works where"), this.graph.element, this.note, this.workers.element);
     this.body = element("div", { class: "panels", hidden: "" },
-      this.knowledge.element, this.help.element, this.result.element,
+      this.knowledge.element, this.help.element, this.result.element, this.versions.element,
       this.places, element("div", { class: "side" }, this.rounds.progress), this.rounds.element, this.events.element);
     this.element.replaceChildren(
       element("p", {}, element("a", { href: linkTo({ jobs: "all" }) }, "All jobs")),
@@ -114,6 +116,7 @@ export class JobView {
     if (!isGone) {
       this.commands.show(row);
       this.result.show(row);
+      this.versions.show(row);
       this.#change(() => this.crew.hasEnded = hasEnded(row));
     }
   }

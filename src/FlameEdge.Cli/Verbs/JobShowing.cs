@@ -1,0 +1,148 @@
+using System.CommandLine;
+using System.Globalization;
+using FlameEdge.Cli.Learning;
+using FlameEdge.Cli.Operating;
+using FlameEdge.Cli.Output;
+using FlameEdge.Cli.Plots;
+using FlameEdge.Control.Jobs;
+using FlameEdge.Diagnostics;
+using FlameEdge.Operating;
+using FlameEdge.Running;
+using Spectre.Console;
+
+namespace FlameEdge.Cli.Verbs;
+
+/// <summary>Prints and writes what <c>job show</c> is asked for.</summary>
+internal sealed class JobShowing(
+    OperatorSession session,
+    InvocationConfiguration streams,
+    bool isJson,
+    TimeSpan timeout,
+    CancellationToken cancellationToken
+)
+{
+    /// <param name="version">The only version to show and write; null for all, and for the job's own choice.</param>
+    /// <param name="folder">The folder for the models; null to write none.</param>
+    public async Task RunAsync(JobStatus status, string? version, string? folder)
+    {
+        // The state also appears if the controller is away, or this user may not fetch.
+        var isShown = version is null && JobResults.VersionsIn(status) is not null;
+        if (isShown)
+        {
+            await PrintAsync(status);
+        }
+
+        if (isShown && folder is null)
+        {
+            return;
+        }
+
+        try
+        {
+            var lines = await StoredJobContent.UseAsync(session, new(status.Job), timeout, FetchAsync, cancellationToken);
+            lines.ForEach((isJson ? streams.Error : streams.Output).WriteLine);
+        }
+        catch (ChannelException error) when (version is null && folder is null)
+        {
+            await streams.Error.WriteLineAsync($"warning: not all {status.VersionCount} versions are listed: {error.Message}");
+            await PrintAsync(status);
+        }
+
+        async Task<List<string>> FetchAsync(StoredJobContent job)
+        {
+            var models = await job.ModelsAsync(version);
+            if (!isShown)
+            {
+                var all = await JobResults.ReadVersionsAsync(job);
+                await PrintAsync(status with { Versions = [.. all.Where(one => version is null || one.Name == models[0].Version)] });
+            }
+
+            var isOfStatus = models[0].Checkpoint == (job.Summary.RunCheckpoint ?? job.Summary.Checkpoint);
+            return folder is null
+                ? []
+                : [.. await ModelFolder.WriteAsync(job, models, folder), .. WritePicture(status, isOfStatus, folder)];
+        }
+    }
+
+    private async Task PrintAsync(JobStatus status)
+    {
+        var output = streams.Output;
+        JobViews.WriteStatus(output, status, isJson);
+        if (isJson)
+        {
+            return;
+        }
+
+        if (status.Matrix is { } matrix)
+        {
+            ClassTable.Write(output, matrix);
+        }
+
+        NumberTable.Write(output, status.Numbers);
+        var workers = await JobWorkers.ReadAsync(session, status, cancellationToken);
+        WriteWorkers(output, status, workers);
+        WriteSites(output, status, workers);
+        WorthText.Write(output, status.Matrix, status.Importance);
+        VersionTable.Write(output, status);
+    }
+
+    private static IEnumerable<string> WritePicture(JobStatus status, bool isOfStatus, string folder)
+    {
+        var path = Path.GetFullPath(Path.Combine(folder, RunResults.ImportanceFile));
+        if (!isOfStatus || status.Importance is not { Count: > 0 } importance)
+        {
+            // Delete the picture of another model, which could be mistaken for this one's.
+            File.Delete(path);
+            return [];
+        }
+
+        ImportancePlot.Write(path, status.Job, importance);
+        return [path];
+    }
+
+    private static void WriteWorkers(TextWriter output, JobStatus status, IReadOnlyList<JobWorker> workers)
+    {
+        if (JobViews.IsLive(status, workers))
+        {
+            SiteTable.Write(output, workers);
+            return;
+        }
+
+        var table = Terminal.Table("worker", "agent", "attempt", "phase", "round", "why");
+        foreach (var worker in workers)
+        {
+            table.AddRow(
+                Terminal.Cell(worker.Name),
+                Terminal.Cell(worker.Agent ?? "-"),
+                $"{worker.Attempt}",
+                Terminal.Cell(worker.Condition),
+                $"{worker.Round}",
+                Terminal.Cell(Why(worker))
+            );
+        }
+
+        if (workers.Count > 0)
+        {
+            Terminal.Show(output, table);
+        }
+    }
+
+    // Agents report no workers of a job that has ended.
+    private static void WriteSites(TextWriter output, JobStatus status, IReadOnlyList<JobWorker> reported)
+    {
+        foreach (var site in (status.Sites ?? []).Where(site => reported.All(worker => worker.Name != site.Worker)))
+        {
+            output.WriteLine(
+                $"{site.Worker} on {site.Agent}: {site.Result ?? "it has left no model; upgrade the agent and run the job again"}"
+            );
+        }
+    }
+
+    private static string Why(JobWorker worker) =>
+        worker.MissingSince is { } since
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{(worker.Reason is null ? "" : $"{worker.Reason}, ")}since {since.UtcDateTime:u}"
+            )
+            : worker.Reason ?? "";
+}

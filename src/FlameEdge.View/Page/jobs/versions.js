@@ -1,0 +1,21 @@
+import { element } from "../base/dom.js";
+import { clock, count } from "../base/words.js";
+import { scoreOf } from "./figures.js";
+import { redraw, table } from "./table.js";
+
+/** The models that the runs of a job have left. */
+export class Versions {
+  #content = element("div", {});
+  element = element("section", { class: "panel wide versions", hidden: "" }, element("h3", {}, "Versions"), this.#content);
+
+  /** Shows a job's current state. */
+  show({ name, versions = [], versionCount = 0 }) {
+    this.element.hidden = versionCount === 0;
+    const heads = ["Version", "State", "Time", "Score", ...versions.some(one => one.group) ? ["Group"] : []];
+    const cellsOf = one => [one.name, one.state, one.time ? clock(one.time) : "–", scoreOf(one), one.group ?? "–"];
+    const rest = `The job has ${count(versionCount)} versions. 'flame-edge job show ${name}' lists all.`;
+    redraw(this.#content,
+      versions.length === 0 ? null : table("Versions", heads, versions.map(one => cellsOf(one).slice(0, heads.length))),
+      versionCount > versions.length ? element("p", { class: "note" }, rest) : null);
+  }
+}
