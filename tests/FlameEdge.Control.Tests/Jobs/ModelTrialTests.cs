@@ -151,7 +151,7 @@ public class ModelTrialTests
         var job = new RepeatingJob(users: "u1");
         var pinned = ScriptedFleet.Birth("pinned") with { Programs = [], Uses = [Name(11)] };
         job.Fleet.Up(pinned);
-        for (var run = 1; run <= 4; run++)
+        for (var run = 1; run <= 7; run++)
         {
             job.Complete(run);
             job.Make(10 + run);

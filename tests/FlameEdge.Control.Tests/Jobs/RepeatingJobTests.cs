@@ -35,7 +35,7 @@ public class RepeatingJobTests
             job.Fleet.Pass(60);
         }
 
-        Assert.InRange(sizes[^1], 1, sizes[3] + 20);
+        Assert.InRange(sizes[^1], 1, sizes[5] + 20);
         Assert.DoesNotContain(Hash(20), job.Fleet.Core.Used());
     }
 
