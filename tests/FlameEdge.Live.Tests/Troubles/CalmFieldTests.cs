@@ -3,7 +3,7 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Tests.Live.Troubles;
 
-/// <summary>Trouble in other fields never hides or delays a gross value in a calm one.</summary>
+/// <summary>Trouble in other fields never prevents or delays the alarm for a gross value in a calm one.</summary>
 [Trait("group", "all")]
 public sealed class CalmFieldTests
 {
@@ -32,7 +32,7 @@ public sealed class CalmFieldTests
 
     [Theory]
     [MemberData(nameof(Troubles))]
-    public async Task Each_trip_of_the_oil_is_named_from_its_first_row(Trouble first)
+    public async Task Each_trip_alarms_at_its_first_row_and_names_the_oil_unless_three_failed_voltages_fill_the_reasons(Trouble first)
     {
         foreach (var second in Enum.GetValues<Trouble>().Where(second => second >= first))
         {
@@ -82,7 +82,7 @@ public sealed class CalmFieldTests
         // People never call an alarm usual that has named the oil.
         string? AnswerAt(double day)
         {
-            var isNamed = machine.Messages is [.., var last] && last.Day == day && NamesOil(last.Alarm);
+            var isNamed = machine.Messages is [.., var last] && last.Day == day && NamesOilOrThreeFailures(last.Alarm);
             missed.AddRange(
                 IsTrip(day) && !IsTrip(lastDay) && !isNamed ? [FormattableString.Invariant($"missed {day:0.00} with {machine.State}")] : []
             );
@@ -93,7 +93,7 @@ public sealed class CalmFieldTests
     }
 
     // An alarm names three values, so four that begin together leave one out.
-    private static bool NamesOil(LiveAlarm alarm) =>
+    private static bool NamesOilOrThreeFailures(LiveAlarm alarm) =>
         alarm.Because.Any(static one => one.Value == "oil mean") || alarm.Because.Count(static one => one.Is is > 1000 or < 1) == 3;
 
     // Gives the voltage from the day, the phase and the sound voltage.

@@ -25,24 +25,46 @@ public sealed class ConfirmedFaultTests
 
     public static MatrixTheoryData<string, bool> Cases => new(s_faults.Keys, [false, true]);
 
+    public static TheoryData<string> Faults => [.. s_faults.Keys];
+
     [Theory]
     [MemberData(nameof(Cases))]
     public async Task Each_check_finds_its_fault_every_time(string fault, bool isAlone)
     {
-        for (var seed = 1UL; seed <= (fault == "drift" ? 1UL : 2UL); seed++)
+        for (var seed = 1UL; seed <= SeedsOf(fault); seed++)
         {
             // The default allows a false alarm each week, which could not be told from one of a repair.
             var checks = isAlone ? $"'checks':['{fault.Split(' ')[0]}']" : string.Empty;
-            await PlayAsync(fault, $"'falseAlarmsPerWeek':0.1,{checks}", seed);
+            await RequireOnlyFaultsAsync(fault, $"'falseAlarmsPerWeek':0.1,{checks}", seed);
         }
     }
 
     [Theory]
     [InlineData("week")]
     [InlineData("week off")]
-    public Task That_holds_for_odd_days_with_the_defaults(string fault) => PlayAsync(fault, string.Empty, seed: 3);
+    public Task That_holds_for_odd_days_with_the_defaults(string fault) => RequireOnlyFaultsAsync(fault, string.Empty, seed: 3);
 
-    private static async Task PlayAsync(string fault, string keys, ulong seed)
+    [Theory]
+    [MemberData(nameof(Faults))]
+    public async Task The_defaults_find_each_fault_every_time_and_may_raise_other_alarms(string fault)
+    {
+        for (var seed = 1UL; seed <= SeedsOf(fault); seed++)
+        {
+            var (found, story) = await PlayAsync(fault, string.Empty, seed);
+            Assert.True(found.Where(static number => number >= 0).SequenceEqual(Enumerable.Range(0, Times)), story);
+        }
+    }
+
+    private static ulong SeedsOf(string fault) => fault == "drift" ? 1UL : 2UL;
+
+    private static async Task RequireOnlyFaultsAsync(string fault, string keys, ulong seed)
+    {
+        var (found, story) = await PlayAsync(fault, keys, seed);
+        Assert.True(found.SequenceEqual(Enumerable.Range(0, Times)), story);
+    }
+
+    // Returns the numbers of the faults that raised an alarm, with -1 for an alarm at another time.
+    private static async Task<(int[] Found, string Story)> PlayAsync(string fault, string keys, ulong seed)
     {
         var random = new PortableRandom(seed);
         var (apart, start, days) = s_faults[fault];
@@ -54,7 +76,7 @@ public sealed class ConfirmedFaultTests
 
         var later = machine.Messages.FindAll(static one => one.Day >= FirstDay);
         var found = later.Where(one => one.Alarm.Renewed is null || NumberAt(one.Day) >= 0).Select(one => NumberAt(one.Day)).Distinct();
-        Assert.True(found.SequenceEqual(Enumerable.Range(0, Times)), $"Seed {seed}:{machine}");
+        return ([.. found], $"Seed {seed}:{machine}");
 
         // The number of the fault at this time; -1 for none.
         int NumberAt(double day) =>
