@@ -62,7 +62,9 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
     }
 
     /// <summary>Runs the controller until cancelled, or until another one takes over.</summary>
-    public async Task ControlAsync(CancellationToken cancellationToken)
+    public Task ControlAsync(CancellationToken cancellationToken) => ControlAsync(vote: null, cancellationToken);
+
+    private async Task ControlAsync(ControllerVote? vote, CancellationToken cancellationToken)
     {
         PrivateFiles.KeepNewFiles();
         using var loggers = Loggers.ToError(screen.Error);
@@ -79,6 +81,7 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
 
         Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)
         {
+            vote?.MarkConnected();
             Report("The controller runs here.");
             return Task.FromResult<IAsyncDisposable?>(null);
         }
@@ -108,7 +111,7 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
             return;
         }
 
-        await ControlAsync(cancellationToken);
+        await ControlAsync(vote, cancellationToken);
     }
 
     private async Task<string?> ObstacleAsync(OperatorSession session, IJobFolders jobs, CancellationToken cancellationToken)

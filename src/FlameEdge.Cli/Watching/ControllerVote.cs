@@ -14,35 +14,73 @@ internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvi
 {
     private const string Candidate = "candidate";
     private const string Winner = "winner";
-    private static readonly TimeSpan s_length = TimeSpan.FromSeconds(3);
+
+    // A vote lasts until the candidate has received so many of its own messages, which usually takes 3 s. A timer could expire before a
+    // slow gateway has received the messages of the others.
+    private const int Echoes = 13;
     private static readonly TimeSpan s_repeat = TimeSpan.FromMilliseconds(250);
 
-    // A slow gateway needs far longer than a vote until its controller answers.
-    private static readonly TimeSpan s_longestStart = TimeSpan.FromSeconds(30);
+    // The broker's access rules may keep a candidate's own messages from it.
+    private static readonly TimeSpan s_longestVote = TimeSpan.FromMinutes(1);
+
+    // If the winner's controller cannot connect for so long, another gateway may try.
+    private static readonly TimeSpan s_longestStart = TimeSpan.FromMinutes(10);
+
+    // On a slow gateway, a connected controller needs far longer than a vote until it answers.
+    private static readonly TimeSpan s_firstAnswer = TimeSpan.FromSeconds(30);
+
+    private readonly TaskCompletionSource _connected = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>True if neither a winner nor a candidate with an alphabetically earlier name appears during the vote.</summary>
-    public async Task<bool> WinsAsync(CancellationToken cancellationToken) =>
-        !await Deadline.TryAsync(
-            s_length,
+    public async Task<bool> WinsAsync(CancellationToken cancellationToken)
+    {
+        var isBeaten = false;
+        await Deadline.TryAsync(
+            s_longestVote,
             time,
-            token => TaskGroup.RunAsync(token, UntilBeatenAsync, inner => AnnounceAsync(Candidate, inner)),
+            token => TaskGroup.RunAsync(token, ListenAsync, inner => AnnounceAsync(Candidate, inner)),
             cancellationToken
         );
+        return !isBeaten;
+
+        async Task ListenAsync(CancellationToken token) => isBeaten = await IsBeatenAsync(token);
+    }
 
     /// <summary>Makes later candidates lose while this gateway's controller starts. Disposing the result ends that.</summary>
     public IAsyncDisposable AnnounceWinner()
     {
         // A lost broker must not stop the controller, which reports the loss itself.
         var work = new TaskGroup(static _ => { });
-        work.Add(token => Deadline.TryAsync(s_longestStart, time, inner => AnnounceAsync(Winner, inner), token));
+        work.Add(token => TaskGroup.RunAsync(token, UntilStartedAsync, inner => AnnounceAsync(Winner, inner)));
         return work;
     }
 
-    private Task<Bulletin> UntilBeatenAsync(CancellationToken cancellationToken) =>
-        bulletin.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken).FirstAsync(Beats, cancellationToken).AsTask();
+    /// <summary>Records that this gateway's controller has connected, so that the announcement ends soon.</summary>
+    public void MarkConnected() => _connected.TrySetResult();
+
+    private async Task UntilStartedAsync(CancellationToken cancellationToken)
+    {
+        if (await Deadline.TryAsync(s_longestStart, time, _connected.Task.WaitAsync, cancellationToken))
+        {
+            await Task.Delay(s_firstAnswer, time, cancellationToken);
+        }
+    }
+
+    private async Task<bool> IsBeatenAsync(CancellationToken cancellationToken)
+    {
+        var echoes = 0;
+        var last = await bulletin
+            .WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken)
+            .FirstAsync(notice => Beats(notice) || (IsEcho(notice) && ++echoes == Echoes), cancellationToken);
+        return Beats(last);
+    }
+
+    private static string? WordOf(Bulletin notice) => FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetQuestion)?.Ask;
+
+    private bool IsEcho(Bulletin notice) => notice.Topic.Agent == self && WordOf(notice) == Candidate;
 
     private bool Beats(Bulletin notice) =>
-        FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetQuestion)?.Ask switch
+        WordOf(notice) switch
         {
             Winner => true,
             Candidate => string.CompareOrdinal(notice.Topic.Agent?.Value, self.Value) < 0,

@@ -41,6 +41,9 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     /// <summary>The names of settings, for error messages.</summary>
     public OptionNames Names { get; init; } = OptionNames.Tool;
 
+    /// <summary>The clock for the waits for messages and answers.</summary>
+    public TimeProvider Time { get; init; } = TimeProvider.System;
+
     /// <summary>Opens a temporary connection, which leaves no session at the broker.</summary>
     /// <param name="options">The broker and the login. This method changes some of the options.</param>
     /// <param name="name">The client's name; null for a random one.</param>
@@ -80,9 +83,9 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     )
     {
         var found = new Dictionary<BulletinTopic, Bulletin>();
-        using var deadline = new Deadline(timeout, TimeProvider.System, cancellationToken);
-        using var silence = new Deadline(Timeout.InfiniteTimeSpan, TimeProvider.System, deadline.Token);
-        var watch = new RetainedWatch(session.Bulletin, Self, Controller);
+        using var deadline = new Deadline(timeout, Time, cancellationToken);
+        using var silence = new Deadline(Timeout.InfiniteTimeSpan, Time, deadline.Token);
+        var watch = new RetainedWatch(session.Bulletin, Self, Controller, Time);
         var quietTime = s_quiet + s_quiet; // The first wait is longer, in case the controller is busy.
         try
         {
@@ -120,7 +123,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
 
     /// <summary>Merges the messages of several topics into one stream.</summary>
     public IAsyncEnumerable<Bulletin> WatchAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken) =>
-        new RetainedWatch(session.Bulletin, Self, Controller).RunAsync(topics, static () => { }, cancellationToken);
+        new RetainedWatch(session.Bulletin, Self, Controller, Time).RunAsync(topics, static () => { }, cancellationToken);
 
     /// <summary>The status that the controller reports for a job; null if it reports none.</summary>
     public async Task<JobStatus?> StatusAsync(JobId job, CancellationToken cancellationToken) =>
@@ -171,7 +174,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     {
         var own = BulletinTopic.OfFleet(Self, BulletinKind.Event);
         var hasAsked = false;
-        using var deadline = new Deadline(s_longestEcho, TimeProvider.System, cancellationToken);
+        using var deadline = new Deadline(s_longestEcho, Time, cancellationToken);
         try
         {
             // The watch publishes the first message itself. After that message arrives, no answer can be missed.
@@ -237,7 +240,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     )
     {
         var isAnswered = false;
-        using var deadline = new TransferDeadline(timeout, TimeProvider.System, sent, cancellationToken);
+        using var deadline = new TransferDeadline(timeout, Time, sent, cancellationToken);
         try
         {
             await TaskGroup.RunAsync(deadline.Token, RepeatAsync, ListenAsync);
@@ -259,7 +262,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
                 while (true)
                 {
                     await session.Bulletin.PostAsync(question, json, token);
-                    await Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System, token);
+                    await Task.Delay(TimeSpan.FromSeconds(2), Time, token);
                 }
             }
             catch (ChannelException refused)

@@ -12,7 +12,7 @@ namespace FlameEdge.Operating;
 /// Merges the messages of several topics into one stream. Some brokers (RabbitMQ) send no retained messages for a wildcard. The watch
 /// therefore asks the controller for the names that it knows, and reads those topics one by one.
 /// </summary>
-internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId controller)
+internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId controller, TimeProvider time)
 {
     // Each name costs a subscription for a moment.
     private const int ReadAtOnce = 16;
@@ -139,10 +139,10 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
             await UntilCancelledAsync(
                 async () =>
                 {
-                    await Task.Delay(pause, TimeProvider.System, cancellationToken);
-                    var start = TimeProvider.System.GetTimestamp();
+                    await Task.Delay(pause, time, cancellationToken);
+                    var start = time.GetTimestamp();
                     await bulletin.PostAsync(BulletinTopic.OfFleet(self, BulletinKind.Event), message, cancellationToken);
-                    RoundTrip = TimeProvider.System.GetElapsedTime(start);
+                    RoundTrip = time.GetElapsedTime(start);
                 },
                 cancellationToken
             );
