@@ -28,11 +28,12 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
         await using var sensors = new BackgroundLoop(token => _plant.RunAsync(new(broker), token));
         var start = TimeProvider.System.GetTimestamp();
 
+        // All start together, as after a power cut.
         await using var first = Watch(1, broker, "zigbee2mqtt/#", "tele/#");
-        await first.SaidAsync("The controller runs here.");
         await using var second = Watch(2, broker, "--notify", webhook.Url.AbsoluteUri);
         await using var third = Watch(3, broker);
-        var others = await Task.WhenAll(new[] { second, third }.Select(static one => one.SaidAsync("The controller runs")));
+        var controllers = await Task.WhenAll(new[] { first, second, third }.Select(static one => one.SaidAsync("The controller runs")));
+        Assert.Single(controllers, static line => line.EndsWith("runs here.", StringComparison.Ordinal));
         await using (var tab = await chromium.OpenAsync(new((await first.SaidAsync("Page: "))["Page: ".Length..])))
         {
             await LearnTogetherAsync(tab);
@@ -50,7 +51,7 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
         var health = await _folders[0].RunAsync("doctor");
         await RestartAsync(second, _folders[1]);
 
-        Assert.All(others, static line => Assert.EndsWith("runs in another process.", line, StringComparison.Ordinal));
+        Assert.Equal(2, controllers.Count(static line => line.EndsWith("runs in another process.", StringComparison.Ordinal)));
         Assert.Equal(["test", "began"], webhook.Requests.Select(static request => $"{JsonNode.Parse(request.Body)!["state"]}"));
         Assert.Contains("cnc-2: looks like bearing", webhook.Requests[1].Body, StringComparison.Ordinal);
         Assert.Contains("gw-3", health, StringComparison.Ordinal);
@@ -71,14 +72,10 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
         }
 
         await tab.UntilAsync($"{Button}?.parentElement.innerText.includes('on 3 gateways')");
+        await tab.Page.EvaluateExpressionAsync($"{Button}.click()");
 
-        // On a busy machine the request may outlast a limit of the page or its client. If it arrives all the same, the button goes.
-        await Eventually.HoldsAsync(async () =>
-        {
-            await tab.Page.EvaluateExpressionAsync($"{Button}?.click()");
-            await tab.UntilAsync("location.hash === '#job=cnc' || /did not (finish|answer) within/.test(document.body.innerText)");
-            return await tab.ReadAsync($"String(location.hash === '#job=cnc' || !{Button})") == "true";
-        });
+        // The button goes when the job exists, even if the answer comes too late for the page on a busy machine.
+        await tab.UntilAsync($"location.hash === '#job=cnc' || !{Button}");
     }
 
     // The alarm goes on after the restart, and its message is confirmed.
