@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Agreement;
 using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Loops;
@@ -43,9 +44,9 @@ internal static class TopModel
         var values = first.Values[..opened.Layout.Length];
         opened.Initialize(context.Job.Seed);
         opened.Save(values);
-        if (context.Start?.CopyTo(context.Job, opened.Layout, values) is { } why)
+        if (context.Start?.CopyTo(context.Job, context.Description, opened.Layout, values) is { } why)
         {
-            context.Observer.Say(context.Worker.Id, $"the model of the last run cannot be used, so this run starts from the seed: {why}");
+            StartDoubts.Note(context, $"the model of the last run cannot be used: {why}");
         }
 
         return first;

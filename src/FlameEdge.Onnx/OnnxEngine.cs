@@ -1,3 +1,4 @@
+using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Declared;
@@ -24,8 +25,20 @@ public sealed class OnnxEngine : IEngine, IModelInputs
     public bool PredictsNumbers => true;
 
     /// <inheritdoc/>
-    public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) =>
-        new OnnxTrainer(ClassifierModels.Of(model, sampleShape, classCount, training.Predicts), classCount, training);
+    public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training)
+    {
+        try
+        {
+            return new OnnxTrainer(ClassifierModels.Of(model, sampleShape, classCount, training.Predicts), classCount, training);
+        }
+        catch (ModelMismatchException refusal) when (ModelMetadata.DescriptionOf(model) is { IsPredictor: true })
+        {
+            throw new ModelMismatchException(
+                $"{refusal.Message}. This file is a predictor: to train a network further, name the model.onnx beside it",
+                refusal.InnerException ?? refusal
+            );
+        }
+    }
 
     /// <inheritdoc/>
     IReadOnlyList<int>? IModelInputs.SampleOf(ModelSpec model) => SampleLayout.StatedBy(model);

@@ -11,10 +11,11 @@ internal interface IStartModel
     DataDescription? Description { get; }
 
     /// <summary>Copies the parameters and then releases their bytes. Call it only once.</summary>
+    /// <param name="rows">The description of the new run; null if it has none.</param>
     /// <param name="layout">The tensors of the job's model.</param>
     /// <param name="values">Receives the parameters; unchanged if they do not fit.</param>
     /// <returns>Why the parameters cannot be used; null if they were copied.</returns>
-    string? CopyTo(JobSpec job, ParameterLayout layout, Span<float> values);
+    string? CopyTo(JobSpec job, DataDescription? rows, ParameterLayout layout, Span<float> values);
 
     /// <summary>True if rows read by this description have the same meaning as the rows that the model learned from.</summary>
     bool Fits(DataDescription? description) =>

@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Agreement;
 using FlameEdge.Hosting;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
@@ -56,7 +57,7 @@ internal sealed class DataCheck
             }
         }
 
-        check.Merge(used);
+        check.Merge(used, new(plan.Job, [new OnnxEngine()], start: null));
         return check;
     }
 
@@ -98,7 +99,7 @@ internal sealed class DataCheck
     }
 
     // The reports are merged, because a single dataset may lack some classes.
-    private void Merge(List<DatasetSpec> datasets)
+    private void Merge(List<DatasetSpec> datasets, RunOrigin origin)
     {
         if (_reports.Count == 0)
         {
@@ -107,7 +108,7 @@ internal sealed class DataCheck
 
         try
         {
-            var all = DataDescription.Of(_reports);
+            var all = origin.ByFile(DataDescription.Of(_reports), _reports);
             _ = IgnoredColumns.Check(_reports, areAll: _reports.Count == datasets.Count);
             (SampleShape, ClassCount) = (all.SampleShape, all.Count);
             Classes = all.Classes;

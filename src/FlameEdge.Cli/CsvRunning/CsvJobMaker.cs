@@ -34,7 +34,8 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         predict ??= request.Predict;
         var survey = FileSurvey.Of(UsableFiles.Among(paths, label, csv, error), label, predict == "class", csv, error, cancellationToken);
         var column = survey.Column(label)!; // Each usable file has the label column, so it is found.
-        var choice = LabelChoice.Of(column, predict);
+        var isKnownNumber = request.Model?.Described?.Description.Measured is [{ IsClass: false } known] && known.Column == column.Name;
+        var choice = LabelChoice.Of(column, predict ?? (isKnownNumber ? "number" : null));
         var job = new CsvJob(survey.Paths, column.Name, model)
         {
             Title = SafeName.From($"learn {label}")!, // The safe name is not null, because the word 'learn' always remains.
@@ -44,14 +45,15 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             Classes = choice.NamedClasses,
             RequiresLabel = choice.UnlabelledRows > 0,
             Ignore = [.. request.Ignore.SelectMany(text => Ignored(text.Trim(), label, survey)).Distinct(StringComparer.Ordinal)],
-            WindowSamples = request.Window,
-            HasRawWindows = request.Model is { TakesWindows: true } || model.Kind == "cnn",
+            WindowSamples = request.Window ?? request.Model?.Window?.Samples,
+            WindowFeatures = request.Model?.Window?.Features ?? [],
+            HasRawWindows = request.Model is ({ TakesWindows: true } or { Window.IsRaw: true }) || model.Kind == "cnn",
             IsDeep = request.Model is not null || model.Kind == "cnn",
             Mean = request.Mean,
             Deviation = request.Deviation,
         };
         List<string> lines = [.. choice.Lines];
-        job = PretrainedNetwork.Fit(job, settings, kinds, lines);
+        job = PretrainedNetwork.Fit(job, request.Model?.Described, settings, kinds, lines);
         var tree = settings.TreeOf(job);
         lines.AddRange([.. Merged(job, tree), .. Identifiers(survey, job)]);
         var labels = LabelSurvey.Of(survey, job, csv, cancellationToken);
@@ -61,6 +63,9 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         {
             Doubts = [.. held.Doubts, .. labels.Doubts],
             Marks = [$"{EarlyStopKey.Name}:", $"evaluation: {HeldFiles.Dataset}"],
+            Undescribed = request.Undescribed is { } plain
+                ? () => new CsvJobMaker(plain, settings, TextWriter.Null).Make(kinds, folder, cancellationToken)
+                : null,
             Former = new(tree, kinds, folder, lines)
             {
                 Doubts = [.. new HeldFiles(labels.ClassesOfFiles, isAllowed: false).Doubts, .. labels.Doubts],

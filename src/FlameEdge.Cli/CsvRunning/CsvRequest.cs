@@ -16,6 +16,9 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
     /// <summary>The user's own network; null for a built-in model.</summary>
     public GivenModel? Model { get; init; }
 
+    /// <summary>The request without what its model file records; null if that records nothing.</summary>
+    public CsvRequest? Undescribed => Model?.Described is null ? null : this with { Model = Model with { Described = null } };
+
     /// <inheritdoc cref="FlameEdge.Running.CsvJob.Mean"/>
     public IReadOnlyList<string> Mean { get; init; } = [];
 

@@ -23,6 +23,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     // Longer jobs are shortened on the screen. Only a long list of files makes a job that long.
     private const int ShownLines = 40;
 
+    // The keys that can follow from what a model file records.
+    private static readonly string[] s_ofModelFile = ["newLastLayer:", "predict:", "bits:", "features:"];
+
     // The text is made first, because the reader replaces the parameters in the tree.
     private readonly string _text = SpecYaml.Of(tree);
     private string _file = string.Empty;
@@ -32,6 +35,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
 
     /// <summary>The job that earlier releases made from the same command line.</summary>
     public MadeJob? Former { get; init; }
+
+    /// <summary>Makes the job of releases that ignored the description in the model file; null if it has none.</summary>
+    public Func<MadeJob>? Undescribed { get; init; }
 
     /// <summary>Texts of this job that <see cref="Former"/> lacks. A saved job without any of them is the former one.</summary>
     public IReadOnlyList<string> Marks { get; init; } = [];
@@ -44,7 +50,12 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
 
     /// <inheritdoc/>
     public IMadeJob ForResume() =>
-        SavedJob.Read(Folder) is { } saved && !Marks.Any(mark => saved.Contains(mark, StringComparison.Ordinal)) ? Former ?? this : this;
+        SavedJob.Read(Folder) switch
+        {
+            { } saved when Undescribed is { } make && s_ofModelFile.Any(key => Has(saved, key) != Has(_text, key)) => make().ForResume(),
+            { } saved when !Marks.Any(mark => Has(saved, mark)) => Former ?? this,
+            _ => this,
+        };
 
     /// <inheritdoc/>
     public IEnumerable<string> DoubtsAbout(DataDescription? description) =>
@@ -114,4 +125,6 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
             output.WriteLine($"Next, predict new rows: flame-edge model predict {ShellWord.Of(Path.Combine(Folder, Predictor))} {NewData}");
         }
     }
+
+    private static bool Has(string job, string mark) => job.Contains(mark, StringComparison.Ordinal);
 }

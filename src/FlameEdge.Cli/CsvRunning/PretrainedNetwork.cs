@@ -1,4 +1,5 @@
 using FlameEdge.Diagnostics;
+using FlameEdge.Federated.Agreement;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Onnx.Declared;
@@ -14,13 +15,14 @@ internal static class PretrainedNetwork
     private static readonly Lazy<IReadOnlyList<int>?> s_smallPicture = new([1, 8, 8]);
 
     /// <summary>The job with a new last layer, if the network has other outputs than the files have classes.</summary>
+    /// <param name="file">What the network's file records. A network that knows all classes keeps its outputs.</param>
     /// <param name="decisions">Gets a line if the job is changed.</param>
-    public static CsvJob Fit(CsvJob job, GivenSettings settings, KindCatalog kinds, List<string> decisions)
+    public static CsvJob Fit(CsvJob job, DescribedFile? file, GivenSettings settings, KindCatalog kinds, List<string> decisions)
     {
         if (
             job is not { Model.Kind: "onnx", PredictsNumbers: false, PredictsInput: false }
             || settings.TryRead(job, kinds) is not { Model: { Kind: "onnx", NewLastLayer: null } model } read
-            || (model.Classes ?? ClassCountOf(read)) is not (> 1 and var classes)
+            || (model.Classes ?? ClassCountOf(read, file)) is not (> 1 and var classes)
             || LastLayer.Fits(model, classes)
         )
         {
@@ -34,8 +36,8 @@ internal static class PretrainedNetwork
         return job with { Model = job.Model with { NewLastLayer = true, TrainLast = 1 } };
     }
 
-    // Null if the files cannot be read. The run then reports why.
-    private static int? ClassCountOf(JobSpec job)
+    // Null if the files cannot be read. The run then reports why. Also null if the model file knows all their classes.
+    private static int? ClassCountOf(JobSpec job, DescribedFile? file)
     {
         var loader = new DatasetLoader();
         List<DataReport> reports = [];
@@ -47,7 +49,10 @@ internal static class PretrainedNetwork
             }
         }
 
-        return reports.Count > 0 && Try(() => DataDescription.Of(reports)) is { Measured: null, PredictsInput: false } all
+        return
+            reports.Count > 0
+            && Try(() => DataDescription.Of(reports)) is { Measured: null, PredictsInput: false } all
+            && (file is null || new FileMatch(file, all, reports).LackOfOutputs() is not null)
             ? all.Count
             : null;
     }

@@ -52,19 +52,23 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             job = format == SampleFormats.Pictures ? WithPictures(job, sites, kinds, decisions) : job;
         }
 
-        job = PretrainedNetwork.Fit(job, settings, kinds, decisions);
+        job = PretrainedNetwork.Fit(job, request.Model?.Described, settings, kinds, decisions);
         var newData = format == SampleFormats.Arrays ? "NEW.npz" : "FOLDER";
         return new(settings.TreeOf(job), kinds, folder, decisions)
         {
             NewData = newData,
             Marks = marks,
+            Undescribed = request.Undescribed is { } plain
+                ? () => new SampleJobMaker(format, plain, settings, TextWriter.Null).Make(kinds, folder)
+                : null,
             Former = new(settings.TreeOf(former), kinds, folder, []) { NewData = newData },
         };
     }
 
     private CsvJob JobOf(string[] paths)
     {
-        var predictsInput = (settings.Basics(paths).Predict ?? request.Predict) == "input";
+        var predict = request.Predict ?? request.Model?.Predict;
+        var predictsInput = (settings.Basics(paths).Predict ?? predict) == "input";
         var usualKind = format switch
         {
             _ when predictsInput => "mlp",
@@ -83,13 +87,15 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
                 : "learn-arrays",
             Origin = "the job for these files",
             Format = format,
-            PredictsNumbers = request.Predict == "number",
+            PredictsNumbers = predict == "number",
             PredictsInput = predictsInput,
             WindowSamples = !isSound
                 ? null
                 : request.Window
+                    ?? request.Model?.Window?.Samples
                     ?? (request.Model?.Sample.DefaultIfEmpty().Max() is > 2 and var samples ? samples : SampleFormats.UsualWindow),
-            HasRawWindows = request.Model is not null || model.Kind == "cnn",
+            WindowFeatures = request.Model?.Window?.Features ?? [],
+            HasRawWindows = request.Model is { Window: null or { IsRaw: true } } || model.Kind == "cnn",
             IsDeep = !model.IsTrees,
             EarlyStop = CsvJobMaker.EarlyStopOf(model),
             Mean = request.Mean,
@@ -99,7 +105,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
 
     private CsvJob WithPictures(CsvJob job, SiteFolders sites, KindCatalog kinds, List<string> decisions)
     {
-        if (PictureDepth.Of(DataFolder.Everywhere, sites.Folders) is { } bits)
+        if ((request.Model?.Described?.Description.Bits ?? PictureDepth.Of(DataFolder.Everywhere, sites.Folders)) is { } bits)
         {
             decisions.Add($"The pictures use {bits} of their 16 bits, so the level {(1 << bits) - 1} counts as white.");
             job = job with { Bits = bits };

@@ -50,6 +50,9 @@ internal static class Optimizers
         },
     };
 
+    /// <summary>The names of the built-in optimizers.</summary>
+    public static IEnumerable<string> Kinds => s_kinds.Keys;
+
     /// <summary>Returns the optimizer that a job names.</summary>
     /// <exception cref="TopologyException">There is no optimizer of this kind.</exception>
     public static Optimizer Of(OptimizerSpec spec) =>

@@ -73,7 +73,12 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
         CancellationToken cancellationToken
     )
     {
-        if (_first is null || !HasFigures(dataset) || KeyOf(dataset.Standardize) == KeyOf(_first.Standardize))
+        if (
+            _first is null
+            || !HasFigures(dataset)
+            || description.KeepsScaleFor(dataset.Standardize.Kind)
+            || KeyOf(dataset.Standardize) == KeyOf(_first.Standardize)
+        )
         {
             return description;
         }

@@ -41,8 +41,8 @@ internal sealed partial class DataAgreement(
     /// <summary>The description that the workers agreed on; null if each agent uses only its own file.</summary>
     public DataDescription? Description { get; private set; }
 
-    /// <summary>The model that this worker is to start from; null for none.</summary>
-    public IStartModel? Start { get; init; }
+    /// <summary>The model that this worker is to start from.</summary>
+    public required RunOrigin Origin { get; init; }
 
     /// <summary>The data reports that have arrived from the workers below.</summary>
     public IReadOnlyList<SourceReport> Reports => [.. (_group?.Reports ?? []).Select(report => report.By(Rules))];
@@ -159,8 +159,31 @@ internal sealed partial class DataAgreement(
         if (await SurveyAsync(dataset, cancellationToken) is { } report)
         {
             var merged = BothRules.Merge([report.With(LabelMerge.WithoutSums)], await _store.RulesAsync(cancellationToken));
-            Description = await CompleteAsync(DescribedFigures.Without(merged.Description), cancellationToken);
+            var own = DescribedFigures.Without(merged.Description);
+            Description = await FollowsFileAsync(cancellationToken)
+                ? await ContinueAsync(own, [report], cancellationToken)
+                : await CompleteAsync(own, cancellationToken);
         }
+    }
+
+    // A worker that describes its data alone stores no description, so it must decide as it did at its first start.
+    private async Task<bool> FollowsFileAsync(CancellationToken cancellationToken) =>
+        Origin.HasFile && await _store.ReadsFilesAsync(cancellationToken);
+
+    // A run that starts from a model keeps the model's classes, features and scale, as long as they cover the agents' data.
+    private async Task<DataDescription> ContinueAsync(
+        DataDescription present,
+        IEnumerable<SourceReport> reports,
+        CancellationToken cancellationToken
+    )
+    {
+        var description = await Origin.DescribeAsync(present, reports, own => CompleteAsync(own, cancellationToken));
+        foreach (var doubt in description.Doubts ?? [])
+        {
+            observer.Say(worker.Id, doubt);
+        }
+
+        return description;
     }
 
     private async Task<DataDescription> CompleteAsync(DataDescription description, CancellationToken cancellationToken)
@@ -192,9 +215,12 @@ internal sealed partial class DataAgreement(
         var card = new PeerCard(Job.CountsAlike ? 1 : report.Report.Rows);
         _request = new DescriptionRequest(Open(channel, PeerCard.Open), Job.Rounds, time, logger);
         Adopt(await _request.AskAsync(card, IsSecret ? [] : [report], DataRules.Current, cancellationToken));
-        if (Description is null && (Job.Training.PredictsNumbers || Job.Model is { IsTrees: true }))
+        if (
+            Description is null
+            && (Job.Training.PredictsNumbers || Job.Model is { IsTrees: true } || (IsSecret && await FollowsFileAsync(cancellationToken)))
+        )
         {
-            // Without a description, files would be read by the former rules, which support neither measured labels nor trees.
+            // Without a description, files would be read by the former rules, which know no measured labels, trees or model files.
             await DescribeAloneAsync(cancellationToken);
         }
     }
@@ -209,7 +235,7 @@ internal sealed partial class DataAgreement(
         }
 
         await _group.GatherAsync(cancellationToken);
-        var answer = Continue(await MergeAsync(_group.Reports, cancellationToken));
+        var answer = await MergeAsync(_group.Reports, cancellationToken);
         if (answer.Description.Length > 0)
         {
             Description = DescriptionText.ReadDescription(answer.Description);
@@ -241,7 +267,7 @@ internal sealed partial class DataAgreement(
             .ToHashSet(StringComparer.Ordinal)
             .IsSupersetOf(plan.Workers.Select(static other => other.Dataset?.Value).OfType<string>());
         var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(_group.Rules).Report)], areAll);
-        var description = await CompleteAsync(merged.Description, cancellationToken);
+        var description = await ContinueAsync(merged.Description, reports, cancellationToken);
         var unscaled = PooledScale.Fault(description, [.. reports.Select(report => report.Report)]);
         foreach (var warning in merged.Warnings.Append(unknown).Append(unscaled).OfType<string>())
         {
@@ -249,24 +275,6 @@ internal sealed partial class DataAgreement(
         }
 
         return new(DescriptionText.Write(description), merged.Refused);
-    }
-
-    // A run that starts from a model keeps the model's classes, features and scale, as long as they cover the agents' data.
-    private DataAnswer Continue(DataAnswer merged)
-    {
-        if (Start?.Description is not { } known || merged.Description.Length == 0)
-        {
-            return merged;
-        }
-
-        var present = DescriptionText.ReadDescription(merged.Description);
-        if (KnownData.Lack(known, present) is not { } lack)
-        {
-            return merged with { Description = DescriptionText.Write(known.ReadLike(present)) };
-        }
-
-        observer.Say(worker.Id, $"the model of the last run does not know {lack}: this run starts anew, from the seed");
-        return merged;
     }
 
     // A middle aggregator sends its group's reports up, and forwards the answer down.

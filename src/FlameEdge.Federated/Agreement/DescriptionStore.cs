@@ -16,8 +16,15 @@ internal sealed class DescriptionStore(IStateStore state, string key)
     // The rules of a worker's first start. Versions up to 59fe7813 stored none.
     private const string Rules = "rules";
 
+    // Versions up to 3bb77835 stored only the number of the rules, and ignored the description in a model file.
+    private static readonly byte[] s_firstStart = Encoding.ASCII.GetBytes($"[{DataRules.Current},\"{DescribedFile.Support}\"]");
+
     /// <summary>The state change that records the current rules. A worker commits it at its first start in a run.</summary>
-    public static StateChange FirstStartOf(string worker) => new(Rules, worker, Encoding.ASCII.GetBytes($"{DataRules.Current}"));
+    public static StateChange FirstStartOf(string worker) => new(Rules, worker, s_firstStart);
+
+    /// <summary>True if the worker began its run with a version that reads the description in a model file.</summary>
+    public async Task<bool> ReadsFilesAsync(CancellationToken cancellationToken) =>
+        (await state.ReadAsync(Rules, key, cancellationToken)).AsSpan().SequenceEqual(s_firstStart);
 
     /// <summary>The <see cref="DataRules"/> that the worker began its run with.</summary>
     public async Task<int> RulesAsync(CancellationToken cancellationToken) =>

@@ -1,10 +1,13 @@
 using FlameEdge.Models.Description;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Federated.Agreement;
 
 /// <summary>Checks whether a model that was trained under one data description can continue under another.</summary>
 internal static class KnownData
 {
+    private const int MaxNamed = 3;
+
     /// <summary>
     /// Names a part of the present data that the model does not know, such as a class or a feature; null if there is none.
     /// </summary>
@@ -20,6 +23,7 @@ internal static class KnownData
         if (
             known.Label != present.Label
             || known.Labels != present.Labels
+            || known.PredictsInput != present.PredictsInput
             || known.Ahead != present.Ahead
             || (known.IsTexture, known.Bits) != (present.IsTexture, present.Bits)
             || (known.Window?.IsRaw == true) != (present.Window?.IsRaw == true)
@@ -31,6 +35,12 @@ internal static class KnownData
             return "rows of this form";
         }
 
+        var areCommon = (known.Standardize, present.Standardize) is ("pooled" or "given", "pooled" or "given");
+        if (known.Standardize != present.Standardize && !areCommon && !known.KeepsScaleFor(present.Standardize))
+        {
+            return $"rows with standardize: {present.Standardize}";
+        }
+
         if (present.Classes.Except(known.Classes, StringComparer.Ordinal).FirstOrDefault() is { } name)
         {
             return $"the class '{name}'";
@@ -40,6 +50,17 @@ internal static class KnownData
             ? $"the feature '{column.Input}'"
             : null;
     }
+
+    /// <summary>The names that are not known, also in another letter case or Unicode form.</summary>
+    public static IEnumerable<string> Unknown(IEnumerable<string> known, IEnumerable<string> names) =>
+        names.ExceptBy(known.Select(ComposedText.Of), ComposedText.Of, StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>The first names after a word for their kind; null without names.</summary>
+    public static string? Listed(string kind, IEnumerable<string> names) =>
+        names.Distinct(StringComparer.Ordinal).ToList() is [_, ..] all
+            ? $"{kind} {string.Join(", ", all.Take(MaxNamed).Select(static name => $"'{FaultText.Short(name)}'"))}"
+                + (all.Count > MaxNamed ? $" and {all.Count - MaxNamed} more" : string.Empty)
+            : null;
 
     // Columns and features are compared by their names, and the step changes only the number of windows.
     private static bool AreAlike(DescribedWindow? known, DescribedWindow? present) =>

@@ -1,6 +1,9 @@
+using System.Globalization;
 using FlameEdge.Channels;
+using FlameEdge.Federated.Agreement;
 using FlameEdge.Models.Description;
 using FlameEdge.Rounds;
+using FlameEdge.Tasklets;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.HeldOut;
@@ -42,6 +45,10 @@ internal static class DataDoubts
         return doubts.OfType<string>();
     }
 
+    /// <summary>The warnings about data that the run's first model, or its stored description, does not cover.</summary>
+    public static IEnumerable<string> OfStart(RoleContext context) =>
+        context.StartDoubts.Concat(context.Description?.Doubts ?? []).Append(LeftOut(context)).OfType<string>();
+
     /// <summary>Names the only class of all datasets; null if they have several, or none.</summary>
     public static string? OneClass(DescribedData data) =>
         data.Description is { Measured: null, PredictsInput: false }
@@ -59,6 +66,34 @@ internal static class DataDoubts
             is [_, ..] lost
             ? $"the model lacks the class {Listed(lost)}, because no file of it could be read: convert or replace the files"
             : null;
+
+    // A job that lists its classes leaves out the others on purpose.
+    private static string? LeftOut(RoleContext context)
+    {
+        if (context.Description is not { Measured: null, PredictsInput: false } description)
+        {
+            return null;
+        }
+
+        var reports = context
+            .Reports()
+            .Select(static source => source.Report)
+            .Where(report => report.Labels == description.Labels)
+            .ToList();
+        var found = reports
+            .SelectMany(static report => report.Classes)
+            .Where(static one => one.Rows > 0)
+            .Select(static one => one.Name)
+            .ToList();
+        var listed = reports.SelectMany(static report => report.NamedClasses ?? []).ToList();
+        var unknown =
+            description.Labels == LabelKind.Numbers
+                ? found.Where(name => double.TryParse(name, CultureInfo.InvariantCulture, out var number) && number >= description.Count)
+                : KnownData.Unknown(description.Classes, listed is [] ? found : found.Intersect(listed, StringComparer.OrdinalIgnoreCase));
+        return KnownData.Listed("the class", unknown) is { } names
+            ? $"the rows of {names} were left out, because the run began without it: start a new run to learn it"
+            : null;
+    }
 
     private static string? Repeated(DescribedData data) =>
         data.Datasets.Where(static dataset => dataset.Value.Concerns?.RepeatsFolders == true).Select(static one => one.Key).ToList()

@@ -23,7 +23,10 @@ internal static class ModelDoubts
     /// <summary>The warnings about the final model of a run.</summary>
     /// <param name="context">The worker that reports the end.</param>
     /// <param name="last">The last round, if there was one.</param>
-    public static IReadOnlyList<string> Of(RoleContext context, RoundResult? last)
+    public static IReadOnlyList<string> Of(RoleContext context, RoundResult? last) =>
+        [.. DataDoubts.OfStart(context), .. OfLast(context, last)];
+
+    private static IReadOnlyList<string> OfLast(RoleContext context, RoundResult? last)
     {
         if (last is null || !IsJudged(context.Job))
         {

@@ -57,6 +57,9 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>True to give the model the samples of a window, and not their features.</summary>
     public bool HasRawWindows { get; init; }
 
+    /// <summary>The features of each window; empty for the usual ones.</summary>
+    public IReadOnlyList<string> WindowFeatures { get; init; } = [];
+
     /// <summary>True for a network of many layers. Adam trains those without a tuned learning rate.</summary>
     public bool IsDeep { get; init; }
 
@@ -155,7 +158,10 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
                 "window",
                 WindowSamples is null
                     ? null
-                    : Map(("samples", Number(WindowSamples)), ("features", HasRawWindows ? Text(WindowSpec.Raw) : null))
+                    : Map(
+                        ("samples", Number(WindowSamples)),
+                        ("features", HasRawWindows ? Text(WindowSpec.Raw) : List(WindowFeatures.Select(Text)))
+                    )
             ),
             ("standardize", Standardize()),
             ("holdOut", Text("20%"))

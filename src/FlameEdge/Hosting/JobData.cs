@@ -20,6 +20,9 @@ internal sealed class JobData(JobSetup setup)
 
     private CommonScale? _scale;
 
+    /// <summary>The model that a new run starts from.</summary>
+    public RunOrigin Origin { get; } = new(setup.Plan.Job, setup.Engines, setup.Start);
+
     /// <summary>The common description of the data; null if none is needed.</summary>
     public DataDescription? Description { get; private set; }
 
@@ -74,7 +77,10 @@ internal sealed class JobData(JobSetup setup)
         var unreadable = survey
             .Faults.Keys.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? [])
             .ToHashSet(StringComparer.Ordinal);
-        Description = stored ?? await Scale(datasets).AddToAsync(merged.Description, unreadable, cancellationToken);
+        Description = stored
+            ?? await Origin.DescribeAsync(merged.Description, Reports, own =>
+                Scale(datasets).AddToAsync(own, unreadable, cancellationToken)
+            );
         IsDescribed = true;
         if (stored is null)
         {
@@ -139,6 +145,7 @@ internal sealed class JobData(JobSetup setup)
         foreach (
             var line in lines
                 .Concat(merged.Warnings)
+                .Concat(Description?.Doubts ?? [])
                 .Concat(Absences.Select(absence => $"{absence.Key} does not take part: {absence.Value}"))
         )
         {

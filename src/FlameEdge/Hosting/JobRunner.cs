@@ -178,11 +178,12 @@ public sealed class JobRunner(JobSetup setup)
                     context.Logger
                 )
                 {
-                    Start = setup.Start,
+                    Origin = _data.Origin,
                 };
                 context = await AgreedAsync(context, agreement, cancellationToken);
             }
 
+            context = await StartDoubts.AddToAsync(context, cancellationToken);
             await RunRoleAsync(await WithOwnScaleAsync(context, cancellationToken), cancellationToken);
         }
         finally
@@ -244,7 +245,6 @@ public sealed class JobRunner(JobSetup setup)
         {
             Channels = agreement.Channels,
             Description = agreement.Description,
-            Start = setup.Start?.Fits(agreement.Description) == true ? setup.Start : null,
             Reports = () => agreement.Reports,
             Missed = agreement.Missed,
             LoadAsync = (id, token) => agreement.LoadAsync(setup.Plan.Job.Datasets[id], token),

@@ -55,20 +55,52 @@ public class StartModelTests
         var (second, _) = await RunAsync(files, new StartModel(snapshot));
 
         Assert.NotEqual(first.Rounds[^1].Model, second.Rounds[0].Base);
-        Assert.Contains(second.Lines, line => line.Contains("does not know the class 'hot'", StringComparison.Ordinal));
+        Assert.Contains(second.End!.Doubts, line => line.Contains("does not know the class 'hot'", StringComparison.Ordinal));
         Assert.All(files.Used.Values, classes => Assert.Equal(["hot", "ok", "worn"], classes));
     }
 
-    [Fact]
-    public async Task A_model_of_another_form_is_not_used_and_the_run_starts_from_the_seed()
+    [Theory]
+    [InlineData("fedadam", "fedavg")]
+    [InlineData("scaffold", "fedavgm")]
+    [InlineData("fednova", "fedyogi")]
+    [InlineData("fedavg", "fedadam")]
+    public async Task Another_optimizer_takes_the_weights(string writer, string reader)
     {
-        var (_, snapshot) = await RunAsync(Files(["ok", "worn"], ["hot", "ok"]));
+        var (first, snapshot) = await RunAsync(Files(["ok", "worn"], ["hot", "ok"]), optimizer: writer);
+
+        var (second, _) = await RunAsync(Files(["ok", "worn"], ["hot", "ok"]), new StartModel(snapshot), reader);
+
+        Assert.Equal(first.End!.Model.ContentHash(), second.Rounds[0].Base);
+    }
+
+    [Fact]
+    public async Task The_doubt_about_an_unusable_start_outlasts_a_restart()
+    {
+        var state = new MemoryStateStore();
+        var longer = s_plan.Job with
+        {
+            Rounds = s_plan.Job.Rounds with { Count = 7 },
+            Fleet = new() { Repeat = TimeSpan.FromDays(1) },
+        };
+
+        await new InMemoryJob(s_plan) { State = state, Start = new UnusableStart("it's cut short") }.RunAsync();
+        var resumed = await new InMemoryJob(new(longer, s_plan.Workers)) { State = state }.RunAsync();
+
+        Assert.Contains("it's cut short", resumed.End!.Reason, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("fedavg")]
+    [InlineData("fedadam")]
+    public async Task A_model_of_another_form_is_not_used_and_the_run_starts_from_the_seed(string writer)
+    {
+        var (_, snapshot) = await RunAsync(Files(["ok", "worn"], ["hot", "ok"]), optimizer: writer);
 
         var other = await new InMemoryJob(s_plan) { Start = new StartModel(snapshot) }.RunAsync();
         var seeded = await new InMemoryJob(s_plan).RunAsync();
 
         Assert.Equal(seeded.Rounds[0].Base, other.Rounds[0].Base);
-        Assert.Contains(other.Lines, line => line.Contains("starts from the seed", StringComparison.Ordinal));
+        Assert.Contains(other.End!.Doubts, line => line.Contains("began anew, from the seed", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -118,11 +150,16 @@ public class StartModelTests
         );
 
     // Each worker in a process of its own, as on a fleet.
-    private static async Task<(RecordingObserver Observer, byte[] Snapshot)> RunAsync(DeviceFiles files, StartModel? start = null)
+    private static async Task<(RecordingObserver Observer, byte[] Snapshot)> RunAsync(
+        DeviceFiles files,
+        StartModel? start = null,
+        string optimizer = "fedavg"
+    )
     {
+        var plan = new JobPlan(s_plan.Job with { Optimizer = new() { Kind = optimizer } }, s_plan.Workers);
         var hub = new MemoryHub();
         var state = new MemoryStateStore();
-        var runs = s_plan.Workers.Select(worker => new InMemoryJob(s_plan)
+        var runs = s_plan.Workers.Select(worker => new InMemoryJob(plan)
         {
             Hub = hub,
             Workers = [worker.Id],

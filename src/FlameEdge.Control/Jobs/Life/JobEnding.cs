@@ -1,6 +1,7 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Controlling;
+using FlameEdge.Control.Jobs.Placing;
 using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Control.Jobs.Results;
 using FlameEdge.Control.Jobs.Texts;
@@ -76,7 +77,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
         || !fleet.Agents.Any(agent => agent.IsUp && agent.Works(record.Job, record.Generation));
 
     /// <summary>Ends the job if it was stopped, has passed its deadline, cannot succeed, or is done.</summary>
-    public void Judge(Moment now, Effects effects, bool isCheckpointArriving)
+    public void Judge(FleetView fleet, Moment now, Effects effects, bool isCheckpointArriving)
     {
         var terms = Reading.FleetSettings;
         if (record.Wish is DesiredState.Stop or DesiredState.Delete)
@@ -106,7 +107,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
         }
         else if (!isCheckpointArriving)
         {
-            JudgeDone(now, effects);
+            JudgeDone(fleet, now, effects);
         }
     }
 
@@ -149,7 +150,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
         && (worker.MissingWhy == "refused" || (worker.MissingWhy == "failed" && worker.Failures > Reading.FleetSettings.Retries))
         && Reading.HasSites;
 
-    private void JudgeDone(Moment now, Effects effects)
+    private void JudgeDone(FleetView fleet, Moment now, Effects effects)
     {
         var isFetching = Fetch(now, effects);
         if (!IsDone())
@@ -178,7 +179,8 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
             var outcome = DoneSite.In(record, Reading.Job).Any(static site => site.Result is not null)
                 ? $"each site's results stay on its gateway, in results/{record.Job}/"
                 : JobReasons.WithModelRound($"after round {record.Round}", record);
-            var reason = string.Join("; ", RunNotes.Doubts(record).Concat(Doubts()).Prepend(outcome));
+            var older = ModelFileJobs.Doubt(Reading.Job, record.Workers, fleet);
+            var reason = string.Join("; ", RunNotes.Doubts(record).Concat(Doubts()).Prepend(older).Prepend(outcome).OfType<string>());
             End(JobPhase.Completed, JobReasons.WithMissing(reason, record), now);
         }
     }

@@ -180,7 +180,7 @@ internal sealed class JobLife
             MissingWorkers.Note(Record, fleet, now);
             _retries.NoteMissing(Reading, now);
             ReadWorkerReports(fleet, now);
-            Ending.Judge(now, effects, IsCheckpointArriving);
+            Ending.Judge(fleet, now, effects, IsCheckpointArriving);
         }
 
         Progress.IsMakingModel = models.Step(this, now, effects);

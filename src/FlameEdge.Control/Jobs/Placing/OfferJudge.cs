@@ -7,6 +7,9 @@ namespace FlameEdge.Control.Jobs.Placing;
 /// <param name="TaskBytes">The bytes that the worker adds to the agent's task.</param>
 internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
 {
+    /// <summary>A further word that the agent must list under <c>supports</c>; null for none.</summary>
+    public string? Wanted { get; init; }
+
     /// <summary>One sentence for each need that the agent does not meet. More load never removes one.</summary>
     public List<string> Shortfalls(PlacementOffer offer)
     {
@@ -28,7 +31,7 @@ internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
             found.Add($"workers: has {offer.Workers}, at most {limits.Workers}");
         }
 
-        foreach (var support in Needs.Supports.Except(birth.Supports, StringComparer.Ordinal))
+        foreach (var support in Needs.Supports.Append(Wanted).OfType<string>().Except(birth.Supports, StringComparer.Ordinal))
         {
             found.Add($"supports: needs {support}, has {(birth.Supports.Count > 0 ? string.Join(" and ", birth.Supports) : "nothing")}");
         }

@@ -1,5 +1,6 @@
 using System.Collections.ObjectModel;
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Placing;
@@ -60,6 +61,19 @@ internal sealed class Placer
     {
         refused ??= ReadOnlyDictionary<string, string>.Empty;
         var judge = new OfferJudge(NeedsOf(worker.Role), taskBytes);
+        if (
+            ModelFileJobs.Prefer(Job, worker)
+            && ChooseBy(judge with { Wanted = DescribedFile.Support }, worker, refused) is { Agent: not null } newer
+        )
+        {
+            return newer;
+        }
+
+        return ChooseBy(judge, worker, refused);
+    }
+
+    private PlacementChoice ChooseBy(OfferJudge judge, WorkerPlan worker, IReadOnlyDictionary<string, string> refused)
+    {
         if (Placement.DataOf(Job, worker) is not { } id)
         {
             return InGroup(worker, judge, refused);

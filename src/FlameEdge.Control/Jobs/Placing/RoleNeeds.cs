@@ -1,5 +1,6 @@
 using FlameEdge.Federated;
 using FlameEdge.Models.Declared;
+using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
 using FlameEdge.Topology;
 
@@ -47,6 +48,11 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
         if (file.IsLearnedWhole || WholeFiles.HasNewerKeys(job))
         {
             yield return WholeFiles.Support;
+        }
+
+        if (ModelFileJobs.Require(job))
+        {
+            yield return DescribedFile.Support;
         }
 
         if (job.Model is { IsOwn: true })

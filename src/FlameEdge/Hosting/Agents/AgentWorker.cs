@@ -5,6 +5,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Federated.Exchange;
 using FlameEdge.Hosting.Agents.Keeping;
+using FlameEdge.Models;
 using FlameEdge.State;
 using FlameEdge.Tasklets;
 using FlameEdge.Topology;
@@ -476,7 +477,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     }
 
     // Only the top aggregator starts from the last run's model, and only before its own first round.
-    private async Task<StartModel?> StartOfAsync(WorkOrder started, JobPlan plan)
+    private async Task<IStartModel?> StartOfAsync(WorkOrder started, JobPlan plan)
     {
         // Finished trees leave no room for more, so each run grows its own.
         if (plan.Job.Model is { IsTrees: true })
@@ -501,7 +502,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         catch (PayloadException exception)
         {
             LogSeed(Id.Value, exception.Message);
-            return null;
+            return new UnusableStart(exception.Message);
         }
     }
 

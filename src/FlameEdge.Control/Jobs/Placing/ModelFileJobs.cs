@@ -1,0 +1,41 @@
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Models.Description;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Control.Jobs.Placing;
+
+/// <summary>Finds the workers that should run on agents which support <see cref="DescribedFile"/>.</summary>
+internal static class ModelFileJobs
+{
+    /// <summary>True if older agents cannot read the job, because it only scores.</summary>
+    public static bool Require(JobSpec job) => job.Rounds.Count == 0;
+
+    /// <summary>True if a worker on an older agent would ignore the columns, scale and classes that the model file records.</summary>
+    /// <remarks>An older trainer with <c>standardize: pooled</c> asks its aggregator for all three.</remarks>
+    public static bool Prefer(JobSpec job, WorkerPlan worker) =>
+        job.Model is { Kind: "onnx" }
+        && !job.Graph.Roles.Any(static role => role.Program == Programs.Site)
+        && (
+            Placement.IsTop(job, worker.Role)
+            || (worker.Dataset is { } id && job.Datasets.GetValueOrDefault(id)?.Standardize.Kind != "pooled")
+        );
+
+    /// <summary>The doubt about a job that has such workers on older agents; null if it has none.</summary>
+    public static string? Doubt(JobSpec? job, IEnumerable<WorkerRecord> workers, FleetView fleet)
+    {
+        List<string> older =
+        [
+            .. workers
+                .Where(worker => job is not null && worker.Agent is not null && Prefer(job, worker.ToPlan()))
+                .Select(static worker => worker.Agent)
+                .OfType<string>()
+                .Distinct(StringComparer.Ordinal)
+                .Where(agent => fleet.Find(agent)?.Birth?.Supports.Contains(DescribedFile.Support) == false),
+        ];
+        return older is []
+            ? null
+            : $"the older agent on {Placement.Names(older)} ignores the scale, columns and classes that a model file of FlameEdge records: "
+                + "update it and submit the job again, or write them into the job";
+    }
+}
