@@ -1,5 +1,6 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Members;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Tests.Control.Jobs;
