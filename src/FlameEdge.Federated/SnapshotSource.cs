@@ -88,7 +88,7 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
             await OwnAsync(DescriptionStore.Collection, cancellationToken),
             await BestAsync(checkpoint, cancellationToken)
         );
-        var newest = checkpoint.Round == 0 ? [] : Entry(checkpoint.Round, await RecordAsync(checkpoint.Round, cancellationToken));
+        var newest = Entry(checkpoint.Round, await RecordAsync(checkpoint.Round, cancellationToken));
 
         // The checkpoint comes before the rounds, and cannot contain the text that is searched for here.
         var head = FederatedJson.Write(documents, FederatedJson.Default.SnapshotHead);

@@ -160,7 +160,7 @@ public abstract class TierAggregator : IRole
         {
             if (asked.Head.ScoreOnly)
             {
-                await ScoreLastAsync(asked, cancellationToken);
+                await ScoreOnlyAsync(asked, cancellationToken);
                 return Flow.Again;
             }
 
@@ -196,7 +196,7 @@ public abstract class TierAggregator : IRole
         }
     }
 
-    private async Task ScoreLastAsync(ModelRequest asked, CancellationToken cancellationToken)
+    private async Task ScoreOnlyAsync(ModelRequest asked, CancellationToken cancellationToken)
     {
         if (
             _scores is not null
@@ -206,20 +206,12 @@ public abstract class TierAggregator : IRole
         {
             var outgoing = new ModelWriter(_context.DownCodecOf(Lower)).Next(model.Clone(), asked.Head.Base);
             var left = TimeSpan.FromSeconds(Math.Clamp(asked.Head.RemainingSeconds, 0, Rounds.Deadline.TotalSeconds)) * ShareOfLastScore;
-            if (
-                await _scores.AskAsync(
-                    asked.Head with
-                    {
-                        Base = outgoing.Base,
-                        RemainingSeconds = left.TotalSeconds,
-                    },
-                    asked.Round,
-                    outgoing.Whole.Value,
-                    left,
-                    cancellationToken
-                ) is
-                { } score
-            )
+            var head = asked.Head with { Base = outgoing.Base, RemainingSeconds = left.TotalSeconds };
+            var score =
+                asked.Round == 0
+                    ? (await _scores.AskAllAsync(head, outgoing.Whole.Value, left, cancellationToken)).Sum ?? HeldScore.None(head.Run)
+                    : await _scores.AskAsync(head, asked.Round, outgoing.Whole.Value, left, cancellationToken);
+            if (score is not null)
             {
                 await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
             }

@@ -32,6 +32,7 @@ public abstract class TopAggregator : IRole
     private readonly RoundHistory _rounds;
     private readonly RoleContext _context;
     private readonly PrivacyBudget? _budget;
+    private readonly StartScoring _start;
     private IChannel? _channel;
     private ChannelInbox? _inbox;
     private HeldScores? _scores;
@@ -58,6 +59,7 @@ public abstract class TopAggregator : IRole
         _context = context;
         _checkpoints = new Checkpoints(context.State, context.Worker.Id);
         _rounds = new RoundHistory(_checkpoints);
+        _start = new StartScoring(context);
         _budget = context.Job.Privacy is { } privacy ? new PrivacyBudget(privacy, PrivacyBudget.SamplingRateOf(context.Job) ?? 1) : null;
     }
 
@@ -198,6 +200,7 @@ public abstract class TopAggregator : IRole
             (_run, _model, _failures) = (stored.Checkpoint.Run, _step.Resume(stored.Model), stored.Checkpoint.Failures);
             _modelHash = _model.ContentHash();
             stored.Rounds.ForEach(_rounds.Add);
+            _start.Resume(stored.Checkpoint);
             if (stored.Held is { } held)
             {
                 _writer.Resume(held);
@@ -231,6 +234,8 @@ public abstract class TopAggregator : IRole
         // If no stored round had a quorum, the stored model is still the one that the run began with.
         _model = stored is null ? TopModel.First(_context, _trainer, _step.Travel) : _step.Resume(stored.Model);
         _modelHash = _model.ContentHash();
+        var continues = stored is null ? _context is { Start: not null, StartDoubts: [] } : stored.Checkpoint.Start is not null;
+        await _start.BeginAsync(continues, _trainer, _model.Memory, _evaluation, cancellationToken);
         await SaveAsync(null, stored is null ? [] : _checkpoints.Replace(stored.Checkpoint.Round, []), cancellationToken);
     }
 
@@ -247,6 +252,13 @@ public abstract class TopAggregator : IRole
         if (!IsOver)
         {
             await WaitForCohortAsync(cancellationToken);
+        }
+
+        if (_start.MustAskAgain && _scores is not null)
+        {
+            // The writer of the rounds must not take this model for one that the workers hold.
+            var first = new ModelWriter(_context.DownCodecOf(_channel)).Next(_model!, _modelHash);
+            await _start.AskAgainAsync(_scores, new(_run, 0, first.Base, StepOf(1)), first, cancellationToken);
         }
     }
 
@@ -372,12 +384,24 @@ public abstract class TopAggregator : IRole
     // Trainers score the model that they are about to train, which is the result of the previous round.
     private async Task ScoreFormerAsync(int number, CancellationToken isOver)
     {
-        if (_scores is not null && _rounds.Count > 0 && await _scores.GatherAsync(_run, number, isOver) is { } score)
+        if (_scores is null || await _scores.GatherAsync(_run, number, isOver) is not { } score)
+        {
+            return;
+        }
+
+        if (_rounds.Completed == 0)
+        {
+            _start.Take(score);
+        }
+
+        if (_rounds.Count > 0)
         {
             _rounds[^1] = _rounds[^1].With(score, _context.Description);
-            _context.Observer.RoundScored(_context.Worker.Id, _rounds[^1]);
+            ReportScore();
         }
     }
+
+    private void ReportScore() => _context.Observer.RoundScored(_context.Worker.Id, _rounds[^1] with { Start = _start.Score });
 
     private async Task ScoreLastAsync(CancellationToken cancellationToken)
     {
@@ -394,7 +418,7 @@ public abstract class TopAggregator : IRole
         {
             _rounds[^1] = _rounds[^1].With(score, _context.Description);
             await SaveAsync(_rounds[^1], [], cancellationToken);
-            _context.Observer.RoundScored(_context.Worker.Id, _rounds[^1]);
+            ReportScore();
         }
     }
 
@@ -421,7 +445,7 @@ public abstract class TopAggregator : IRole
         {
             await SaveAsync(round, forgotten, cancellationToken);
             traced?.Dispose();
-            _context.Observer.RoundEnded(_context.Worker.Id, round);
+            _context.Observer.RoundEnded(_context.Worker.Id, round with { Start = _start.Score });
             await _context.LearnedAsync(cancellationToken);
         }
     }
@@ -440,6 +464,7 @@ public abstract class TopAggregator : IRole
             Samples = new(Samples, StringComparer.Ordinal),
             Taken = Taken is { } taken ? new(taken, StringComparer.Ordinal) : null,
             Failures = _failures,
+            Start = _start.Score,
             Stop = _stop!.Stored(blob),
         };
         await _checkpoints.SaveAsync(checkpoint, round, also, cancellationToken);
@@ -454,7 +479,7 @@ public abstract class TopAggregator : IRole
         {
             _model = Server.Resume(best);
             await SaveAsync(_rounds[^1], [], cancellationToken);
-            _context.Observer.RoundScored(_context.Worker.Id, _rounds[^1]);
+            ReportScore();
         }
     }
 
@@ -494,7 +519,7 @@ public abstract class TopAggregator : IRole
         IReadOnlyList<string> doubts =
             hasFailed ? []
             : divergence is not null ? [divergence]
-            : ModelDoubts.Of(_context, _rounds.Count == 0 ? null : _rounds[^1]);
+            : ModelDoubts.Of(_context, _rounds.Count == 0 ? null : _rounds[^1], _start.Score);
         var state = hasFailed ? "failed" : "completed";
         _trainer!.Load(Model);
         var end = Server.Travel == _trainer.Layout ? _model! : new ParameterSet(_trainer.Layout, Model.ToArray());
@@ -504,6 +529,7 @@ public abstract class TopAggregator : IRole
             Description = _context.Description,
             Data = _context.Data,
             Doubts = doubts,
+            Start = _start.Score,
             Importance = _ownUpdates?.ImportanceOf(_context.Description),
         };
         _context.Observer.JobEnded(_context.Worker.Id, ended);

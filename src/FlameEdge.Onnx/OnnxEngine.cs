@@ -2,6 +2,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Onnx.Declared;
+using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Topology;
 using Microsoft.ML.OnnxRuntime;
 using ModelMetadata = FlameEdge.Onnx.Predicting.ModelMetadata;
@@ -27,6 +28,11 @@ public sealed class OnnxEngine : IEngine, IModelInputs
     /// <inheritdoc/>
     public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training)
     {
+        if (model.IsOnlyScored)
+        {
+            return new ScoredFile(model, sampleShape, classCount, training);
+        }
+
         try
         {
             return new OnnxTrainer(ClassifierModels.Of(model, sampleShape, classCount, training.Predicts), classCount, training);

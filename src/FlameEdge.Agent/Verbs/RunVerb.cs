@@ -64,8 +64,8 @@ internal static class RunVerb
                     Trainers = [.. (parsed.GetValue(options.Trainer) ?? []).Select(TrainerCommand.Parse)],
                     Telemetry = parsed.GetValue(options.Telemetry),
                     IsJson = arguments.Format(parsed) == "json",
-                    Doubts = made is null ? null : made.DoubtsAbout,
-                    NeedsTwoClasses = made is not null,
+                    Doubts = made is null || plan.Job.Rounds.Count == 0 ? null : made.DoubtsAbout,
+                    NeedsTwoClasses = made is not null && plan.Job.Rounds.Count > 0,
                     Time = parts.Time,
                 };
 
@@ -160,8 +160,12 @@ internal static class RunVerb
         var last = result.Rounds.Count > 0 ? result.Rounds[^1] : null;
         output.WriteLine(
             $"{result.Title}{(result.Server is { } server ? $", {server}" : string.Empty)}: "
-                + $"{result.State} after {result.Rounds.Count} rounds, "
+                + (last is { Round: 0 } ? $"{result.State} without training, " : $"{result.State} after {result.Rounds.Count} rounds, ")
                 + Figures.Score(job, last)
         );
+        if (result is not { FormerAccuracy: null, FormerNumbers: null })
+        {
+            output.WriteLine($"before this run: {Figures.Score(result.FormerAccuracy, result.FormerNumbers, null)}");
+        }
     }
 }

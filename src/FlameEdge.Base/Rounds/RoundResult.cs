@@ -18,7 +18,7 @@ public enum RoundOutcome
 /// <summary>The record of a round.</summary>
 public sealed record RoundResult
 {
-    /// <summary>Number of the round, from 1.</summary>
+    /// <summary>Number of the round, from 1. A job that only scores a model has the one round 0.</summary>
     public required int Round { get; init; }
 
     /// <summary>How the round ended.</summary>
@@ -90,6 +90,21 @@ public sealed record RoundResult
 
     /// <summary>Largest total weight that this step allows.</summary>
     public long WeightLimit { get; init; }
+
+    /// <summary>For observers: the score of the model that the run started from. It is not stored with the record.</summary>
+    internal StartScore? Start { get; init; }
+
+    /// <summary>The record of round 0, which scores a model and leaves it as it is.</summary>
+    /// <param name="model">SHA-256 of the model.</param>
+    internal static RoundResult Zero(string model) =>
+        new()
+        {
+            Round = 0,
+            Outcome = RoundOutcome.Completed,
+            Base = model,
+            Model = model,
+            Verdicts = [],
+        };
 
     /// <summary>The record without its matrices, which only the newest round keeps.</summary>
     internal RoundResult AsFormer() =>

@@ -170,6 +170,12 @@ public sealed record ModelSpec
     /// <summary>True to replace the last linear layer of an ONNX file with one that fits the labels, or to add such a layer.</summary>
     public bool? NewLastLayer { get; init; }
 
+    /// <summary>True in a job with <c>rounds.count: 0</c>, which scores its file and learns nothing.</summary>
+    internal bool IsOnlyScored { get; init; }
+
+    /// <summary>In such a job: true if it names the mean and deviation that turn the file's outputs into measured values.</summary>
+    internal bool HasLabelScale { get; init; }
+
     /// <summary>True for the built-in networks of convolutions.</summary>
     internal bool TakesPlanes => Kind is "cnn" or "lenet";
 
@@ -296,7 +302,7 @@ public sealed record RoundSpec
 {
     private static readonly TimeSpan s_longestGathering = TimeSpan.FromMinutes(1);
 
-    /// <summary>Rounds to run.</summary>
+    /// <summary>Rounds to run. With 0 in a job file, the job only scores its model file.</summary>
     public int Count { get; init; } = 10;
 
     /// <summary>The rounds without a gain on the scored rows after which the run ends with its best model; 0 to run all rounds.</summary>

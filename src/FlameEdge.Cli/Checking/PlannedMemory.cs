@@ -20,7 +20,7 @@ internal sealed class PlannedMemory
     public PlannedMemory(JobSpec job)
     {
         _job = job;
-        if (job.Model is not { } model || !(model.Kind == "onnx" || DeclaredModel.IsDeclared(model)))
+        if (job.Model is not { IsOnlyScored: false } model || !(model.Kind == "onnx" || DeclaredModel.IsDeclared(model)))
         {
             return;
         }

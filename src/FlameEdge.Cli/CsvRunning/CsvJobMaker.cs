@@ -35,7 +35,12 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         var survey = FileSurvey.Of(UsableFiles.Among(paths, label, csv, error), label, predict == "class", csv, error, cancellationToken);
         var column = survey.Column(label)!; // Each usable file has the label column, so it is found.
         var isKnownNumber = request.Model?.Described?.Description.Measured is [{ IsClass: false } known] && known.Column == column.Name;
-        var choice = LabelChoice.Of(column, predict ?? (isKnownNumber ? "number" : null));
+
+        // Nothing can be learned from a month without faults, but it can score a model.
+        var isOneScoredClass = column.Texts.Count == 1 && predict != "number" && !isKnownNumber && settings.OnlyScores(paths);
+        var choice = isOneScoredClass
+            ? new(false, [], column.EmptyRows, [])
+            : LabelChoice.Of(column, predict ?? (isKnownNumber ? "number" : null));
         var job = new CsvJob(survey.Paths, column.Name, model)
         {
             Title = SafeName.From($"learn {label}")!, // The safe name is not null, because the word 'learn' always remains.

@@ -1,3 +1,4 @@
+using System.Globalization;
 using FlameEdge.Agent.Reading;
 using FlameEdge.Diagnostics;
 using FlameEdge.Running;
@@ -37,7 +38,11 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
         var tree = job.Tree();
         var problems = new SpecProblems();
         SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
-        return Unless(problems, tree);
+
+        // A job that only scores its file must not give it a scale that the user has not named.
+        return job.Model is { Kind: "onnx", IsOnlyScored: false } && HasNoRounds(tree)
+            ? TreeOf(job with { Model = job.Model with { IsOnlyScored = true } })
+            : Unless(problems, tree);
     }
 
     /// <summary>The settings that must be known before the files are read: their form, what is predicted, and the model's kind.</summary>
@@ -56,6 +61,15 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     /// <summary>The job's entry under <c>datasets</c>; null if a setting has removed it.</summary>
     public static SpecMapping? EntryOf(SpecMapping tree) =>
         tree["datasets"] is SpecSequence { Items: [SpecMapping entry, ..] } ? entry : null;
+
+    /// <summary>True if the settings ask for <c>rounds.count: 0</c>.</summary>
+    public bool OnlyScores(IReadOnlyList<string> paths) =>
+        HasNoRounds(TreeOf(new(paths, string.Empty, new() { Kind = ModelSpec.TreesKind })));
+
+    private static bool HasNoRounds(SpecMapping tree) =>
+        (tree["rounds"] as SpecMapping)?["count"] is SpecScalar count
+        && int.TryParse(count.Text, CultureInfo.InvariantCulture, out var rounds)
+        && rounds == 0;
 
     private static T Unless<T>(SpecProblems problems, T value) =>
         problems.IsEmpty ? value : throw new TopologyException(string.Join('\n', problems.All));

@@ -21,7 +21,7 @@ internal static class PretrainedNetwork
     {
         if (
             job is not { Model.Kind: "onnx", PredictsNumbers: false, PredictsInput: false }
-            || settings.TryRead(job, kinds) is not { Model: { Kind: "onnx", NewLastLayer: null } model } read
+            || settings.TryRead(job, kinds) is not { Model: { Kind: "onnx", NewLastLayer: null, IsOnlyScored: false } model } read
             || (model.Classes ?? ClassCountOf(read, file)) is not (> 1 and var classes)
             || LastLayer.Fits(model, classes)
         )

@@ -12,8 +12,8 @@ internal static class ResultTable
 
     public static void Write(TextWriter output, JobResult result)
     {
-        // The last rounds tell nothing about a model that an early stop has chosen.
-        if (result.Rounds is not [.., { BestRound: not null }])
+        // The last rounds tell nothing about a model that an early stop has chosen, and round 0 learns nothing.
+        if (result.Rounds is not [.., { BestRound: not null } or { Round: 0 }])
         {
             WriteRounds(output, result);
         }

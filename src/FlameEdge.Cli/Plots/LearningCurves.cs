@@ -41,7 +41,7 @@ internal static class LearningCurves
     )
     {
         var points = result.Rounds.Where(round => value(round) is not null).ToList();
-        if (points.Count == 0)
+        if (points is [] or [{ Round: 0 }])
         {
             yield break;
         }

@@ -67,7 +67,7 @@ internal static class CompareVerb
                     : Figures.Score(last?.Accuracy),
                 Figures.Score(last?.Loss),
                 $"{last?.EvaluationRows?.ToString() ?? "-"}",
-                $"{result.Rounds.Count}",
+                $"{result.Rounds.Count(static round => round.Round > 0)}",
                 Figures.Bytes(result.Rounds.Sum(round => round.BytesUp))
             );
         }

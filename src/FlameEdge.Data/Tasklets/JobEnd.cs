@@ -29,6 +29,9 @@ public sealed record JobEnd(
     /// <summary>The description with a summary of each reported dataset; null if the workers agreed on no description.</summary>
     public DescribedData? Data { get; init; }
 
+    /// <summary>The score of the learned model that the run started from; null if it started from the seed.</summary>
+    internal StartScore? Start { get; init; }
+
     /// <summary>Why the model may be of no use, or why its score means little. Empty for a job that failed.</summary>
     public IReadOnlyList<string> Doubts { get; init; } = [];
 

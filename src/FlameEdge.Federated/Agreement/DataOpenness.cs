@@ -48,9 +48,13 @@ internal static class DataOpenness
     private static bool IsPooled(DatasetSpec dataset) =>
         dataset.Standardize.Kind == "pooled" && (dataset.Source?.Format != "vibration" || dataset.HoldOut > 0);
 
-    // Without evaluation data, the aggregator learns the model's shape from the trainers' reports.
+    // Without evaluation data, the aggregator learns the model's shape from the trainers' reports. A job that only scores
+    // always needs them, because its predictor names the columns and classes.
     private static bool LacksShape(JobSpec job) =>
-        job.Evaluation is null
-        && !job.Graph.Roles.Any(role => role.Program == Programs.Site)
-        && (job.Model?.Input is null || job.Model.Classes is null);
+        job.Model is { IsOnlyScored: true }
+        || (
+            job.Evaluation is null
+            && !job.Graph.Roles.Any(role => role.Program == Programs.Site)
+            && (job.Model?.Input is null || job.Model.Classes is null)
+        );
 }

@@ -34,6 +34,9 @@ internal sealed record Checkpoint
     /// <summary>Rounds in a row without quorum.</summary>
     public int Failures { get; init; }
 
+    /// <summary>The score of the learned model that the run started from; null if it started from the seed.</summary>
+    public StartScore? Start { get; init; }
+
     /// <summary>The search for the best round; null if the run began without <c>rounds.earlyStop</c>.</summary>
     public StopState? Stop { get; init; }
 

@@ -13,18 +13,16 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
     private readonly RoleContext _context = local.Context;
 
     /// <summary>Loads the held-out rows; null if there are none, or if another worker scores the model.</summary>
-    public static async Task<DeviceScores?> ForAsync(LocalModel local, IChannel channel, CancellationToken cancellationToken)
-    {
-        var context = local.Context;
-        var dataset = context.Job.Datasets[context.Worker.Dataset!.Value]; // A trainer always has a dataset.
-        return
-            dataset.HoldOut > 0
-            && context.Job.Evaluation is null
-            && !context.HasAllData
-            && await context.LoadRowsAsync(dataset with { IsScored = true }, cancellationToken) is { Count: > 0 } held
-            ? new(local, new UpdateSender(context, channel), held)
+    public static async Task<DeviceScores?> ForAsync(LocalModel local, IChannel channel, CancellationToken cancellationToken) =>
+        await RowsAsync(local.Context, cancellationToken) is { } held ? new(local, new UpdateSender(local.Context, channel), held) : null;
+
+    /// <inheritdoc cref="ForAsync"/>
+    public static async Task<Dataset?> RowsAsync(RoleContext context, CancellationToken cancellationToken) =>
+        context is { Worker.Dataset: { } id, Job.Evaluation: null, HasAllData: false }
+        && context.Job.Datasets[id] is { HoldOut: > 0 } dataset
+        && await context.LoadRowsAsync(dataset with { IsScored = true }, cancellationToken) is { Count: > 0 } held
+            ? held
             : null;
-    }
 
     /// <summary>
     /// Scores the model and sends the counts to the worker that asked. A score that is lost makes the sum smaller, never wrong.

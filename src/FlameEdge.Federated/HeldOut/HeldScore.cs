@@ -45,6 +45,9 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
             Numbers = score.Sums,
         };
 
+    /// <summary>The answer in round 0 of a worker that has no rows to score.</summary>
+    public static HeldScore None(string run) => new(run, 0, 0, null, null);
+
     /// <summary>Adds another worker's score to this one.</summary>
     public HeldScore Plus(HeldScore other) =>
         new(
@@ -83,7 +86,8 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
             return
                 message.Body.Length <= MaxBytes
                 && JsonSerializer.Deserialize(message.Body.ToArray(), HeldScoreJson.Default.HeldScore)
-                    is { Rows: > 0 and <= MaxRows, Right: >= 0 } score
+                    is { Rows: >= 0 and <= MaxRows, Right: >= 0 } score
+                && (score.Rows > 0 || message.Round == 0)
                 && score.Right <= score.Rows
                 && (score.Named is null || NamedSum.Bounded(score.Named).Count(sum => sum.Value.Rows <= score.Rows) == score.Named.Count)
                 && (score.Matrix is null || score.Matrix.Rows == score.Rows)

@@ -15,6 +15,8 @@ namespace FlameEdge.Federated.HeldOut;
 /// </remarks>
 internal sealed class HeldScores(RoleContext context, IChannel channel)
 {
+    // A worker that has left or returned is noticed within this time.
+    private static readonly TimeSpan s_peerCheck = TimeSpan.FromSeconds(1);
     private readonly Lock _gate = new();
     private readonly HashSet<WorkerId> _senders = [];
     private ScoreTally? _tally;
@@ -43,7 +45,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
                 var score = WithSites(HeldScore.Read(arrived.Message), arrived.Worker);
                 lock (_gate)
                 {
-                    _senders.Add(arrived.Worker);
+                    _senders.UnionWith(score.Rows > 0 ? [arrived.Worker] : []);
                     _tally?.Add(arrived.Worker, arrived.Message.Round, score);
                 }
             }
@@ -90,18 +92,68 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
         }
 
         using var until = new Deadline(wait, context.Time, cancellationToken);
-        var message = new Message
+        var message = RequestOf(head, round, model);
+        var begun = Begin(head.Run, round, asked);
+        await using var sends = new BackgroundSends(channel, context.Time, context.Logger, until.Token);
+        asked.ForEach(worker => sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker)));
+        return await EndAsync(begun, until.Token);
+    }
+
+    /// <summary>
+    /// Runs round 0: sends a model for scoring only, to all workers that may hold out rows. It ends when a quorum and all online workers
+    /// have answered, or after <paramref name="wait"/>.
+    /// </summary>
+    /// <returns>The sum, which is null without a scored row, and the workers that have not answered.</returns>
+    public async Task<(HeldScore? Sum, IReadOnlyList<WorkerId> Missing)> AskAllAsync(
+        ModelHead head,
+        ReadOnlySequence<byte> model,
+        TimeSpan wait,
+        CancellationToken cancellationToken
+    )
+    {
+        var cohort = context.CohortOf(channel);
+        var dispensable = cohort.Count - context.Job.Rounds.QuorumOf(cohort.Count);
+        var tally = Begin(head.Run, 0, cohort.Where(MayHoldRows).Select(static worker => worker.Id));
+        var message = RequestOf(head, 0, model);
+        using var until = new Deadline(wait, context.Time, cancellationToken);
+        await using var sends = new BackgroundSends(channel, context.Time, context.Logger, until.Token);
+        List<(WorkerId Worker, long Incarnation)> asked = [];
+        while (true)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var online = channel.Peers.Select(static peer => (peer.Worker, peer.Incarnation)).ToList();
+            lock (_gate)
+            {
+                online.RemoveAll(peer => !tally.Missing.Contains(peer.Worker));
+                if (until.Token.IsCancellationRequested || (online.Count == 0 && tally.Missing.Count <= Math.Max(0, dispensable)))
+                {
+                    return (tally.Sum, [.. tally.Missing]);
+                }
+            }
+
+            foreach (var (worker, _) in online.Except(asked))
+            {
+                sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker));
+            }
+
+            asked = online;
+            await Signal.AnyAsync(s_peerCheck, context.Time, until.Token, tally.Whole);
+        }
+    }
+
+    private static Message RequestOf(ModelHead head, int round, ReadOnlySequence<byte> model) =>
+        new()
         {
             Kind = MessageKind.Model,
             Round = round,
             Head = FederatedJson.Write(head with { ScoreOnly = true }, FederatedJson.Default.ModelHead),
             Body = model,
         };
-        var begun = Begin(head.Run, round, asked);
-        await using var sends = new BackgroundSends(channel, context.Time, context.Logger, until.Token);
-        asked.ForEach(worker => sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker)));
-        return await EndAsync(begun, until.Token);
-    }
+
+    private bool MayHoldRows(WorkerPlan worker) =>
+        worker.Dataset is not { } id
+        || context.Job.Model is { IsOwn: true }
+        || context.Job.Datasets.GetValueOrDefault(id) is not { HoldOut: 0 };
 
     private static bool AreHeldElsewhere(RoleContext context) =>
         context.Job.Evaluation is null && !context.HasAllData && context.Job.Datasets.Values.Any(dataset => dataset.HoldOut > 0);

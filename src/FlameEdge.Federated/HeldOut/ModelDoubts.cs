@@ -23,8 +23,12 @@ internal static class ModelDoubts
     /// <summary>The warnings about the final model of a run.</summary>
     /// <param name="context">The worker that reports the end.</param>
     /// <param name="last">The last round, if there was one.</param>
-    public static IReadOnlyList<string> Of(RoleContext context, RoundResult? last) =>
-        [.. DataDoubts.OfStart(context), .. OfLast(context, last)];
+    /// <param name="start">The score of the model that the run started from, if it has one.</param>
+    public static IReadOnlyList<string> Of(RoleContext context, RoundResult? last, StartScore? start = null) =>
+        [.. DataDoubts.OfStart(context), .. OfLoss(context.Job, last, start), .. OfLast(context, last)];
+
+    private static string[] OfLoss(JobSpec job, RoundResult? last, StartScore? start) =>
+        last is not null && IsJudged(job) && WorseEnd.Of(start, last) is { } doubt ? [doubt] : [];
 
     private static IReadOnlyList<string> OfLast(RoleContext context, RoundResult? last)
     {
@@ -39,14 +43,17 @@ internal static class ModelDoubts
         }
 
         var ofPlan = EvaluationData.Doubt(context.Plan);
-        var ofData = DataDoubts.Of(context.Data, context.Job.Evaluation, last.Matrix);
+
+        // These doubts are about the learned rows, and a job that only scores has none.
+        var ofData = context.Job.Model is { IsOnlyScored: true } ? [] : DataDoubts.Of(context.Data, context.Job.Evaluation, last.Matrix);
         if (last is { Accuracy: null, Numbers: null })
         {
             return [ofPlan ?? (HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices : NoneArrived), .. ofData];
         }
 
         var mayBeSamples =
-            context.Description is { Window: null, Shape: null }
+            last.Round > 0
+            && context.Description is { Window: null, Shape: null }
             && context.Job.Datasets.Values.All(static dataset => dataset.Source is null or { Format: "csv" });
         var ofScores = Of(last.EvaluationRows, last.Matrix, last.Numbers, context.Data, mayBeSamples);
         return [.. ofData.Concat(ofScores).Prepend(ofPlan).Append(SiteScores.Doubt(last)).OfType<string>()];

@@ -20,6 +20,9 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
     /// <summary>Completes when all expected workers have answered.</summary>
     public Task Whole => _whole.Task;
 
+    /// <summary>The expected workers that have not answered.</summary>
+    public IReadOnlySet<WorkerId> Missing => _missing;
+
     /// <summary>
     /// The sum so far; null before the first score. Fractions are added in the order of names, so the order of arrival changes no digit.
     /// </summary>
@@ -41,12 +44,16 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
     /// <summary>Adds a worker's score, unless it is of another model.</summary>
     public void Add(WorkerId worker, int scored, HeldScore score)
     {
-        if (scored != round || score.Run != run || !_sums.TryAdd(worker.Value, (score.Loss, score.Named, score.Sites)))
+        if (scored != round || score.Run != run)
         {
             return;
         }
 
-        _sum = _sum?.Plus(score) ?? score;
+        if (score.Rows > 0 && _sums.TryAdd(worker.Value, (score.Loss, score.Named, score.Sites)))
+        {
+            _sum = _sum?.Plus(score) ?? score;
+        }
+
         _missing.Remove(worker);
         if (_missing.Count == 0)
         {

@@ -28,6 +28,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
     private readonly LocalTraining _training;
     private readonly Dataset? _evaluation;
     private readonly ServerStep _step;
+    private readonly StartScoring _start;
     private ParameterSet _model;
     private List<RoundResult> _rounds = [];
     private string _run = string.Empty;
@@ -39,6 +40,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
         _channel = channel;
         _training = training;
         _evaluation = evaluation;
+        _start = new StartScoring(context);
         _checkpoints = new Checkpoints(context.State, context.Worker.Id);
         _step = new ServerStep(context.Job, training.Layout);
         _model = new ParameterSet(training.Layout);
@@ -71,6 +73,9 @@ internal sealed class RingLearner : IRingWork, IDisposable
             await LocalTraining.OpenAsync(context, cancellationToken),
             await EvaluationData.LoadAsync(context, cancellationToken)
         );
+
+        // Each start of a member has the file's values, so their score need not be stored.
+        await learner._start.BeginAsync(continues: false, learner.Trainer, learner._model.Memory, learner._evaluation, cancellationToken);
         if (await learner._checkpoints.LoadAsync(learner._step.Kept, learner._step.Travel, cancellationToken) is { } stored)
         {
             learner._run = stored.Checkpoint.Run;
@@ -157,7 +162,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
                 () => Trainer.Evaluate(_evaluation, cancellationToken),
                 cancellationToken
             );
-            result = result.With(score, _context.Description);
+            result = result.With(score, _context.Description) with { Start = _start.Score };
         }
         else if (_training.Loop is { } loop && await loop.ScoreAsync(outcome.Run, next.Memory, cancellationToken) is { } own)
         {
@@ -199,7 +204,9 @@ internal sealed class RingLearner : IRingWork, IDisposable
             _rounds[^1] = SiteScores.AddTo(last, Trainer, _evaluation, CancellationToken.None);
         }
 
-        var doubts = reason is null ? ModelDoubts.Of(_context, _rounds.LastOrDefault()) : [];
+        // Another member may have scored the last round on its own rows.
+        var start = _context.HasAllData || _context.Job.Evaluation is not null ? _start.Score : _rounds.LastOrDefault()?.Start;
+        var doubts = reason is null ? ModelDoubts.Of(_context, _rounds.LastOrDefault(), start) : [];
         var end = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), _rounds, _model, Trainer as IModelExporter);
         _context.Observer.JobEnded(
             _context.Worker.Id,
@@ -208,6 +215,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
                 Description = _context.Description,
                 Data = _context.Data,
                 Doubts = doubts,
+                Start = start,
             }
         );
         CrashPoint.Reach("job-ended");

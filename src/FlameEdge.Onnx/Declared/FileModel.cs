@@ -114,7 +114,8 @@ internal static class FileModel
         return constants.Overlaps(spec.Freeze) ? spec with { Freeze = [.. spec.Freeze.Where(name => !constants.Contains(name))] } : spec;
     }
 
-    private static ValueInfoProto InputOf(ForwardGraph graph)
+    /// <summary>The only input, which takes float32 or whole numbers.</summary>
+    public static ValueInfoProto InputOf(ForwardGraph graph)
     {
         if (graph.Graph.Input.Count != 1)
         {

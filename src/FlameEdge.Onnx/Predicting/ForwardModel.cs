@@ -1,6 +1,7 @@
 using System.Buffers;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated.Trees.Growing;
+using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Topology;
@@ -21,6 +22,12 @@ public static class ForwardModel
     /// <exception cref="PayloadException">The values cannot be read.</exception>
     public static byte[] Of(JobSpec job, ModelSpec model, IReadOnlyList<int> shape, int classes, ReadOnlyMemory<byte>? parameters)
     {
+        if (model.IsOnlyScored)
+        {
+            using var file = new ScoredFile(model, shape, classes, job.Training);
+            return file.Export();
+        }
+
         if (model.IsTrees)
         {
             var sizes = TreeShape.Of(model, shape, classes);

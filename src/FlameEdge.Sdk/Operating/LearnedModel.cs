@@ -4,6 +4,7 @@ using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
 using FlameEdge.Models.Loops;
 using FlameEdge.Onnx;
+using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Parameters.Codecs;
 using FlameEdge.Running;
@@ -119,22 +120,21 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
 
         using var trainer = Features.OpenWithoutEngine(model, shape, classes, job.Training)
             ?? new OnnxEngine().Open(model, shape, classes, job.Training);
-        var learned = RunSnapshot.ModelOf(snapshot, job, trainer.Layout);
+
+        // A job that only scores stores no state of its optimizer.
+        var learned = RunSnapshot.ModelOf(snapshot, model.IsOnlyScored ? job with { Optimizer = new() } : job, trainer.Layout);
         var parameters = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(learned.Layout, learned.Values, parameters);
-        var network = ForwardModel.Of(job, model, shape, classes, parameters.WrittenMemory);
+        var values = parameters.WrittenMemory;
+        var origin = new ModelOrigin(job.Name.Value, round, learned.ContentHash())
+        {
+            Limit = description is { PredictsInput: true } ? ModelFiles.LimitOf(RunSnapshot.RoundsOf(snapshot)) : null,
+        };
         return new(
-            parameters.WrittenMemory,
-            ModelFiles.Of(
-                job,
-                description,
-                network,
-                parameters.WrittenMemory,
-                new ModelOrigin(job.Name.Value, round, learned.ContentHash())
-                {
-                    Limit = description is { PredictsInput: true } ? ModelFiles.LimitOf(RunSnapshot.RoundsOf(snapshot)) : null,
-                }
-            )
+            values,
+            trainer is ScoredFile file
+                ? ModelFiles.Of(job, description, file, origin)
+                : ModelFiles.Of(job, description, ForwardModel.Of(job, model, shape, classes, values), values, origin)
         );
     }
 }

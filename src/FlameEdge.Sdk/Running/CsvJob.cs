@@ -118,7 +118,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("model", ModelNode()),
             (
                 "training",
-                Model.IsTrees
+                Model.IsTrees || Model.IsOnlyScored
                     ? null
                     : Map(("optimizer", IsDeep ? Text("adam") : null), ("learningRate", Text(learningRate)), ("epochs", Text("2")))
             ),
@@ -127,13 +127,13 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     }
 
     private SpecMapping? RoundsNode() =>
-        Model.IsTrees && EarlyStop is null
-            ? null
-            : Map(
-                ("count", Model.IsTrees ? null : Number(Rounds)),
-                (EarlyStopKey.Name, Number(EarlyStop)),
-                ("deadline", HasLongRounds ? Text("1h") : null)
-            );
+        Model.IsOnlyScored ? Map(("count", Number(0)))
+        : Model.IsTrees && EarlyStop is null ? null
+        : Map(
+            ("count", Model.IsTrees ? null : Number(Rounds)),
+            (EarlyStopKey.Name, Number(EarlyStop)),
+            ("deadline", HasLongRounds ? Text("1h") : null)
+        );
 
     private SpecMapping Star() =>
         Map(
@@ -169,7 +169,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
 
     private SpecNode? Standardize() =>
         Mean.Count > 0 ? Map(("mean", List(Mean.Select(Text))), ("deviation", List(Deviation.Select(Text))))
-        : Model.IsTrees ? null
+        : Model.IsTrees || Model.IsOnlyScored ? null
         : Text("pooled");
 
     private SpecNode? Devices(DeviceFiles files) =>

@@ -1,5 +1,6 @@
 using FlameEdge.Diagnostics;
 using FlameEdge.Models.Description;
+using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
@@ -22,6 +23,13 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
 
     /// <summary>The limit of an autoencoder, from the scores of its last round; null for other models.</summary>
     public static double? LimitOf(IReadOnlyList<RoundResult> rounds) => rounds is [.., { Numbers: [var score] }] ? score.Limit : null;
+
+    /// <summary>Builds the files of a job that has only scored a file. A given <c>predictor.onnx</c> stays as it is.</summary>
+    public static ModelFiles Of(JobSpec job, DataDescription? description, ScoredFile file, ModelOrigin origin)
+    {
+        var made = Of(job, description is null ? null : file.Describe(description), file.Export(), default, origin);
+        return file.Predictor is { } given ? new(made.Network, given, []) : made;
+    }
 
     /// <summary>Builds the files. If a model cannot be written, the result has a note and the job does not fail.</summary>
     /// <param name="job">The job. Its model file must exist at the job's path.</param>

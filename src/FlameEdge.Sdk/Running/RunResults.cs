@@ -7,6 +7,7 @@ using FlameEdge.Federated.HeldOut;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loops;
+using FlameEdge.Onnx.OnlyScoring;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.Parameters;
 using FlameEdge.Parameters.Codecs;
@@ -101,6 +102,8 @@ internal sealed class RunResults(
             Model = end.Model.ContentHash(),
             Data = end.Data is { } data ? JsonElement.Parse(DescriptionText.Write(data)) : null,
             Importance = end.Importance,
+            FormerAccuracy = end.Start?.Accuracy,
+            FormerNumbers = end.Start?.Numbers,
             Rounds = end.Rounds,
         };
         lock (_gate)
@@ -204,14 +207,16 @@ internal sealed class RunResults(
 
         var encoded = ModelWriter.Encode(UpdateCodec.Plain, model);
         Write($"{name}.parameters", encoded, files);
-        var network = exporter is null ? null : Exported($"{name}{exporter.Extension}", exporter.Export);
+        var network = exporter is null or ScoredFile ? null : Exported($"{name}{exporter.Extension}", exporter.Export);
         if (network is not null && exporter!.Extension != ".onnx") // The exporter made the network, so it is not null.
         {
             Write($"{name}{exporter.Extension}", network, files);
             network = null;
         }
 
-        var made = ModelFiles.Of(plan.Job, description, network, network is null ? encoded.ToArray() : default, origin);
+        var made = exporter is ScoredFile file
+            ? ModelFiles.Of(plan.Job, description, file, origin)
+            : ModelFiles.Of(plan.Job, description, network, network is null ? encoded.ToArray() : default, origin);
         WriteOrRemove($"{name}.onnx", made.Network, files);
         WriteOrRemove($"{predictor}.onnx", made.Predictor, files);
         Notes = [.. Notes, .. made.Notes.Except(Notes)];

@@ -62,6 +62,11 @@ public static class JobFingerprint
             add("trainingMode");
         }
 
+        if (job.Model is { IsOnlyScored: true })
+        {
+            add("onlyScored");
+        }
+
         if (job.Model is { NewLastLayer: true })
         {
             add("newLastLayer");

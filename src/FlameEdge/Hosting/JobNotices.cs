@@ -69,7 +69,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
             return;
         }
 
-        Post(round);
+        Post(worker, round);
         foreach (var page in round.Verdicts.Chunk(VerdictsPerEvent))
         {
             Post(
@@ -85,7 +85,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         if (_secondsSinceState >= SecondsBetweenStates)
         {
             _secondsSinceState = 0;
-            State(new StateNotice("running", round.Round, _plan.Job.Rounds.Count, null, null));
+            State(new StateNotice("running", round.Round, _plan.Job.Rounds.Count, null, null) { Worker = worker.Value });
         }
     }
 
@@ -94,7 +94,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     {
         if (IsPublished(worker))
         {
-            Post(round);
+            Post(worker, round);
         }
     }
 
@@ -113,9 +113,15 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         }
 
         var reason = RetainedForm.Cut(end.Reason, LongestReason);
-        var bare = new StateNotice(end.State, end.Rounds.Count, _plan.Job.Rounds.Count, end.Run, reason);
-        var whole = bare with { Importance = end.Importance?.Take(FeatureShare.MaxPosted).Select(Short).ToList() };
-        Post(BulletinKind.State, RetainedForm.FirstThatFits([() => Json(whole), () => Json(bare)]));
+        var round = _plan.Job.Model is { IsOnlyScored: true } ? 0 : end.Rounds.Count;
+        var bare = new StateNotice(end.State, round, _plan.Job.Rounds.Count, end.Run, reason)
+        {
+            Worker = worker.Value,
+            FormerAccuracy = end.Start?.Accuracy,
+        };
+        var scored = bare with { FormerNumbers = end.Start?.Numbers };
+        var whole = scored with { Importance = end.Importance?.Take(FeatureShare.MaxPosted).Select(Short).ToList() };
+        Post(BulletinKind.State, RetainedForm.FirstThatFits([() => Json(whole), () => Json(scored), () => Json(bare)]));
     }
 
     /// <summary>Publishes the remaining messages, within a time limit.</summary>
@@ -134,7 +140,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
 
     private bool IsPublished(WorkerId worker) => Only is null || worker == Only;
 
-    private void Post(RoundResult round)
+    private void Post(WorkerId worker, RoundResult round)
     {
         var others = round.Verdicts.Where(verdict => verdict.Verdict != Verdict.Counted).ToList();
         var notice = new RoundNotice(
@@ -151,6 +157,9 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
             [.. others.Take(ListedInRound).Select(verdict => new NotCounted(verdict.Worker, verdict.Verdict))]
         )
         {
+            Worker = worker.Value,
+            FormerAccuracy = round.Start?.Accuracy,
+            FormerNumbers = round.Start?.Numbers,
             EvaluationRows = round.EvaluationRows,
             Metrics = round.Metrics,
             Matrix = round.Matrix,
@@ -167,7 +176,8 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
             () => Json(notice with { Matrix = notice.Matrix?.WithoutCounts() }),
             () => Json(notice with { Matrix = null }),
             () => Json(notice with { Matrix = null, NotCounted = [] }),
-            () => Json(notice with { Matrix = null, NotCounted = [], Numbers = null, Metrics = null }), // Names may be long.
+            () => Json(notice with { Matrix = null, NotCounted = [], FormerNumbers = null }), // Names may be long.
+            () => Json(notice with { Matrix = null, NotCounted = [], FormerNumbers = null, Numbers = null, Metrics = null }),
         ]);
 
         static byte[] Json(RoundNotice form) => JsonSerializer.SerializeToUtf8Bytes(form, NoticeJson.Default.RoundNotice);
@@ -195,12 +205,21 @@ public sealed record SpecNotice(string Job, string Title, int Rounds, Dictionary
 /// <param name="Reason">Why it failed, or the doubts about its model.</param>
 public sealed record StateNotice(string State, int Round, int Rounds, string? Run, string? Reason)
 {
+    /// <summary>The top worker that reports this. The aggregators of several groups may share an agent.</summary>
+    public string? Worker { get; init; }
+
+    /// <summary>Accuracy of the learned model that the run started from, on this run's rows.</summary>
+    public double? FormerAccuracy { get; init; }
+
+    /// <summary>Errors of that model in each measured value, on this run's rows.</summary>
+    public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
+
     /// <summary>The ten features that boosted trees learned most from, once the run is over. Left out if they do not fit.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 }
 
 /// <summary>The newest round in brief.</summary>
-/// <param name="Round">Number of the round, from 1.</param>
+/// <param name="Round">Number of the round, from 1; 0 in a job that only scores a model.</param>
 /// <param name="Rounds">Number of rounds of the job.</param>
 /// <param name="Outcome">How the round ended.</param>
 /// <param name="Accuracy">Accuracy of the new model, from 0 to 1.</param>
@@ -225,6 +244,15 @@ public sealed record RoundNotice(
     IReadOnlyList<NotCounted> NotCounted
 )
 {
+    /// <summary>The top worker that reports this. The aggregators of several groups may share an agent.</summary>
+    public string? Worker { get; init; }
+
+    /// <summary>Accuracy of the learned model that the run started from, on this run's rows.</summary>
+    public double? FormerAccuracy { get; init; }
+
+    /// <summary>Errors of that model in each measured value, on this run's rows.</summary>
+    public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
+
     /// <summary>Number of rows that the accuracy was measured on.</summary>
     public int? EvaluationRows { get; init; }
 

@@ -2,6 +2,7 @@ using FlameEdge.Collaborative.Roles;
 using FlameEdge.Federated;
 using FlameEdge.Federated.Coordination;
 using FlameEdge.Federated.Hybrid;
+using FlameEdge.Federated.OnlyScoring;
 using FlameEdge.Federated.Ring;
 using FlameEdge.Tasklets;
 
@@ -13,8 +14,12 @@ public static class StandardRoles
     /// <summary>Creates a catalog with all built-in programs. You can add your own programs to it.</summary>
     public static RoleCatalog Catalog() =>
         new RoleCatalog()
-            .Add("trainer", context => new SynchronousTrainer(context))
-            .Add("aggregator", context => new SynchronousAggregator(context))
+            .Add("trainer", context =>
+                context.Job.Model is { IsOnlyScored: true } file ? new ScoringTrainer(context, file) : new SynchronousTrainer(context)
+            )
+            .Add("aggregator", context =>
+                context.Job.Model is { IsOnlyScored: true } ? new ScoringAggregator(context) : new SynchronousAggregator(context)
+            )
             .Add(Topology.Programs.AsynchronousAggregator, context =>
                 AsynchronousMiddleAggregator.Fits(context) ? new AsynchronousMiddleAggregator(context) : new AsynchronousAggregator(context)
             )

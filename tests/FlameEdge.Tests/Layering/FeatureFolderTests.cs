@@ -17,7 +17,7 @@ public partial class FeatureFolderTests
         ["Training"],
         ["Privacy"],
         ["Collecting"],
-        ["Selection", "Sampling", "Coordination", "Replicas", "Fairness", "Personal", "SecureAggregation", "Ring", "Trees"],
+        ["Selection", "Sampling", "Coordination", "Replicas", "Fairness", "Personal", "SecureAggregation", "Ring", "Trees", "OnlyScoring"],
         ["Hybrid"],
     ];
 

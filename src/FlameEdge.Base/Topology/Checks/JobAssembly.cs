@@ -37,6 +37,7 @@ internal static class JobAssembly
         NumberChecks.Check(graph);
         TreeChecks.Check(graph);
         OwnLoopChecks.Check(graph);
+        ScoringChecks.Check(graph);
         Compatibility.Check(JobFeatures.Of(graph, isToRun: programs is not null), problems);
         if (programs is not null)
         {
@@ -75,7 +76,7 @@ internal static class JobAssembly
             },
             Datasets = DatasetsOf(draft),
             Evaluation = draft.Evaluation is { } evaluation ? new DatasetId(evaluation.Value) : null,
-            Model = ModelOf(draft),
+            Model = ScoringChecks.Mark(ModelOf(draft), draft),
             Training = draft.Training,
             Rounds = draft.Rounds,
             Optimizer = draft.OptimizerSpec,

@@ -115,7 +115,7 @@ internal static class TreeChecks
                 $"rounds: {trees} trees are complete after {needed} rounds; remove count, raise model.trees, or use {Network}"
             );
         }
-        else if (count < needed)
+        else if (count > 0 && count < needed)
         {
             graph.Problems.Note(
                 $"{at.Position}: rounds: count {count} leaves {Math.Min(trees, needed - count)} of {trees} trees empty; "

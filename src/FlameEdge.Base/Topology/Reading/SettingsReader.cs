@@ -106,7 +106,7 @@ internal static class SettingsReader
         var (quorum, share) = Quorum(fields);
         return new()
         {
-            Count = fields.Whole("count", 1) ?? basis.Count,
+            Count = fields.Whole("count", 0) ?? basis.Count,
             EarlyStop = EarlyStopKey.Read(fields),
             Quorum = quorum,
             QuorumShare = share,

@@ -1,0 +1,42 @@
+using FlameEdge.Federated.HeldOut;
+using FlameEdge.Models.Description;
+using FlameEdge.Rounds;
+using FlameEdge.Tasklets;
+
+namespace FlameEdge.Federated.OnlyScoring;
+
+/// <summary>The lines and doubts of a job that only scores a file.</summary>
+internal static class ScoringWords
+{
+    private const int MaxPlaces = 20;
+    private const int MaxWorkers = 3;
+
+    /// <summary>Names each input and output. A user's file has no names for them, so only the user can check the order.</summary>
+    public static IEnumerable<string> Meaning(DataDescription? description)
+    {
+        if (description is { Axes: null })
+        {
+            yield return $"the model's inputs: {Numbered(FeatureNames.Of(description))}";
+        }
+
+        if (description is { PredictsInput: false })
+        {
+            var names = description.Measured?.Select(static label => label.Column).ToList() ?? description.Classes;
+            yield return $"the model's outputs: {Numbered(names)}";
+        }
+    }
+
+    /// <summary>The doubts about the file and its score.</summary>
+    public static IReadOnlyList<string> Doubts(RoleContext context, RoundResult round)
+    {
+        var doubts = ModelDoubts.Of(context, round);
+        var missing = round.Verdicts.Where(static one => one.Verdict != Verdict.Counted).Select(static one => one.Worker).ToList();
+        return missing.Count == 0 ? doubts : [$"the score lacks the rows of {Listed(missing, MaxWorkers)}", .. doubts];
+    }
+
+    private static string Numbered(IEnumerable<string> names) =>
+        Listed([.. names.Select(static (name, at) => $"{at} is '{name}'")], MaxPlaces);
+
+    private static string Listed(List<string> items, int most) =>
+        string.Join(", ", items.Take(most)) + (items.Count > most ? $" and {items.Count - most} more" : string.Empty);
+}
