@@ -9,7 +9,7 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>Notes why a run could not begin with the model of the last run, so that its end reports it also after a restart.</summary>
 internal static class StartDoubts
 {
-    private const string Collection = "starts";
+    private const string Collection = "doubts";
 
     /// <summary>The doubt for a reason.</summary>
     public static string Text(JobSpec job, string why) =>
@@ -25,7 +25,7 @@ internal static class StartDoubts
     /// <summary>The context without a start that does not fit its rows. It stores a doubt after the first round.</summary>
     public static async Task<RoleContext> AddToAsync(RoleContext context, CancellationToken cancellationToken)
     {
-        if (context is { Start: null, Job.Fleet.Repeat: null } or { Job.Rounds.Count: 0 } || !context.Plan.IsTop(context.Worker))
+        if (context.Job.Rounds.Count == 0 || !context.Plan.IsTop(context.Worker))
         {
             return context;
         }

@@ -1,6 +1,7 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Members;
+using FlameEdge.Federated;
 using FlameEdge.Models.Description;
 
 namespace FlameEdge.Tests.Control.Jobs;
@@ -10,11 +11,13 @@ public class ModelFileJobTests
 {
     private const string File = ""","model":{"kind":"onnx","path":"model.onnx"}""";
 
-    [Fact]
-    public void The_aggregator_goes_to_the_newer_agent_although_the_older_one_is_idle()
+    [Theory]
+    [InlineData("{}", File)]
+    [InlineData("""{"repeat":"1d"}""", "")]
+    public void The_aggregator_goes_to_the_newer_agent_although_the_older_one_is_idle(string settings, string model)
     {
         var fleet = Fleet(hasNewer: true);
-        fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-1"}]""", more: File));
+        fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-1"}]""", fleet: settings, more: model));
 
         Assert.Contains("aggregator_0", fleet.Review().WorkersOf("b"));
     }
@@ -41,8 +44,8 @@ public class ModelFileJobTests
 
     private static ScriptedFleet Fleet(bool hasNewer)
     {
-        var fleet = new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0"));
-        var newer = ScriptedFleet.Birth("b", "d-1") with { Supports = [DatasetNames.Support, DescribedFile.Support] };
+        var fleet = new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0") with { Supports = [DatasetNames.Support, StartModel.Support] });
+        var newer = ScriptedFleet.Birth("b", "d-1") with { Supports = [DatasetNames.Support, StartModel.Support, DescribedFile.Support] };
         return (hasNewer ? fleet.Up(newer) : fleet).Review();
     }
 }

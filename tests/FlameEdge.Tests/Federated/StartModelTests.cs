@@ -77,11 +77,7 @@ public class StartModelTests
     public async Task The_doubt_about_an_unusable_start_outlasts_a_restart()
     {
         var state = new MemoryStateStore();
-        var longer = s_plan.Job with
-        {
-            Rounds = s_plan.Job.Rounds with { Count = 7 },
-            Fleet = new() { Repeat = TimeSpan.FromDays(1) },
-        };
+        var longer = s_plan.Job with { Rounds = s_plan.Job.Rounds with { Count = 7 } };
 
         await new InMemoryJob(s_plan) { State = state, Start = new UnusableStart("it's cut short") }.RunAsync();
         var resumed = await new InMemoryJob(new(longer, s_plan.Workers)) { State = state }.RunAsync();

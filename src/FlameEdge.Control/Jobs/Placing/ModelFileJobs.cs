@@ -11,15 +11,9 @@ internal static class ModelFileJobs
     /// <summary>True if older agents cannot read the job, because it only scores.</summary>
     public static bool Require(JobSpec job) => job.Rounds.Count == 0;
 
-    /// <summary>True if a worker on an older agent would ignore the columns, scale and classes that the model file records.</summary>
-    /// <remarks>An older trainer with <c>standardize: pooled</c> asks its aggregator for all three.</remarks>
+    /// <summary>True if a worker should run on a newer agent. An older one also cannot take the start of another optimizer.</summary>
     public static bool Prefer(JobSpec job, WorkerPlan worker) =>
-        job.Model is { Kind: "onnx" }
-        && !job.Graph.Roles.Any(static role => role.Program == Programs.Site)
-        && (
-            Placement.IsTop(job, worker.Role)
-            || (worker.Dataset is { } id && job.Datasets.GetValueOrDefault(id)?.Standardize.Kind != "pooled")
-        );
+        ReadsFile(job, worker) || (job.Fleet.Repeat is not null && Placement.IsTop(job, worker.Role));
 
     /// <summary>The doubt about a job that has such workers on older agents; null if it has none.</summary>
     public static string? Doubt(JobSpec? job, IEnumerable<WorkerRecord> workers, FleetView fleet)
@@ -27,7 +21,7 @@ internal static class ModelFileJobs
         List<string> older =
         [
             .. workers
-                .Where(worker => job is not null && worker.Agent is not null && Prefer(job, worker.ToPlan()))
+                .Where(worker => job is not null && worker.Agent is not null && ReadsFile(job, worker.ToPlan()))
                 .Select(static worker => worker.Agent)
                 .OfType<string>()
                 .Distinct(StringComparer.Ordinal)
@@ -38,4 +32,13 @@ internal static class ModelFileJobs
             : $"the older agent on {Placement.Names(older)} ignores the scale, columns and classes that a model file of FlameEdge records: "
                 + "update it and submit the job again, or write them into the job";
     }
+
+    // An older trainer with standardize: pooled takes columns, scale and classes from its aggregator.
+    private static bool ReadsFile(JobSpec job, WorkerPlan worker) =>
+        job.Model is { Kind: "onnx" }
+        && !job.Graph.Roles.Any(static role => role.Program == Programs.Site)
+        && (
+            Placement.IsTop(job, worker.Role)
+            || (worker.Dataset is { } id && job.Datasets.GetValueOrDefault(id)?.Standardize.Kind != "pooled")
+        );
 }
