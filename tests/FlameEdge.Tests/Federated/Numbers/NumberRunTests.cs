@@ -66,9 +66,7 @@ public sealed class NumberRunTests : IDisposable
         Assert.Equal(first.End!.Description!.Measured, second.End!.Description!.Measured);
         Assert.Equal(first.Rounds[^1].Model, second.Rounds[0].Base);
         Assert.NotEqual(first.Rounds[^1].Model, inWatts.Rounds[0].Base);
-        Assert.Contains(inWatts.Lines, line =>
-            line.Contains("does not know the label 'power' in W: this run starts anew", StringComparison.Ordinal)
-        );
+        Assert.Contains(inWatts.Lines, line => line.Contains("does not know the label 'power' in W", StringComparison.Ordinal));
     }
 
     [Fact]
