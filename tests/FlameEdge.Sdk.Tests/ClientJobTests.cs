@@ -29,6 +29,34 @@ public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
     }
 
     [Fact]
+    public async Task Versions_are_listed_with_their_scores_and_fetched_by_name_also_after_a_revert()
+    {
+        await using var client = PatientClient.At(fleet.Url);
+        List<(double? Accuracy, double Confidence)> runs = [];
+        foreach (var rounds in new[] { 1, 3 })
+        {
+            await client.SubmitAsync(JobFile("twice", rounds), withData: true);
+            runs.Insert(0, ((await client.WatchJobAsync("twice").LastAsync()).Accuracy, await ConfidenceAsync("twice")));
+        }
+
+        await client.ControlAsync("twice", JobCommand.PreviousModel);
+
+        var versions = await client.ListVersionsAsync("twice");
+        Assert.Equal([VersionState.Withdrawn, VersionState.Current], versions.Select(static version => version.State));
+        Assert.NotEqual(runs[0].Confidence, runs[1].Confidence);
+        Assert.Equal(runs[0], (versions[0].Accuracy, await ConfidenceAsync(versions[0].Name)));
+        Assert.Equal(runs[1], (versions[1].Accuracy, await ConfidenceAsync("twice")));
+        Assert.Equal(3, (await client.ReadRoundsAsync("twice")).Count);
+        await Assert.ThrowsAsync<DatasetException>(() => client.FetchModelAsync("twice@00000000"));
+
+        async Task<double> ConfidenceAsync(string name)
+        {
+            using var model = await client.FetchModelAsync(name);
+            return model.Predict(Presses.Rows(Presses.Files[0]).First()).Confidence;
+        }
+    }
+
+    [Fact]
     public async Task A_job_is_paused_resumed_stopped_and_deleted()
     {
         await using var client = PatientClient.At(fleet.Url);

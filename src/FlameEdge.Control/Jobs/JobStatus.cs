@@ -87,6 +87,9 @@ public sealed record JobStatus
     /// <summary>Number of all versions.</summary>
     public int? VersionCount { get; init; }
 
+    /// <summary>After a revert: up to three agents before 0.4.0 whose monitors may keep the withdrawn version.</summary>
+    public IReadOnlyList<string>? OlderMonitors { get; init; }
+
     /// <summary>The job's model in use on live data, such as <c>machines@3fa1c0de</c>.</summary>
     public string? Model { get; init; }
 

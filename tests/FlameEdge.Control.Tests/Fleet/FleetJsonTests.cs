@@ -294,6 +294,18 @@ public sealed class FleetJsonTests
                     NextRun = DateTimeOffset.UnixEpoch,
                     FormerAccuracy = 0.25,
                     FormerNumbers = [new("power", null, 4, 2, 3, null)],
+                    IsFormerOfOtherRows = true,
+                    Versions =
+                    [
+                        new()
+                        {
+                            Name = "j@12345678",
+                            State = VersionState.Current,
+                            Time = DateTimeOffset.UnixEpoch,
+                        },
+                    ],
+                    VersionCount = 1,
+                    OlderMonitors = ["a"],
                     Model = "j@12345678",
                     Trial = new(["a"], 2, 1) { Model = "j@87654321", Until = DateTimeOffset.UnixEpoch },
                     RefusedModel = "worse",
@@ -311,7 +323,9 @@ public sealed class FleetJsonTests
                     + ""","missing":[{"worker":"w","since":"1970-01-01T00:00:00Z","why":"lost","agent":"a"}],"missingCount":1"""
                     + ""","sites":[{"worker":"s","agent":"a","result":"its model"}]"""
                     + ""","run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2"""
-                    + ""","rmse":3}],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
+                    + ""","rmse":3}],"isFormerOfOtherRows":true"""
+                    + ""","versions":[{"name":"j@12345678","state":"current","time":"1970-01-01T00:00:00Z"}],"versionCount":1"""
+                    + ""","olderMonitors":["a"],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
                     + ""","model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2"""
                     + ""","request":"r","refusal":"no","warning":"alone"}""",
                 """{"job":"j","generation":"g","state":"waiting","controller":"c","epoch":2}"""
@@ -330,10 +344,12 @@ public sealed class FleetJsonTests
                     Checkpoint = Hash,
                     CheckpointRound = 4,
                     Earlier = new(Hash, Hash),
+                    RunCheckpoint = Hash,
+                    Versions = Hash,
                 },
                 """{"job":"j","title":"J","generation":"g","rounds":5,"workers":{"trainer":2}"""
                     + ""","document":"ab12","revision":1,"checkpoint":"ab12","checkpointRound":4"""
-                    + ""","earlier":{"document":"ab12","checkpoint":"ab12"}}""",
+                    + ""","earlier":{"document":"ab12","checkpoint":"ab12"},"runCheckpoint":"ab12","versions":"ab12"}""",
                 """{"job":"j","title":"J","generation":"g","workers":{}}"""
             },
             {

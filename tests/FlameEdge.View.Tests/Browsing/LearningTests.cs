@@ -196,6 +196,8 @@ public sealed class LearningTests(Chromium chromium)
             "bearing|not tested||0|ok|100.0 %|100.0 %|8",
             await tab.ReadAsync("[...document.querySelectorAll('.result tbody :is(th, td)')].map(one => one.textContent).join('|')")
         );
+        var version = Assert.Single(await client.ListVersionsAsync("pumps", Token));
+        await tab.UntilAsync($"/^{version.Name}current.+100.0 %$/.test(document.querySelector('.versions tbody')?.textContent)");
         await tab.UntilAsync("document.querySelector('[aria-label^=Rounds] tbody')?.innerText.startsWith('Rounds 1 to 10')");
         Assert.Equal("true", await tab.ReadAsync(FitsWindow));
 

@@ -15,6 +15,9 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
     /// <summary>True while a new version has no name. Scripts that wait for the job's end then wait for that too.</summary>
     public bool IsMakingModel { get; set; }
 
+    /// <inheritdoc cref="JobStatus.OlderMonitors"/>
+    public IReadOnlyList<string>? OlderMonitors { get; set; }
+
     /// <summary>Updates the job's phase and reason. Returns true if the phase has changed.</summary>
     public bool Update(FleetView fleet, Moment now, Effects effects)
     {

@@ -1,6 +1,7 @@
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 using FlameEdge.Topology.Reading;
 
@@ -9,6 +10,8 @@ namespace FlameEdge.Control.Jobs.Results;
 /// <summary>Decides which version of a job each agent gets for its monitors.</summary>
 internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, JobLife> jobs)
 {
+    private const int MaxNamed = 3;
+
     /// <summary>The agents that use each job's models.</summary>
     public ILookup<string, string> Users() =>
         Uses().Select(static use => (use.Name.Job, use.Agent.Name)).Distinct().ToLookup(static use => use.Job, static use => use.Name);
@@ -28,6 +31,21 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
     /// <summary>True if an agent names this predictor by its version.</summary>
     public bool IsPinned(string job, string model) =>
         Uses().Any(use => use.Name.Job == job && use.Name.Version is not null && use.Name.Means(model));
+
+    /// <summary>After a revert, the agents whose monitors return at once only to their own previous model; null for none.</summary>
+    public IReadOnlyList<string>? OlderMonitors(JobRecord record)
+    {
+        if (!record.Results.Exists(static result => result.Versions is [{ State: VersionState.Withdrawn }, ..]))
+        {
+            return null;
+        }
+
+        var older = Uses()
+            .Where(use =>
+                use.Name == new LearnedModelName(record.Job) && use.Agent.Birth?.Supports.Contains(DescribedFile.Support) == false
+            );
+        return older.Select(static use => use.Agent.Name).Take(MaxNamed).ToList() is [_, ..] names ? names : null;
+    }
 
     /// <summary>Adds the agent's models to its task, and the versions that it must leave at once.</summary>
     public AgentTask AddTo(AgentTask task, SeenAgent agent)
