@@ -210,7 +210,7 @@ internal sealed class ControllerContent : IAsyncDisposable
             _making.Remove(order);
             _hasWaste = true;
             _parts.Core.Models.Made(order, made);
-            if (made.Fault is { } fault && _parts.Core.Lives.GetValueOrDefault(order.Job)?.Record.IsUsedLive == true)
+            if (made.Fault is { } fault && order.IsForMonitor)
             {
                 _parts.Log.LogNoModel(order.Job, fault);
             }

@@ -1,6 +1,5 @@
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Results;
-using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Repeating;
 
@@ -40,7 +39,7 @@ internal static class RunNotes
             yield break;
         }
 
-        if (result.Left.Exists(model => LearnedModelName.Of(record.Job, model) == start.Name))
+        if (result.Versions.Exists(version => version.State == VersionState.Withdrawn && version.Source?.Checkpoint == start.Checkpoint))
         {
             yield return $"this run started from {start.Name}, which was taken back: revert its model too";
         }

@@ -7,9 +7,6 @@ namespace FlameEdge.Control.Jobs.Results;
 /// <summary>Turns the ends of runs into versions, has their predictors built, and keeps their number within the bound.</summary>
 internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOnlyDictionary<string, JobLife> jobs)
 {
-    // A model that is too large for its controller ends the process. Without a monitor, it then stays without a predictor.
-    private const int MaxAttempts = 3;
-
     /// <summary>True if the controller builds the predictors that a review asks for.</summary>
     public bool CanMake { get; set; }
 
@@ -41,7 +38,7 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
             }
             else if (result.HasGrown)
             {
-                VersionBound.Apply(result, model => offers.IsPinned(record.Job, model));
+                VersionBound.Apply(result, version => offers.IsPinned(record.Job, version));
                 effects.HasWaste = true;
             }
         }
@@ -61,23 +58,18 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
         }
     }
 
+    // The newest comes first, so that a monitor does not begin with an older one.
     private static bool Order(JobRecord record, ResultRecord result, Effects effects)
     {
-        var before = effects.Models.Count;
-        foreach (var version in result.Versions)
+        var due = result.Versions.Find(version =>
+            version is { IsMade: false, Source.Document: not null } && (!version.IsPutOff || record.IsUsedLive)
+        );
+        if (due?.Source is { Document: { } document } source)
         {
-            if (
-                version is { IsMade: false, Source: { Document: { } document } source }
-                && (version.IsOrdered || version.Attempts < MaxAttempts || record.IsUsedLive)
-            )
-            {
-                version.Attempts += version.IsOrdered ? 0 : 1;
-                version.IsOrdered = true;
-                effects.Models.Add(new(record.Job, document, source.Checkpoint));
-            }
+            effects.Models.Add(new(record.Job, document, source.Checkpoint, record.IsUsedLive));
         }
 
-        return effects.Models.Count > before;
+        return due is not null;
     }
 }
 
@@ -85,4 +77,5 @@ internal sealed class LearnedModels(FleetView fleet, ModelOffers offers, IReadOn
 /// <param name="Job">The job that learned the model.</param>
 /// <param name="Document">SHA-256 of the job's document.</param>
 /// <param name="Checkpoint">SHA-256 of the snapshot that holds what it learned.</param>
-internal sealed record ModelOrder(string Job, string Document, string Checkpoint);
+/// <param name="IsForMonitor">False if the file would only give the version its name.</param>
+internal sealed record ModelOrder(string Job, string Document, string Checkpoint, bool IsForMonitor);

@@ -2,9 +2,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Texts;
 using FlameEdge.Diagnostics;
 using FlameEdge.Federated;
-using FlameEdge.Models.Loops;
 using FlameEdge.State;
-using FlameEdge.Topology;
 using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs.Results;
@@ -13,6 +11,8 @@ namespace FlameEdge.Control.Jobs.Results;
 /// <param name="blobs">Stores the jobs' content and the model files.</param>
 internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
 {
+    // Building a predictor can take 15 times its size in memory.
+    private const long LargestWithoutMonitor = 4_000_000;
     private readonly AsyncLock _turn = new();
 
     /// <summary>Builds and stores a model file. A job waits for the answer, so each failure is an answer too.</summary>
@@ -24,20 +24,27 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
         {
             var document = FleetJson.Read((await ReadAsync(order.Document)).Span, FleetJson.Default.JobDocument)
                 ?? throw new ModelMismatchException("its job file cannot be read");
-            if (JobText.KindOfModel(document.Text) == ModelSpec.OwnKind)
+            var given = JobText.ValueOf(document.Text, "model", "path") is { } path ? document.Files.GetValueOrDefault(path) : null;
+            made = made with { Bytes = Math.Max(await SizeOfAsync(order.Checkpoint), await SizeOfAsync(given)) };
+            if (made.Bytes > LargestWithoutMonitor && !order.IsForMonitor)
             {
-                using var weights = await blobs.OpenAsync(order.Checkpoint, cancellationToken);
-                return made with { Bytes = weights?.Bytes.Length ?? 0, Fault = OwnModel.NoPredictor };
+                return made with { IsPutOff = true };
             }
 
             var snapshot = await ReadAsync(order.Checkpoint);
-            made = made with { Bytes = snapshot.Length, Score = await Task.Run(() => ScoreOf(snapshot), cancellationToken) };
+            made = made with { Score = await Task.Run(() => ScoreOf(snapshot), cancellationToken) };
             var file = await Task.Run(() => make(document, snapshot, ReadAsync), cancellationToken);
             return made with { Predictor = await blobs.PutAsync(new(file), cancellationToken), Bytes = file.Length };
         }
         catch (Exception error) when (!cancellationToken.IsCancellationRequested)
         {
             return made with { Fault = error is FlameEdgeException or IOException ? error.Message : error.ToString() };
+        }
+
+        async Task<long> SizeOfAsync(string? hash)
+        {
+            using var content = hash is null ? null : await blobs.OpenAsync(hash, cancellationToken);
+            return content?.Bytes.Length ?? 0;
         }
 
         async Task<ReadOnlyMemory<byte>> ReadAsync(string hash) =>
@@ -55,4 +62,4 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
 /// <param name="Predictor">SHA-256 of the file; null if none can be built.</param>
 /// <param name="Bytes">The size of that file, or else of the checkpoint.</param>
 /// <param name="Fault">Why there is no file.</param>
-internal sealed record MadeModel(string? Predictor, long Bytes = 0, ModelScore? Score = null, string? Fault = null);
+internal sealed record MadeModel(string? Predictor, long Bytes = 0, ModelScore? Score = null, string? Fault = null, bool IsPutOff = false);

@@ -28,9 +28,9 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
             .Distinct()
             .ToLookup(static use => use.Result, static use => use.Name);
 
-    /// <summary>True if an agent names this predictor by its version.</summary>
-    public bool IsPinned(string job, string model) =>
-        Uses().Any(use => use.Name.Job == job && use.Name.Version is not null && use.Name.Means(model));
+    /// <summary>True if an agent names this version.</summary>
+    public bool IsPinned(string job, StoredVersion version) =>
+        Uses().Any(use => use.Name.Job == job && use.Name.Version is not null && version.Has(use.Name));
 
     /// <summary>After a revert, the agents whose monitors return at once only to their own previous model; null for none.</summary>
     public IReadOnlyList<string>? OlderMonitors(JobRecord record)
@@ -111,8 +111,9 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
         results switch
         {
             _ when name.Version is not null => ResultsOf(name.Job)
-                .SelectMany(static result => result.Versions, static (_, version) => version.Predictor)
-                .FirstOrDefault(model => model is not null && name.Means(model)),
+                .SelectMany(static result => result.Versions)
+                .FirstOrDefault(version => version.Has(name))
+                ?.Predictor,
             [{ OnTrial: { Predictor: { } tried, Trial: { } trial } }] when trial.Agents.Contains(agent) => tried,
             [var result] => result.Offered?.Predictor,
             _ => null,

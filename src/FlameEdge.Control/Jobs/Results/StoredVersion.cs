@@ -31,12 +31,8 @@ internal sealed class StoredVersion
     /// <summary>True if the predictor has been built, or cannot be built.</summary>
     public bool IsMade { get; set; }
 
-    /// <summary>How many processes of the controller have begun to build the predictor.</summary>
-    public int Attempts { get; set; }
-
-    /// <summary>True if this process has begun to build it.</summary>
-    [JsonIgnore]
-    public bool IsOrdered { get; set; }
+    /// <summary>True if the model is so large that its predictor is built only for a monitor.</summary>
+    public bool IsPutOff { get; set; }
 
     /// <summary>The size of the predictor, or else of the checkpoint; 0 if that is not known.</summary>
     public long Bytes { get; set; }
@@ -47,6 +43,10 @@ internal sealed class StoredVersion
 
     public string NameIn(string job) =>
         LearnedModelName.Of(job, Predictor ?? Source?.Checkpoint ?? throw new InvalidDataException($"a version of '{job}' has no model"));
+
+    /// <summary>True if the name means this version. The name that it had before its predictor was built stays valid.</summary>
+    public bool Has(LearnedModelName name) =>
+        (Predictor is { } model && name.Means(model)) || (Source is { } source && name.Means(source.Checkpoint));
 
     public IEnumerable<string?> Content() => [Predictor, Source?.Checkpoint, Source?.Document, .. Source?.Files ?? []];
 

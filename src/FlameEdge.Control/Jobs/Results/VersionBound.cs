@@ -9,8 +9,8 @@ internal static class VersionBound
     private const int MaxPinned = 8;
 
     /// <summary>Withdrawn and refused versions go first, then the oldest. Pinned ones stay beyond the bound.</summary>
-    /// <param name="isPinned">True for a predictor that an agent names by its version.</param>
-    public static void Apply(ResultRecord result, Func<string, bool> isPinned)
+    /// <param name="isPinned">True for a version that an agent names.</param>
+    public static void Apply(ResultRecord result, Func<StoredVersion, bool> isPinned)
     {
         var counted = result.Versions.FindAll(static version => version.State != VersionState.Unfinished);
         var bound = counted.Exists(static version => version.Bytes > LargeBytes) ? KeptOfLarge : Kept;
@@ -20,7 +20,7 @@ internal static class VersionBound
             .ThenByDescending(static version => version.IsUsable)
             .Skip(bound)
             .ToList();
-        var pinned = over.Where(version => version.Predictor is { } model && isPinned(model)).Take(MaxPinned).ToList();
+        var pinned = over.Where(isPinned).Take(MaxPinned).ToList();
         result.Versions.RemoveAll(version => over.Contains(version) && !pinned.Contains(version));
         result.HasGrown = false;
     }

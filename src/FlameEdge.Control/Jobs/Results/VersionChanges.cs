@@ -48,7 +48,8 @@ internal static class VersionChanges
     {
         var same = made.Predictor is null ? null : result.Versions.Find(known => known.Predictor == made.Predictor);
         var isGiven = version.Source?.IsGiven == true;
-        version.IsMade = true;
+        version.IsMade = !made.IsPutOff;
+        version.IsPutOff = made.IsPutOff;
         version.Predictor = made.Predictor;
         version.Score = made.Score ?? version.Score;
         version.Bytes = made.Bytes;

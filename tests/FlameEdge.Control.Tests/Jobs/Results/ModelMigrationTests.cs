@@ -67,10 +67,12 @@ public sealed class ModelMigrationTests
     private static void Open(RepeatingJob job, string? keys)
     {
         job.Fleet.Restart(change: stored => AsFormer(stored, keys));
-        job.Fleet.Last.Models.ForEach(order =>
-            job.Fleet.Core.Models.Made(order, new(Hash(10 + Convert.ToInt32(order.Checkpoint[..8], 16))))
-        );
-        job.Fleet.Review().Restart();
+        for (var turn = 0; turn < 5 && job.Fleet.Last.Models is [var order]; turn++)
+        {
+            job.Make(10 + Convert.ToInt32(order.Checkpoint[..8], 16));
+        }
+
+        job.Fleet.Restart();
     }
 
     private static byte[] AsFormer(byte[] stored, string? keys)

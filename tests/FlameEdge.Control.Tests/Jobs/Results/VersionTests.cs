@@ -2,6 +2,7 @@ using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Control.Jobs.Posting;
 using FlameEdge.Control.Jobs.Results;
+using FlameEdge.State;
 using static FlameEdge.Tests.Control.Jobs.RepeatingJob;
 
 namespace FlameEdge.Tests.Control.Jobs.Results;
@@ -93,18 +94,24 @@ public sealed class VersionTests
     }
 
     [Fact]
-    public void A_controller_that_dies_three_times_over_a_predictor_builds_it_only_for_a_monitor()
+    public async Task A_large_predictor_is_built_only_for_a_monitor_which_may_use_the_name_of_the_checkpoint()
     {
+        var token = TestContext.Current.CancellationToken;
         var job = new RepeatingJob("{}");
         job.Complete(1);
-        for (var death = 0; death < 3; death++)
-        {
-            Assert.Single(job.Fleet.Last.Models);
-            job.Fleet.Restart();
-        }
+        var order = Assert.Single(job.Fleet.Last.Models);
+        var blobs = new MemoryStateStore().BlobsOf(new("controller_0"));
+        await blobs.PutAsync(new(job.Fleet.Content[order.Document]), token);
+        var large = order with { Checkpoint = await blobs.PutAsync(new(new byte[4_000_001]), token) };
+        var maker = new ModelMaker(blobs, static (_, _, _) => throw new InvalidOperationException("no monitor needs it"));
 
-        Assert.Empty(job.Fleet.Last.Models);
-        Assert.Single(job.Fleet.Up(ScriptedFleet.Birth("user") with { Uses = ["demo"] }).Review().Last.Models);
+        job.Fleet.Core.Models.Made(order, await maker.MakeAsync(large, token));
+        Assert.Empty(job.Fleet.Review().Last.Models);
+        Assert.Equal("1 Current", job.Versions);
+
+        job.Fleet.Up(ScriptedFleet.Birth("user") with { Uses = [Name(1)] }).Review();
+        job.Make(11);
+        Assert.Equal(Hash(11), job.Fleet.TaskOf("user")?.Models?[Name(1)]);
     }
 
     [Fact]
