@@ -34,7 +34,7 @@ storage-figures     fleet      release      How often a small update waits for t
 workbook-memory     learning   release      Memory and time for 500 000 rows as .xlsx and as CSV
 certificates        fleet      weekly       A secured fleet whose certificates last two minutes runs for twenty
 cluster-faults      kills      weekly       Kills and silences each node of a NATS and a RabbitMQ cluster under a job, a monitor and Canoe
-fleet-faults        table      weekly       1,000 simulated fleets with drawn faults lose no round, row or specialist
+fleet-faults        table      weekly       1,000 simulated fleets with drawn faults lose no round, row, version or specialist
 fleet-month         table      weekly       A simulated month of ten devices that are away, replaced, renamed and retired
 fleet-storm         kills      weekly       Half an hour of broker restarts, dropped lines and kills
 fuzz                transport  weekly       Gives every parser inputs that AFL++ makes, guided by the branches that they take

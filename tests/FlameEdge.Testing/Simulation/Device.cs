@@ -6,6 +6,8 @@ using FlameEdge.Hosting.Telemetry;
 using FlameEdge.Models;
 using FlameEdge.Models.Loading;
 using FlameEdge.Tasklets;
+using FlameEdge.Telemetry;
+using FlameEdge.Telemetry.Collecting;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Testing.Simulation;
@@ -17,8 +19,16 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
     private readonly PortableRandom _noise = new(7, name[^1]);
     private (FleetAgent Agent, BackgroundLoop Running, TelemetryCollector Collector)? _on;
     private int _boots;
+    private int _answers;
 
     public string Name => name;
+
+    public string Hall => name[^1] % 2 == 0 ? "north" : "south";
+
+    /// <summary>The model that its monitor names from its next start on; null for no monitor.</summary>
+    public LearnedModelName? Model { get; set; } = fleet.HasMonitors ? new(SimulatedFleet.Job) : null;
+
+    public SimulatedMonitor? Monitor { get; private set; }
 
     public SimulatedDisk Disk { get; private set; } = disk;
 
@@ -47,6 +57,7 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
         Line.Connect();
         var collector = new TelemetryCollector(_feed, Disk.State, fleet.Clock, static _ => { });
         await collector.ApplyAsync([Settings.Telemetry()], CancellationToken.None);
+        Monitor = Model is { } model ? new(fleet, new(name), Disk.State, model) : null;
         var agent = new FleetAgent(Adapt(SetupOf(Line, collector)));
         _on = (agent, new(agent.RunAsync), collector);
     }
@@ -75,6 +86,8 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
         }
 
         _on = null;
+        await (Monitor?.DisposeAsync() ?? ValueTask.CompletedTask);
+        Monitor = null;
         await fleet.Clock.RunAsync(running.DisposeAsync().AsTask());
         await collector.DisposeAsync();
         agent.Dispose();
@@ -102,7 +115,18 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
         }
     }
 
-    /// <summary>The complete rows that a job would get from its telemetry.</summary>
+    /// <summary>A person labels windows as the first class, under the present settings.</summary>
+    public Task<int> AnswerAsync(int windows)
+    {
+        var from = DateTimeOffset.UnixEpoch.AddDays(_answers++);
+        return new AnswerRows(Disk.State, Settings.Dataset, RowForm.Of(Settings.Telemetry())).PutAsync(
+            new("p1", from, from.AddSeconds(windows), []) { Class = "c0" },
+            [.. Enumerable.Range(0, windows).Select(at => new HistoryRow(from.AddSeconds(at), Corners.Row(0, _noise), false))],
+            CancellationToken.None
+        );
+    }
+
+    /// <summary>The complete rows that a job would get from its telemetry and its answers.</summary>
     public async Task<HashSet<(float X, float Y, int Label)>> RowsAsync()
     {
         var collector = Assert.NotNull(_on).Collector;
@@ -120,7 +144,8 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
             State = Disk.State,
             Folders = Disk,
             Roles = StandardRoles.Catalog().Add("trainer", context => new SlowTrainer(context, fleet.RoundTime)).AsBuiltIn(),
-            Engines = [new SoftmaxEngine()],
+            Engines = [new SoftmaxEngine { OnTrain = (_, token) => fleet.Clock.Compute(fleet.TrainingTime, token) }],
+            Models = Monitor?.Models,
             LoadAsync = (_, _) => Task.FromResult(ReadFile()),
             Datasets = fleet.LearnsFromSensors ? new TelemetryDatasets(collector, TimeSpan.FromHours(1), new FileDatasets(new())) : null,
             DataFolder = fleet.Folder,
@@ -132,11 +157,11 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
             Loggers = fleet.Log,
         };
 
-    // The first gateway meets the third class late, so that a Canoe site there borrows it.
+    // The first gateway meets the third class late, so that a Canoe site there borrows it. In a drawn job it may have to learn alone.
     private Dataset ReadFile() =>
         Settings.HasBadFile
             ? new(name, [3], 3, new float[6], new int[2])
-            : Corners.Stream(name, name.EndsWith('0') ? [0, 1] : [0, 1, 2], after: 50);
+            : Corners.Stream(name, name.EndsWith('0') && !fleet.HasMonitors ? [0, 1] : [0, 1, 2], after: 50);
 
     private AgentFacts Facts() =>
         new()
@@ -155,7 +180,7 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
                 },
                 Limits = new AgentLimits(),
                 Programs = [.. StandardRoles.Catalog().Names],
-                Labels = new Dictionary<string, string> { ["hall"] = name[^1] % 2 == 0 ? "north" : "south" },
+                Labels = new Dictionary<string, string> { ["hall"] = Hall },
                 Datasets = [new DatasetOnBoard(Settings.Dataset, Settings.HasBadFile ? 2 : null)],
             },
             Collected = new HashSet<DatasetId> { new(Settings.Dataset) },

@@ -10,6 +10,10 @@ internal sealed class FleetFaults(SimulatedFleet fleet, int seed)
     private readonly SimulatedStore _right = fleet.ControllerState;
     private readonly List<(SimulatedStore Controller, IReadOnlyList<Bulletin> Broker)> _backups = [];
     private int _wrongSettings;
+    private Device? _lost;
+
+    /// <summary>True if people go on answering while a setting changes what a row means.</summary>
+    public bool HasAnswers { get; init; }
 
     /// <summary>What has happened, with its time.</summary>
     public List<string> Events { get; } = [];
@@ -47,12 +51,37 @@ internal sealed class FleetFaults(SimulatedFleet fleet, int seed)
         fleet.Pass(TimeSpan.FromSeconds(Any([0, 4, 12, 40, 120])));
     }
 
+    /// <summary>Restarts some programs with their own state, and waits until the controller answers.</summary>
+    public async Task InterruptAsync()
+    {
+        var device = Any(fleet.Devices);
+        var (what, happen) = Any<(string, Func<Task>)>([
+            ($"{device.Name} loses its power for a moment", device.SwitchOffAsync),
+            ("the controller restarts", fleet.StopControllerAsync),
+            ("the broker starts empty", () => RestartBrokerAsync([])),
+            ("all lose their power for a moment", SwitchAllOffAsync),
+        ]);
+        Note(what);
+        await happen();
+        await StartAllAsync();
+        fleet.PassUntil(() => fleet.Status is not null);
+    }
+
+    /// <summary>Switches a gateway off until <see cref="HealAsync"/>.</summary>
+    public Task LoseGatewayAsync()
+    {
+        _lost = Any(fleet.Devices);
+        Note($"{_lost.Name} stays away");
+        return _lost.SwitchOffAsync();
+    }
+
     /// <summary>Brings back the right controller, the right settings and all gateways.</summary>
     public async Task HealAsync()
     {
         Note("the right controller and settings are back");
         await fleet.StopControllerAsync();
         fleet.ControllerState = _right;
+        _lost = null;
         fleet.Configure("{}");
         foreach (var device in fleet.Devices)
         {
@@ -62,9 +91,15 @@ internal sealed class FleetFaults(SimulatedFleet fleet, int seed)
         await StartAllAsync();
     }
 
+    public void Note(string what) => Events.Add($"{fleet.Now:c} {what}");
+
+    public int Next(int count) => (int)(_random.NextDouble() * count);
+
+    public T Any<T>(IReadOnlyList<T> choices) => choices[Next(choices.Count)];
+
     private async Task StartAllAsync()
     {
-        foreach (var device in fleet.Devices.Append(null).OrderBy(_ => _random.NextDouble()).ToList())
+        foreach (var device in fleet.Devices.Where(device => device != _lost).Append(null).OrderBy(_ => _random.NextDouble()).ToList())
         {
             if (device is null)
             {
@@ -79,7 +114,7 @@ internal sealed class FleetFaults(SimulatedFleet fleet, int seed)
         }
     }
 
-    private async Task CutPowerAsync()
+    private async Task SwitchAllOffAsync()
     {
         await fleet.StopControllerAsync();
         foreach (var device in fleet.Devices)
@@ -88,6 +123,11 @@ internal sealed class FleetFaults(SimulatedFleet fleet, int seed)
         }
 
         fleet.RestartBroker([]);
+    }
+
+    private async Task CutPowerAsync()
+    {
+        await SwitchAllOffAsync();
         if (Next(2) == 0)
         {
             Note("the controller has lost its disk");
@@ -163,11 +203,9 @@ internal sealed class FleetFaults(SimulatedFleet fleet, int seed)
         Note($"{next}");
         await device.ConfigureAsync(next);
         device.Measure(next.Capacity > 20 && device.IsOn ? 6 : 0, 0);
+        if (HasAnswers && next is not { SecondField: "y", Samples: 1 })
+        {
+            await device.AnswerAsync(windows: 30);
+        }
     }
-
-    private void Note(string what) => Events.Add($"{fleet.Now:c} {what}");
-
-    private int Next(int count) => (int)(_random.NextDouble() * count);
-
-    private T Any<T>(IReadOnlyList<T> choices) => choices[Next(choices.Count)];
 }

@@ -6,6 +6,7 @@ using FlameEdge.Collaborative.Roles;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Federated;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
 using Microsoft.Extensions.Logging;
@@ -32,7 +33,21 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     }
 
     /// <summary>How long a trainer needs for a round.</summary>
-    public TimeSpan RoundTime { get; init; } = TimeSpan.FromSeconds(20);
+    public TimeSpan RoundTime { get; set; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>How long the engine computes. Members of a ring have no step after which they could rest.</summary>
+    public TimeSpan TrainingTime { get; private set; }
+
+    /// <summary>True if each gateway has a monitor that uses the job's model. A predictor is then the bytes of the weights.</summary>
+    public bool HasMonitors { get; init; }
+
+    /// <summary>Why monitors refuse a model at the end of its trial; null if they accept it.</summary>
+    public string? TrialFault { get; set; }
+
+    public SimulatedReports Reports { get; } = new();
+
+    /// <summary>Gets each summary that a controller publishes, and null when it clears it.</summary>
+    public Action<JobSummary?>? SummaryPosted { get; set; }
 
     /// <summary>How far the clock advances at once.</summary>
     public TimeSpan Tick { get; init; } = TimeSpan.FromSeconds(4);
@@ -120,7 +135,11 @@ internal sealed class SimulatedFleet : IAsyncDisposable
             options,
             Clock,
             Log.CreateLogger<Controller>()
-        );
+        )
+        {
+            MakeModel = HasMonitors ? static (_, snapshot, _) => Task.FromResult(RunSnapshot.ModelOf(snapshot)) : null,
+            Live = HasMonitors ? Reports : null,
+        };
         _controller = (
             line,
             new(token => controller.RunAsync(token).ContinueWith(static run => RequireNoFault(run), TaskScheduler.Default))
@@ -163,6 +182,24 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     {
         Broker.Publish(new(BulletinTopic.OfJob(new(Job), new("desk"), BulletinKind.Desired), Encoding.UTF8.GetBytes(json)));
         Pass(Tick);
+    }
+
+    public void Submit(DrawnJob job)
+    {
+        TrainingTime = job.HasRing ? RoundTime : TimeSpan.Zero;
+        Submit(job.ToJson());
+    }
+
+    /// <summary>Joins the job's channel to fetch content, as <c>job show --out</c> does.</summary>
+    public async Task<ContentExchange> JoinAsToolAsync()
+    {
+        Ask("read");
+        var end = ContentEndpoint.OfAgent(new(Job), new("desk"), s_controller, incarnation: 1);
+        var exchange = new ContentExchange(await new SharedMemory(Hub).OpenAsync(end, CancellationToken.None), Clock, static (_, _) =>
+            default
+        );
+        await exchange.JoinAsync(CancellationToken.None);
+        return exchange;
     }
 
     /// <summary>Submits a job, and waits until it has this phase.</summary>
@@ -238,6 +275,10 @@ internal sealed class SimulatedFleet : IAsyncDisposable
                 .. from device in Devices
                 let work = device.State?.Work.Select(static one => $"{one.Worker} #{one.Attempt} {one.Phase} {one.Reason}") ?? ["off"]
                 select $"{device.Name}, epoch {device.State?.Epoch}, has {string.Join(' ', device.Disk.List())}: {string.Join("; ", work)}",
+                .. from device in Devices
+                let report = device.Monitor?.Report
+                where report is not null
+                select $"{device.Name} uses {report.Model} {report.Refused}{report.Waiting}",
                 .. Log
                     .Entries.Where(static entry => entry.Level >= LogLevel.Warning)
                     .Select(static entry => entry.Text)
@@ -275,6 +316,7 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         else if (notice.Topic == BulletinTopic.OfJob(new(Job), s_controller, BulletinKind.Spec))
         {
             Summary = FleetJson.Read(notice.Json.Span, FleetJson.Default.JobSummary);
+            SummaryPosted?.Invoke(Summary);
         }
         else if (
             notice.Topic.Kind == BulletinKind.Event

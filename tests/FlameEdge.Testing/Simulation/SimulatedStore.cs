@@ -26,7 +26,12 @@ internal sealed class SimulatedStore : IStateStore
 
     public long Bytes => _documents.Values.Concat(_blobs.Values).Sum(static bytes => bytes.LongLength);
 
-    public IBlobStore BlobsOf(WorkerId worker) => new Blobs(_blobs, worker);
+    /// <summary>Gets each blob that is stored, with its hash.</summary>
+    public Action<string, byte[]>? Stored { get; set; }
+
+    public bool Has(WorkerId worker, string hash) => _blobs.ContainsKey((worker, hash));
+
+    public IBlobStore BlobsOf(WorkerId worker) => new Blobs(_blobs, worker, Stored);
 
     public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) =>
         new(_documents.GetValueOrDefault((collection, key)));
@@ -69,13 +74,18 @@ internal sealed class SimulatedStore : IStateStore
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    private sealed class Blobs(ConcurrentDictionary<(WorkerId Worker, string Hash), byte[]> all, WorkerId worker) : IBlobStore
+    private sealed class Blobs(
+        ConcurrentDictionary<(WorkerId Worker, string Hash), byte[]> all,
+        WorkerId worker,
+        Action<string, byte[]>? stored
+    ) : IBlobStore
     {
         public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken)
         {
             var bytes = content.ToArray();
             var hash = Convert.ToHexStringLower(SHA256.HashData(bytes));
             all[(worker, hash)] = bytes;
+            stored?.Invoke(hash, bytes);
             return new(hash);
         }
 

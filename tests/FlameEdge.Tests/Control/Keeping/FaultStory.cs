@@ -11,27 +11,41 @@ using FlameEdge.Testing.Simulation;
 namespace FlameEdge.Tests.Control.Keeping;
 
 /// <summary>A job learns, ten things go wrong, and all are taken back. Then no round, row or specialist may be missing.</summary>
-internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, string kind)
+/// <param name="drawn">A job in place of the fixed one of its kind. Its story goes on with the operator's commands.</param>
+internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, string kind, DrawnJob? drawn = null)
 {
+    private const int Answered = 190;
     private static readonly string[] s_kinds = ["flat", "tree", "repeating", "canoe", "live"];
 
     private readonly Dictionary<Device, HashSet<(float, float, int)>> _rows = [];
     private readonly Dictionary<Device, (string Worker, long Batches)> _sites = [];
     private readonly HashSet<string> _generations = [];
+    private readonly VersionLedger _ledger = new(fleet);
 
     private bool IsCanoe => kind is "canoe" or "live";
 
-    private int Rounds => kind == "repeating" ? 3 : 10;
+    private int Rounds => RoundsOf(kind);
 
     public static async Task PlayAsync(int seed)
     {
         var kind = s_kinds[seed % s_kinds.Length];
         await using var fleet = new SimulatedFleet { LearnsFromSensors = kind == "live" };
-        var faults = new FleetFaults(fleet, seed);
-        if (await Record.ExceptionAsync(new FaultStory(fleet, faults, kind).RunAsync) is { } error)
+        await new FaultStory(fleet, new(fleet, seed), kind).ReportAsync(seed);
+    }
+
+    /// <summary>Plays a history with monitors and answers. Twelve seeds in a row have all topologies, a repeating job and Canoe.</summary>
+    public static async Task PlayDrawnAsync(int seed)
+    {
+        string[] kinds = [.. DrawnJob.Topologies.Union(s_kinds, StringComparer.Ordinal)];
+        var kind = kinds[seed % kinds.Length];
+        DrawnJob? job = kind switch
         {
-            Assert.Fail($"Seed {seed}, a {kind} job: {error.Message}\n{string.Join('\n', faults.Events)}\n{error.StackTrace}");
-        }
+            "canoe" or "live" => null,
+            "repeating" => new("flat", RoundsOf(kind)) { Repeats = true },
+            _ => new(kind, RoundsOf(kind)),
+        };
+        await using var fleet = new SimulatedFleet { LearnsFromSensors = kind == "live", HasMonitors = job is not null };
+        await new FaultStory(fleet, new(fleet, seed) { HasAnswers = true }, kind, job).ReportAsync(seed);
     }
 
     /// <summary>Requires that a checkpoint has all rounds, and a model that is right on new rows.</summary>
@@ -44,6 +58,16 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
         model.Load(values);
         var accuracy = model.Evaluate(Corners.Stream("new rows", [0, 1, 2], after: 0), CancellationToken.None).Accuracy;
         Assert.True(accuracy > 0.9, $"The model has an accuracy of {accuracy} on new rows.");
+    }
+
+    private static int RoundsOf(string kind) => kind == "repeating" ? 3 : 10;
+
+    private async Task ReportAsync(int seed)
+    {
+        if (await Record.ExceptionAsync(RunAsync) is { } error)
+        {
+            Assert.Fail($"Seed {seed}, a {kind} job: {error.Message}\n{string.Join('\n', faults.Events)}\n{error.StackTrace}");
+        }
     }
 
     private async Task RunAsync()
@@ -65,18 +89,37 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
             Assert.True(missing == 0, $"{device.Name} lacks {missing} of its {rows.Count} rows.");
         }
 
+        await (drawn is null ? Task.CompletedTask : new OperatorStory(fleet, faults, _ledger, drawn).RunAsync());
         await DeleteAsync();
     }
 
     private async Task LearnAsync()
     {
-        await fleet.StartAsync(devices: 3);
+        await fleet.StartAsync(devices: drawn is null ? 3 : 4);
         faults.BackUp();
         fleet.Devices.ForEach(device => device.Measure(kind == "live" ? 900 : 60, device == fleet.Devices[0] ? [0, 1] : [0, 1, 2]));
         fleet.Pass(TimeSpan.FromSeconds(124)); // By now all rows are stored.
         foreach (var device in fleet.Devices)
         {
+            var answered = faults.HasAnswers ? await device.AnswerAsync(Answered) : 0;
             _rows[device] = await device.RowsAsync();
+            Assert.True(_rows[device].Count > answered, $"{device.Name} lacks the rows of its answer.");
+        }
+
+        Submit();
+        fleet.PassUntil(() => fleet.Status?.State == (kind == "repeating" ? JobPhase.Completed : JobPhase.Running));
+        fleet.PassUntil(() => fleet.Status?.Trial is null);
+        faults.BackUp();
+        fleet.SkipToNextRun();
+        fleet.PassUntil(() => IsCanoe ? HasBorrowed() : fleet.Status is { State: JobPhase.Running, Round: > 0 });
+    }
+
+    private void Submit()
+    {
+        if (drawn is not null)
+        {
+            fleet.Submit(drawn);
+            return;
         }
 
         fleet.Submit(
@@ -89,10 +132,6 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
                 _ => SimulatedJobs.Live(),
             }
         );
-        fleet.PassUntil(() => fleet.Status?.State == (kind == "repeating" ? JobPhase.Completed : JobPhase.Running));
-        faults.BackUp();
-        fleet.SkipToNextRun();
-        fleet.PassUntil(() => IsCanoe ? HasBorrowed() : fleet.Status is { State: JobPhase.Running, Round: > 0 });
     }
 
     private bool HasBorrowed()
@@ -116,6 +155,7 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
 
     private void RequireNoLoss()
     {
+        _ledger.RequireNoFault();
         _generations.UnionWith(
             faults.HasRightController && fleet.Status is { State: not JobPhase.Unknown } status ? [status.Generation] : []
         );
@@ -166,6 +206,10 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
         }
 
         RequireModel(await fleet.ContentAsync(fleet.Summary?.Checkpoint), Rounds);
+        foreach (var group in drawn?.Groups ?? [null])
+        {
+            RequireModel(await fleet.ContentAsync(_ledger.Versions.FirstOrDefault(version => version.Group == group)?.Checkpoint), Rounds);
+        }
     }
 
     private async Task RequireSitesAsync()

@@ -11,9 +11,15 @@ public sealed class FleetFaultTests
     // In seed 1001862 an aggregator offers a restored controller the checkpoint of a run that it does not know.
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 30), 1422, 1001862];
 
+    public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24)];
+
     [Theory]
     [MemberData(nameof(Seeds))]
     public Task Nothing_is_missing_when_the_right_controller_and_settings_are_back(int seed) => FaultStory.PlayAsync(seed);
+
+    [Theory]
+    [MemberData(nameof(DrawnSeeds))]
+    public Task Every_topology_keeps_its_versions_through_faults_and_commands(int seed) => FaultStory.PlayDrawnAsync(seed);
 
     [Fact(Explicit = true)]
     [Trait("long", "fleet-faults")]
@@ -24,7 +30,7 @@ public sealed class FleetFaultTests
         List<int> failed = [];
         foreach (var seed in Enumerable.Range(first, count))
         {
-            if (await Record.ExceptionAsync(() => FaultStory.PlayAsync(seed)) is { } error)
+            if (await Record.ExceptionAsync(() => FaultStory.PlayDrawnAsync(seed)) is { } error)
             {
                 TestContext.Current.TestOutputHelper?.WriteLine(error.Message);
                 failed.Add(seed);

@@ -1,0 +1,81 @@
+using System.Text.Json;
+using FlameEdge.Channels;
+using FlameEdge.Control.Content;
+using FlameEdge.Diagnostics;
+using FlameEdge.Live;
+using FlameEdge.Live.Classifying;
+using FlameEdge.State;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Testing.Simulation;
+
+/// <summary>The real part of a monitor that chooses among a job's models. It has no windows, so the fleet decides its trials.</summary>
+internal sealed class SimulatedMonitor : IAsyncDisposable
+{
+    private const string Dataset = "room";
+    private static readonly TimeSpan s_pollInterval = TimeSpan.FromSeconds(10);
+    private readonly BackgroundLoop _running;
+
+    public SimulatedMonitor(SimulatedFleet fleet, AgentId agent, IStateStore state, LearnedModelName name)
+    {
+        Models = new(state);
+        Models.Use([name.ToString()]);
+        _running = new(token => RunAsync(fleet, agent, name, token));
+    }
+
+    public JobModels Models { get; }
+
+    /// <summary>The SHA-256 of the file that it has opened for use; null for none.</summary>
+    public string? Used { get; private set; }
+
+    public LiveModel? Report { get; private set; }
+
+    public ValueTask DisposeAsync() => _running.DisposeAsync();
+
+    private async Task RunAsync(SimulatedFleet fleet, AgentId agent, LearnedModelName name, CancellationToken cancellationToken)
+    {
+        var watch = new JobModelWatch(
+            Dataset,
+            name,
+            Models,
+            static (file, _) => new OpenedFile(ContentExchange.HashOf(file)),
+            (_, _, _) => Task.FromResult(fleet.TrialFault),
+            fleet.Clock
+        );
+        string? refused = null;
+        while (true)
+        {
+            try
+            {
+                var opened = await watch.PollAsync(cancellationToken) as OpenedFile;
+                Used = opened?.Hash ?? (watch.HasLeftModel ? null : Used);
+                refused = opened is null ? refused : null;
+            }
+            catch (ModelMismatchException error)
+            {
+                refused = error.Message;
+            }
+
+            if (watch.Describe(new() { Model = name.ToString(), Refused = refused }) is var report && report != Report)
+            {
+                Report = report;
+                var json = JsonSerializer.SerializeToUtf8Bytes(report, LiveJson.Default.LiveModel);
+                await fleet.Reports.PostAsync(new(agent, Dataset, string.Empty, LiveKind.Model), json, cancellationToken);
+            }
+
+            await Task.Delay(s_pollInterval, fleet.Clock, cancellationToken);
+        }
+    }
+
+    private sealed record OpenedFile(string Hash) : IWindowClassifier
+    {
+        public IReadOnlyList<string> Classes => ["c0", "c1", "c2"];
+
+        public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window) => null;
+
+        public void Dispose()
+        {
+            // Nothing native.
+        }
+    }
+}
