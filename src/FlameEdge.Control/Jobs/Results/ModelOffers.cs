@@ -61,7 +61,7 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
         foreach (var name in NamesOf(agent))
         {
             var results = ResultsFor(agent, name.Job);
-            left.AddRange(results.SelectMany(static result => result.Left.Index()));
+            left.AddRange(LeftOf(name.Job, results));
             if (ModelOf(name, agent.Name, results) is { } model)
             {
                 models[name.ToString()] = model;
@@ -90,6 +90,18 @@ internal sealed class ModelOffers(FleetView fleet, IReadOnlyDictionary<string, J
         fleet.Agents.Where(static agent => agent.Birth?.Uses is not null).SelectMany(NamesOf, static (agent, name) => (agent, name));
 
     private List<ResultRecord> ResultsOf(string job) => jobs.GetValueOrDefault(job)?.Record.Results ?? [];
+
+    // A monitor may still have the model of a former graph or group. Its own results come first, because a full task cuts the list.
+    private IEnumerable<(int Age, string Model)> LeftOf(string job, List<ResultRecord> own)
+    {
+        var others =
+            from result in ResultsOf(job).Except(own)
+            from left in result.Left.Index()
+            where !own.Exists(one => one.Versions.Exists(version => version.IsUsable && version.Predictor == left.Item))
+            orderby left.Index
+            select left.Item;
+        return own.SelectMany(static result => result.Left).Concat(others).Index();
+    }
 
     // An agent belongs to the group of its data, or else of its label. If the job's graph has changed, the later run counts.
     private List<ResultRecord> ResultsFor(SeenAgent agent, string job)

@@ -55,6 +55,13 @@ internal sealed class ResultRecord
 
     public StoredVersion? Find(VersionState state) => Versions.Find(version => version.State == state);
 
+    /// <summary>True if the two serve the same gateways, because the job has changed between one model and one for each group.</summary>
+    public bool Overlaps(ResultRecord other) => (Group is null) != (other.Group is null);
+
+    /// <summary>True if such a result has a later version that is accepted or on trial.</summary>
+    public bool IsReplacedIn(JobRecord record) =>
+        record.Results.Exists(other => Overlaps(other) && other.Newest?.Serial > (Newest?.Serial ?? -1));
+
     /// <summary>Refuses or withdraws a version. Monitors leave its model, and do not get it again if a later run learns the same.</summary>
     public void Reject(StoredVersion version, VersionState state, string? why)
     {

@@ -84,19 +84,13 @@ internal static class VersionChanges
     public static bool Revert(JobRecord record)
     {
         // A group that has missed the last run keeps its version.
-        var serial = record.Results.Max(static result =>
-            result.Newest is { } newest && HasOther(result, newest) ? newest.Serial : (int?)null
-        );
+        var inUse = record.Results.FindAll(result => !result.IsReplacedIn(record) && HasOlder(record, result));
+        var serial = inUse.Max(static result => result.Newest?.Serial);
         var hasChanged = false;
-        foreach (var result in record.Results)
+        foreach (var result in record.Results.FindAll(result => result.Newest is not null || result.IsReplacedIn(record)))
         {
-            if (result.Newest is not { } newest)
-            {
-                continue;
-            }
-
-            var isWithdrawn = newest.Serial == serial && HasOther(result, newest);
-            if (isWithdrawn)
+            var isWithdrawn = inUse.Contains(result) && result.Newest?.Serial == serial;
+            if (isWithdrawn && result.Newest is { } newest)
             {
                 result.Reject(newest, VersionState.Withdrawn, newest.Trial is null ? null : "an operator has taken it back");
             }
@@ -132,6 +126,10 @@ internal static class VersionChanges
         result.Versions.Remove(same);
         return true;
     }
+
+    private static bool HasOlder(JobRecord record, ResultRecord result) =>
+        result.Newest is { } newest
+        && (HasOther(result, newest) || record.Results.Exists(other => result.Overlaps(other) && other.Current is not null));
 
     private static bool HasOther(ResultRecord result, StoredVersion version) =>
         result.Versions.Exists(other => other != version && other.State == VersionState.Accepted);

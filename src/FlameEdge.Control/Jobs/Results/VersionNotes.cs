@@ -59,7 +59,9 @@ internal static class VersionNotes
         var versions = results.SelectMany(result => VersionsOf(record, result)).Take(MaxInStatus);
         return status with
         {
-            Model = record.IsUsedLive ? FirstOf(results, static result => result.Offered)?.NameIn(record.Job) : null,
+            Model = record.IsUsedLive
+                ? FirstOf([.. results.OrderBy(result => result.IsReplacedIn(record))], static result => result.Offered)?.NameIn(record.Job)
+                : null,
             Trial = FirstOf(results, static result => result.OnTrial) is { Trial: { } trial } tried ? TrialOf(record, tried, trial) : null,
             RefusedModel = FirstOf(results, static result => result.Refusal),
             Versions =
@@ -71,7 +73,7 @@ internal static class VersionNotes
     // The results of a former graph give no model once a later one has any.
     private static List<ListedResult> ResultsOf(JobRecord record)
     {
-        var listed = record.Results.ConvertAll(result => (result.Serial, Result: Listed(record, result)));
+        var listed = record.Results.ConvertAll(result => (Serial: RankOf(record, result), Result: Listed(record, result)));
         var serial = listed.Max(static one => one.Result.HasModel ? one.Serial : (int?)null);
         if (serial is null && record.Results is [{ Run.Newest: { } first }, ..] && !JobText.OnlyScores(record.Text))
         {
@@ -82,6 +84,12 @@ internal static class VersionNotes
             one.Serial < serial ? new(one.Result.Name, one.Result.Versions) { Group = one.Result.Group } : one.Result
         );
     }
+
+    // "job revert" may have gone back to a former graph.
+    private static int RankOf(JobRecord record, ResultRecord result) =>
+        result.IsReplacedIn(record) && result.Unfinished(record) is null && result.Find(VersionState.Unfinished) is null
+            ? -1
+            : result.Serial;
 
     private static ListedResult Listed(JobRecord record, ResultRecord result)
     {
