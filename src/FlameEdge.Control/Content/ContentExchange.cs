@@ -82,7 +82,7 @@ public sealed class ContentExchange : IAsyncDisposable
 
     /// <summary>Fetches content from a peer and checks its hash. Waits for a peer that has not joined yet.</summary>
     /// <exception cref="ChannelException">
-    /// The peer does not have the content, or did not join or send anything within <paramref name="bound"/>.
+    /// The peer does not have the content, or did not join or send anything within <paramref name="bound"/>, or this end was closed.
     /// </exception>
     public async Task<byte[]> FetchAsync(WorkerId from, string hash, TimeSpan bound, CancellationToken cancellationToken) =>
         (await RequestAsync(from, hash, null, bound, cancellationToken)).Body;
@@ -177,22 +177,31 @@ public sealed class ContentExchange : IAsyncDisposable
                 }
             }
         }
-        catch (OperationCanceledException) when (deadline.IsOver && _failure is { } cause)
+        catch (Exception error) when (IsClosing(error) && !cancellationToken.IsCancellationRequested)
         {
-            var why = $"content from {from} could not be received, because the job's spec channel has failed: {cause.Message}";
-            throw new ChannelException(why, cause) { Fault = ChannelFault.TimedOut };
+            throw new ChannelException($"the spec channel of job '{_channel.Endpoint.Job}' was closed during a fetch from {from}", error)
+            {
+                Fault = ChannelFault.PeerLeft,
+            };
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
-            throw new ChannelException(
-                $"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. "
-                    + $"Check that {from} runs, and that '{_channel.Endpoint.Agent}' "
-                    + $"has the right to read data/{_channel.Endpoint.Job}/#; if not, write the access rights again with this job"
-            )
-            {
-                Fault = ChannelFault.TimedOut,
-            };
+            throw TimedOut(from, hash, bound);
         }
+    }
+
+    // A monitor's model comes over the channel of a run, which may end meanwhile. That must not look as if the caller were cancelled.
+    private bool IsClosing(Exception error) =>
+        error is OperationCanceledException or ObjectDisposedException && _tasks.Stopping.IsCancellationRequested;
+
+    private ChannelException TimedOut(WorkerId from, string hash, TimeSpan bound)
+    {
+        var why = _failure is { } cause
+            ? $"content from {from} could not be received, because the job's spec channel has failed: {cause.Message}"
+            : $"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. "
+                + $"Check that {from} runs, and that '{_channel.Endpoint.Agent}' "
+                + $"has the right to read data/{_channel.Endpoint.Job}/#; if not, write the access rights again with this job";
+        return new(why, _failure) { Fault = ChannelFault.TimedOut };
     }
 
     private async Task ThereAsync(WorkerId peer, CancellationToken cancellationToken)

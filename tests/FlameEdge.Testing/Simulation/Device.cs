@@ -86,6 +86,7 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
         }
 
         _on = null;
+        var hasEnded = agent.State.State == AgentCondition.Disconnected;
         await (Monitor?.DisposeAsync() ?? ValueTask.CompletedTask);
         Monitor = null;
         await fleet.Clock.RunAsync(running.DisposeAsync().AsTask());
@@ -93,6 +94,7 @@ internal sealed class Device(string name, SimulatedFleet fleet, SimulatedDisk di
         agent.Dispose();
         Line?.End();
         Line = null;
+        fleet.EndedAgents.AddRange(hasEnded ? [name] : []);
     }
 
     public async Task ConfigureAsync(DeviceSettings settings)

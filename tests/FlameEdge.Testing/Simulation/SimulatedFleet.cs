@@ -88,6 +88,9 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     /// <summary>The generations of the job that any controller has shown as completed.</summary>
     public HashSet<string> Completed { get; } = [];
 
+    /// <summary>The agents that had ended by themselves when they were stopped.</summary>
+    public List<string> EndedAgents { get; } = [];
+
     public string Folder => _folder.Path;
 
     public TimeSpan Now => Clock.Elapsed;
@@ -296,6 +299,7 @@ internal sealed class SimulatedFleet : IAsyncDisposable
 
         await StopControllerAsync();
         _folder.Dispose();
+        Assert.True(EndedAgents.Count == 0, $"These agents have ended by themselves: {string.Join(", ", EndedAgents)}");
     }
 
     // A controller stops by design if a restored broker shows it a newer one.

@@ -216,7 +216,16 @@ internal sealed partial class AgentJob : IAsyncDisposable
             await open.DisposeAsync();
         }
 
-        _content ??= await JobContent.OpenAsync(_core, Key.Job, controller, Find, Difference, RepeatOffers, either.Token);
+        _content ??= await JobContent.OpenAsync(
+            _core,
+            Key.Job,
+            controller,
+            _core.NextContentIncarnation(),
+            Find,
+            Difference,
+            RepeatOffers,
+            either.Token
+        );
         if (_read == task.Document)
         {
             return;

@@ -44,6 +44,7 @@ internal sealed class JobContent : IAsyncDisposable
         AgentCore core,
         JobId job,
         AgentId controller,
+        long incarnation,
         Func<string, ReadOnlyMemory<byte>?> find,
         Func<string, string, byte[]?> differences,
         Action joined,
@@ -54,8 +55,7 @@ internal sealed class JobContent : IAsyncDisposable
         ContentExchange? exchange = null;
         try
         {
-            var channel = await backends[0]
-                .OpenAsync(ContentEndpoint.OfAgent(job, core.Agent, controller, core.NextContentIncarnation()), cancellationToken);
+            var channel = await backends[0].OpenAsync(ContentEndpoint.OfAgent(job, core.Agent, controller, incarnation), cancellationToken);
             exchange = new ContentExchange(channel, core.Setup.Time, (hash, _) => new(find(hash)), joined: _ => joined())
             {
                 Differences = differences,

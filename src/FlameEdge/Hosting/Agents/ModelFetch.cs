@@ -62,6 +62,8 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
     // An agent can join a job's channel only once, so a running job's connection is used.
     private async Task<byte[]> FetchAsync(JobId job, string hash, CancellationToken cancellationToken)
     {
+        // Taken first, so that a run which begins now replaces this end, and not the other way round.
+        var incarnation = core.NextContentIncarnation();
         if (tasks.Jobs.FirstOrDefault(work => work.Key.Job == job) is { } work)
         {
             return await work.FetchAsync(hash, cancellationToken);
@@ -72,6 +74,7 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
             core,
             job,
             controller,
+            incarnation,
             static _ => null,
             static (_, _) => null,
             static () => { },
