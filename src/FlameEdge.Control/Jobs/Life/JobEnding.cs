@@ -87,7 +87,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
         else if (IsPast(terms.Deadline, now, effects))
         {
             var reason = $"its deadline of {terms.Deadline:g} has passed; its last checkpoint is kept";
-            End(JobPhase.Stopped, string.Join("; ", RunNotes.Doubts(record).Prepend(reason)), now);
+            End(JobPhase.Stopped, string.Join("; ", RunNotes.Doubts(record, isCompleted: false).Prepend(reason)), now);
         }
         else if (record.Document is null && IsPast(terms.Patience, now, effects))
         {
@@ -179,7 +179,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
             var outcome = DoneSite.In(record, Reading.Job).Any(static site => site.Result is not null)
                 ? $"each site's results stay on its gateway, in results/{record.Job}/"
                 : JobReasons.WithModelRound($"after round {record.Round}", record);
-            var older = ModelFileJobs.Doubt(Reading.Job, record.Workers, fleet);
+            var older = ModelFileJobs.Doubt(Reading.Job, record.Workers, fleet) ?? ModelFileJobs.DoubtOfStart(record.Start, Tops, fleet);
             var reason = string.Join("; ", RunNotes.Doubts(record).Concat(Doubts()).Prepend(older).Prepend(outcome).OfType<string>());
             End(JobPhase.Completed, JobReasons.WithMissing(reason, record), now);
         }

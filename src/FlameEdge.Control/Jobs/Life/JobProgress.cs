@@ -38,7 +38,7 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
                     ?? AwaitedModel()
                     ?? WorkerReasons()
                     ?? warning
-                    ?? RunNotes.Doubts(record).LastOrDefault(),
+                    ?? RunNotes.Doubts(record, isCompleted: false).LastOrDefault(),
             };
         }
         else if (now.World - record.OverSince < options.StopGrace)

@@ -1,5 +1,6 @@
 using FlameEdge.Control.Jobs.Agents;
 using FlameEdge.Control.Jobs.Life;
+using FlameEdge.Control.Jobs.Repeating;
 using FlameEdge.Models.Description;
 using FlameEdge.Topology;
 
@@ -25,13 +26,22 @@ internal static class ModelFileJobs
                 .Select(static worker => worker.Agent)
                 .OfType<string>()
                 .Distinct(StringComparer.Ordinal)
-                .Where(agent => fleet.Find(agent)?.Birth?.Supports.Contains(DescribedFile.Support) == false),
+                .Where(agent => IsOlder(agent, fleet)),
         ];
         return older is []
             ? null
             : $"the older agent on {Placement.Names(older)} ignores the scale, columns and classes that a model file of FlameEdge records: "
                 + "update it and submit the job again, or write them into the job";
     }
+
+    /// <summary>The doubt about an older aggregator that was given the start of another optimizer; null if there is none.</summary>
+    public static string? DoubtOfStart(RunStart? start, IEnumerable<WorkerRecord> tops, FleetView fleet) =>
+        start is { HasOtherOptimizer: true } && tops.FirstOrDefault()?.Agent is { } agent && IsOlder(agent, fleet)
+            ? $"this run may have begun anew, because the older agent on {agent} cannot go on with another optimizer: upgrade it"
+            : null;
+
+    private static bool IsOlder(string agent, FleetView fleet) =>
+        fleet.Find(agent)?.Birth?.Supports.Contains(DescribedFile.Support) == false;
 
     // An older trainer with standardize: pooled takes columns, scale and classes from its aggregator.
     private static bool ReadsFile(JobSpec job, WorkerPlan worker) =>

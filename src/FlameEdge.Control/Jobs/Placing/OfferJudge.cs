@@ -33,7 +33,8 @@ internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
 
         foreach (var support in Needs.Supports.Append(Wanted).OfType<string>().Except(birth.Supports, StringComparer.Ordinal))
         {
-            found.Add($"supports: needs {support}, has {(birth.Supports.Count > 0 ? string.Join(" and ", birth.Supports) : "nothing")}");
+            var known = birth.Supports.Count > 0 ? string.Join(" and ", birth.Supports) : "nothing";
+            found.Add($"upgrade the agent: supports: needs {support}, has {known}");
         }
 
         if (!offer.HasRoom || offer.TaskBytesLeft < TaskBytes)

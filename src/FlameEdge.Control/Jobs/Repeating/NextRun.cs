@@ -107,7 +107,7 @@ internal static class NextRun
             : null;
         if (obstacle is null && version.Source is { IsGiven: false } source)
         {
-            record.Start = new(source.Checkpoint, name, version.Score);
+            record.Start = new(source.Checkpoint, name, version.Score, source.Optimizer != JobText.OptimizerOf(record.Text));
         }
 
         record.StartNote =

@@ -27,8 +27,10 @@ internal static class RunNotes
     }
 
     /// <summary>Warnings about the start of the run.</summary>
-    public static IEnumerable<string> Doubts(JobRecord record)
+    public static IEnumerable<string> Doubts(JobRecord record, bool isCompleted = true)
     {
+        // A revert before the end would withdraw the good version.
+        var advice = isCompleted ? AdviceFor(record) : "";
         if (record.StartNote is { } note)
         {
             yield return note;
@@ -41,14 +43,19 @@ internal static class RunNotes
 
         if (result.Versions.Exists(version => version.State == VersionState.Withdrawn && version.Source?.Checkpoint == start.Checkpoint))
         {
-            yield return $"this run started from {start.Name}, which was taken back: revert its model too";
+            yield return $"this run started from {start.Name}, which was taken back{advice}";
         }
         else if (start.Score is { } then && result.Run.FormerScore is { } now && Fall(then, now, record.EvaluationRows) is { } fall)
         {
-            yield return $"{start.Name} had {fall} on this run's rows, so the machines or the labels have changed: "
-                + $"if the labels are wrong, run 'flame-edge job revert {record.Job}'";
+            yield return $"{start.Name} had {fall} on this run's rows, so the machines or the labels have changed{advice}";
         }
     }
+
+    /// <summary>Removes the advice to revert from the job's reason, because following it twice would withdraw a good version.</summary>
+    public static void NoteRevert(JobRecord record) =>
+        record.Reason = record.Reason?.Replace(AdviceFor(record), "", StringComparison.Ordinal);
+
+    private static string AdviceFor(JobRecord record) => $": if the new model is bad, run 'flame-edge job revert {record.Job}'";
 
     // A model learns wrong labels as well as right ones. Only the old model shows that they contradict the earlier ones.
     private static string? Fall(ModelScore then, ModelScore now, int? rows)

@@ -64,6 +64,7 @@ internal sealed class JobRequests(
                 Delete(job);
                 break;
             case "previous" when known is not null && VersionChanges.Revert(known.Record):
+                RunNotes.NoteRevert(known.Record);
                 known.Record.Request = request.Request ?? known.Record.Request;
                 posted.Answered(job);
                 break;

@@ -32,7 +32,7 @@ internal sealed class ResultRecord
     /// <summary>The last predictors that were withdrawn or refused, the newest first. They outlast their versions.</summary>
     public List<string> Left { get; set; } = [];
 
-    /// <summary>Why the model of the last run is not in use, if a trial or a ban has decided that.</summary>
+    /// <summary>Why the model of the last run is not in use; null if it is.</summary>
     public string? Refusal { get; set; }
 
     /// <summary>True if a version was added since the bound was applied.</summary>

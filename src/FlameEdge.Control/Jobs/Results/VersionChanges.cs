@@ -92,7 +92,7 @@ internal static class VersionChanges
             var isWithdrawn = inUse.Contains(result) && result.Newest?.Serial == serial;
             if (isWithdrawn && result.Newest is { } newest)
             {
-                result.Reject(newest, VersionState.Withdrawn, newest.Trial is null ? null : "an operator has taken it back");
+                result.Reject(newest, VersionState.Withdrawn, "an operator has taken it back");
             }
 
             var hadUnfinished = result.Versions.RemoveAll(static version => version.State == VersionState.Unfinished) > 0;

@@ -52,6 +52,10 @@ internal static class JobText
     /// <summary>The model's kind in lower case; null if the job names none.</summary>
     public static string? KindOfModel(JsonElement text) => ValueOf(text, "model", "kind")?.ToLowerInvariant();
 
+    /// <summary>The optimizer's kind; null if the job names none.</summary>
+    public static string? OptimizerOf(JsonElement text) =>
+        ValueOf(text, "optimizer", "kind") ?? (JsonObject.Create(text)?["optimizer"] as JsonValue)?.ToString();
+
     /// <summary>The value of a key in a section; null if either is missing.</summary>
     public static string? ValueOf(JsonElement text, string section, string key) =>
         (JsonObject.Create(text)?[section] as JsonObject)?[key]?.ToString();

@@ -78,7 +78,10 @@ internal sealed class PlainPlacement(IReadOnlyList<AgentBirth> online, int large
         ];
         var has = agent.Supports.Count > 0 ? string.Join(" and ", agent.Supports) : "nothing";
         found.AddRange(
-            supports.OfType<string>().Except(agent.Supports, StringComparer.Ordinal).Select(one => $"supports: needs {one}, has {has}")
+            supports
+                .OfType<string>()
+                .Except(agent.Supports, StringComparer.Ordinal)
+                .Select(one => $"upgrade the agent: supports: needs {one}, has {has}")
         );
 
         here.Add((job, worker));

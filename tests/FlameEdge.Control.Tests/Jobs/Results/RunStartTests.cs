@@ -21,6 +21,11 @@ public sealed class RunStartTests
         job.Send(ScriptedFleet.Job(fleet: Repeat, more: change));
 
         Assert.Equal(Hash(1), job.Document.Start);
+        job.Complete(2);
+        Assert.Equal(
+            change.Contains("fedadam", StringComparison.Ordinal),
+            job.Status.Reason!.Contains("older agent on a", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -62,10 +67,19 @@ public sealed class RunStartTests
         job.Learn(2);
         Assert.Equal((0.9, true), (job.Status.FormerAccuracy, job.Status.IsFormerOfOtherRows));
 
-        job.Fleet.PostOfJob("demo", "a", BulletinKind.Round, $$"""{"round":3,"worker":"aggregator_0","formerAccuracy":{{former}}}""");
+        job.Fleet.PostOfJob(
+            "demo",
+            "a",
+            BulletinKind.Round,
+            $$"""{"round":3,"accuracy":0.9,"evaluationRows":100,"worker":"aggregator_0","formerAccuracy":{{former}}}"""
+        );
+        Assert.DoesNotContain("job revert", job.Fleet.Review().Status().Reason ?? "", StringComparison.Ordinal);
         job.Complete(3);
 
         Assert.Equal((former, null), (job.Status.FormerAccuracy, job.Status.IsFormerOfOtherRows));
         Assert.Equal(warns, job.Status.Reason!.Contains($"{Name(1)} had accuracy 0.90, and has {former:0.00}", StringComparison.Ordinal));
+        Assert.Equal(warns, job.Status.Reason.Contains("job revert", StringComparison.Ordinal));
+        job.Send("""{"state":"previous"}""");
+        Assert.DoesNotContain("job revert", job.Status.Reason, StringComparison.Ordinal);
     }
 }
