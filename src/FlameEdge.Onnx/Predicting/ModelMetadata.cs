@@ -59,9 +59,7 @@ internal static class ModelMetadata
     {
         try
         {
-            return spec is { Kind: "onnx", Path: { } path }
-                ? DescriptionOf(ModelProto.Parser.ParseFrom(spec.Folder.ReadAllBytes(path)))
-                : null;
+            return spec is { Kind: "onnx", Path: { } path } ? DescriptionOf(OnlyProperties(spec.Folder.ReadAllBytes(path))) : null;
         }
         catch (Exception error) when (error is InvalidProtocolBufferException or IOException or UnauthorizedAccessException)
         {
@@ -147,6 +145,26 @@ internal static class ModelMetadata
         }
 
         model.MetadataProps.Add(new StringStringEntryProto { Key = key, Value = value });
+    }
+
+    // The graph is nearly all of a file, and has not been checked yet.
+    private static ModelProto OnlyProperties(byte[] file)
+    {
+        var model = new ModelProto();
+        using var input = new CodedInputStream(file);
+        while (input.ReadTag() is not 0 and var tag)
+        {
+            if (tag == WireFormat.MakeTag(ModelProto.MetadataPropsFieldNumber, WireFormat.WireType.LengthDelimited))
+            {
+                model.MetadataProps.Add(StringStringEntryProto.Parser.ParseFrom(input.ReadBytes()));
+            }
+            else
+            {
+                input.SkipLastField();
+            }
+        }
+
+        return model;
     }
 }
 
