@@ -43,14 +43,14 @@ public sealed record JobResult
     /// <summary>All features, ranked by their share of the gains of boosted trees, the largest first. Missing for other models.</summary>
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
+    /// <summary>All rounds.</summary>
+    public required IReadOnlyList<RoundResult> Rounds { get; init; }
+
     /// <summary>Accuracy of the learned model that the run started from, on this run's rows.</summary>
     public double? FormerAccuracy { get; init; }
 
     /// <summary>Errors of that model in each measured value, on this run's rows.</summary>
     public IReadOnlyList<NumberScore>? FormerNumbers { get; init; }
-
-    /// <summary>All rounds.</summary>
-    public required IReadOnlyList<RoundResult> Rounds { get; init; }
 
     /// <summary>Reads a result file.</summary>
     /// <exception cref="DatasetException">The file is missing or is no result.</exception>

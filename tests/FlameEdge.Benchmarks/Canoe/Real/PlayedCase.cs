@@ -143,7 +143,8 @@ internal sealed class PlayedCase
             """;
         var problems = new SpecProblems();
         using var json = System.Text.Json.JsonDocument.Parse(text);
-        return Control.Jobs.Texts.JobText.Read(json.RootElement, problems) ?? throw new InvalidOperationException(problems.All[0].ToString());
+        return Control.Jobs.Texts.JobText.Read(json.RootElement, problems)
+            ?? throw new InvalidOperationException(problems.All[0].ToString());
     }
 }
 
