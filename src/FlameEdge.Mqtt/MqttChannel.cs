@@ -32,6 +32,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private readonly RetainedRecheck _recheck;
     private readonly DirectSender? _direct;
     private readonly PresenceFilters _filters;
+    private readonly PresenceQuestions _questions;
     private readonly ConcurrentDictionary<WorkerId, long> _unseen = new();
     private volatile string[] _presenceFilters = [];
     private volatile bool _isJoined;
@@ -54,7 +55,9 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         _hereTopic = session.Topics.Here(endpoint, endpoint.Agent, endpoint.Self);
         _dataFilters = session.Topics.DataFilters(endpoint);
         _filters = new PresenceFilters(session, endpoint);
-        _recheck = new RetainedRecheck(FindMissingAsync, () => _exchange.Peers.Count < _placement.Count, session.Time, session.Logger);
+        _questions = new PresenceQuestions(session, endpoint, _presence);
+        _questions.Start();
+        _recheck = new RetainedRecheck(FindMissingAsync, () => !_placement.Keys.All(_presence.IsConfirmed), session.Time, session.Logger);
         _recheck.Start();
     }
 
@@ -111,6 +114,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         {
             // Subscribe before announcing, so that no packet is sent to a worker that cannot receive it.
             await ListenAsync(cancellationToken);
+            _recheck.Restart();
         }
 
         var note = new HereNote(_session.SessionId, Endpoint.Incarnation, card.Samples)
@@ -198,6 +202,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         }
 
         await _recheck.DisposeAsync();
+        await _questions.DisposeAsync();
         _presence.Dispose();
         await _exchange.DisposeAsync();
     }
@@ -228,7 +233,16 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             && topic.Job == Endpoint.Job
             && (topic.To == Endpoint.Self.Value || topic.To == Endpoint.Role.Value);
         var isOwn = topic.Worker == Endpoint.Self && topic.Agent == Endpoint.Agent;
-        if (isMine && !isOwn)
+        if (!isMine || isOwn)
+        {
+            return;
+        }
+
+        if (PresenceQuestions.IsQuestion(packet))
+        {
+            TakeQuestion(topic);
+        }
+        else
         {
             _exchange.Take(topic.Agent, topic.Worker, packet);
         }
@@ -263,7 +277,12 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     }
 
     /// <summary>Called when the control connection is new, before the retained presence notes arrive again.</summary>
-    internal void Connecting() => _presence.Reconnected();
+    internal void Connecting()
+    {
+        _presence.Reconnected();
+        _questions.Reset();
+        _recheck.Restart();
+    }
 
     /// <summary>Called when one of the connections is usable again.</summary>
     internal void Reconnected() => _exchange.Reconnected();
@@ -295,6 +314,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         _filters.Release();
         _session.Unlisten(this);
         _presence.Clear();
+        _questions.Reset();
         _exchange.Leave();
     }
 
@@ -307,17 +327,37 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private void Arrived(Peer peer)
     {
         _exchange.Arrived(peer);
+        _questions.Found(peer.Worker);
         RepeatPresence();
     }
 
-    // The missing peer may not see this worker either.
-    private Task FindMissingAsync(CancellationToken cancellationToken)
+    // Asks the broker first, and then the peers that are still missing.
+    private async Task FindMissingAsync(CancellationToken cancellationToken)
     {
+        var unseen = _unseen.ToArray().ToDictionary();
+        _unseen.Clear();
         RepeatPresence();
-        return AskAsync(MissingFilters(), cancellationToken);
+        await AskAsync(_filters.Of(Missing(unseen), _presenceFilters), cancellationToken);
+        await _questions.AskAsync(_isJoined ? Missing(unseen) : [], cancellationToken);
     }
 
-    // A node of a cluster can lack a retained message, or keep an old one. A peer that has subscribed gets the repeat in any case.
+    // A channel that places its peers on demand does not know who may need this worker.
+    private void TakeQuestion(DataTopic from)
+    {
+        var isPlaced = _placement.TryGetValue(from.Worker, out var agent) && agent == from.Agent;
+        if (isPlaced || Endpoint.Wanted is not null)
+        {
+            _questions.Answer();
+        }
+
+        if (isPlaced && !_presence.IsConfirmed(from.Worker))
+        {
+            _questions.Heard(from.Worker);
+            _recheck.Hurry();
+        }
+    }
+
+    // The nodes of a cluster often lack a retained message, and older programs ask no questions. So they get a repeat without one.
     private void RepeatPresence()
     {
         if (_isJoined && _session.Options.IsCluster)
@@ -338,18 +378,18 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private void NoteUnseen(WorkerId worker, long incarnation)
     {
         _unseen[worker] = incarnation;
+        _questions.Heard(worker);
         _recheck.Hurry();
     }
 
     // A peer also counts as missing if packets have arrived from a newer incarnation than the one in its presence note.
-    private string[] MissingFilters()
+    private KeyValuePair<WorkerId, AgentId>[] Missing(Dictionary<WorkerId, long> unseen)
     {
         var here = _exchange
-            .Peers.Where(peer => peer.Incarnation >= _unseen.GetValueOrDefault(peer.Worker))
+            .Peers.Where(peer => peer.Incarnation >= unseen.GetValueOrDefault(peer.Worker) && _presence.IsConfirmed(peer.Worker))
             .Select(peer => peer.Worker)
             .ToHashSet();
-        _unseen.Clear();
-        return _filters.Of([.. _placement.Where(peer => !here.Contains(peer.Key))], _presenceFilters);
+        return [.. _placement.Where(peer => !here.Contains(peer.Key))];
     }
 
     // Subscribing makes the broker send the retained messages again. The channel's own subscriptions remain afterwards.

@@ -342,6 +342,9 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     internal Task RetainAsync(string topic, byte[] payload, CancellationToken cancellationToken) =>
         _poster.PostAsync(topic, payload, cancellationToken);
 
+    /// <inheritdoc cref="RetainedPoster.PostAgainAsync"/>
+    internal Task PostAgainAsync(string topic, CancellationToken cancellationToken) => _poster.PostAgainAsync(topic, cancellationToken);
+
     /// <inheritdoc cref="RetainedPoster.RepeatSoon"/>
     internal void RepeatSoon(string topic) => _poster.RepeatSoon(topic);
 

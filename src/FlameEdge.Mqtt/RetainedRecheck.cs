@@ -19,12 +19,27 @@ internal sealed class RetainedRecheck(Func<CancellationToken, Task> ask, Func<bo
 
     private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "Asking for retained messages"));
     private readonly Wakeup _hurry = new();
+    private int _isProven;
+    private volatile bool _hasSlowed;
 
     /// <summary>Starts the checks. Call it once.</summary>
     public void Start() => _tasks.Add(RunAsync);
 
     /// <summary>Requests a check within a second, because a message is known to be missing.</summary>
-    public void Hurry() => _hurry.Send();
+    public void Hurry()
+    {
+        Volatile.Write(ref _isProven, 1);
+        _hurry.Send();
+    }
+
+    /// <summary>Starts again with the shortest pause, because the broker is about to send the messages.</summary>
+    public void Restart()
+    {
+        if (_hasSlowed)
+        {
+            _hurry.Send();
+        }
+    }
 
     public ValueTask DisposeAsync() => _tasks.DisposeAsync();
 
@@ -34,12 +49,14 @@ internal sealed class RetainedRecheck(Func<CancellationToken, Task> ask, Func<bo
         while (true)
         {
             await Task.Delay(s_soonest, time, stopping);
-            var isProven = await _hurry.WaitAsync(pause - s_soonest, time, stopping);
+            var isWoken = await _hurry.WaitAsync(pause - s_soonest, time, stopping);
+            var isProven = Interlocked.Exchange(ref _isProven, 0) == 1;
             pause =
-                isProven ? s_soonest
+                isWoken || isProven ? s_soonest
                 : pause < s_seldom ? pause * 2
                 : s_seldom;
-            if (isProven || isMissing())
+            _hasSlowed = pause > s_soonest;
+            if (isProven || (!isWoken && isMissing()))
             {
                 // The group logs a failure, and the loop continues.
                 await _tasks.Start(AskAsync);

@@ -170,6 +170,24 @@ public sealed class PresenceTable(
         }
     }
 
+    /// <summary>True if the worker is present, and its note and heartbeat have arrived since this process last connected.</summary>
+    internal bool IsConfirmed(WorkerId worker)
+    {
+        lock (_gate)
+        {
+            return _workers.GetValueOrDefault(worker) is { Present: not null, IsHereConfirmed: true, IsAliveConfirmed: true };
+        }
+    }
+
+    /// <summary>The last note and heartbeat of a worker, also if it is not present. Each is null if it is unknown.</summary>
+    internal (HereNote? Note, AliveNote? Sign) LastOf(WorkerId worker, AgentId agent)
+    {
+        lock (_gate)
+        {
+            return (_workers.GetValueOrDefault(worker)?.Note, _alive.GetValueOrDefault(agent));
+        }
+    }
+
     private Entry EntryOf(WorkerId worker, AgentId agent)
     {
         if (!_workers.TryGetValue(worker, out var entry))
