@@ -14,6 +14,9 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     // Recheck after one and three seconds, to find messages that were retained at the moment of the subscription.
     private const int Rechecks = 2;
 
+    // A retained message follows the confirmation of its subscription within this time.
+    private static readonly TimeSpan s_retainedBehind = TimeSpan.FromMilliseconds(250);
+
     private readonly Lock _gate = new();
     private readonly List<Watcher> _watchers = [];
     private readonly ConcurrentDictionary<BulletinTopic, ReadOnlyMemory<byte>> _signed = [];
@@ -53,12 +56,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var watcher = new Watcher(topic, Queues.DropOldest<Bulletin>(topic.MaxWaiting, "notices"));
-        lock (_gate)
-        {
-            _watchers.Add(watcher);
-        }
-
+        var watcher = AddWatcher(topic);
         string[] filter = [session.Topics.Notice(topic)];
         await using var recheck = new RetainedRecheck(
             token => session.Control.RenewAsync(filter, token),
@@ -77,17 +75,15 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
         }
         finally
         {
-            lock (_gate)
-            {
-                _watchers.Remove(watcher);
-            }
-
+            RemoveWatcher(watcher);
             await session.Control.UnsubscribeAsync(filter, CancellationToken.None);
         }
     }
 
     public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
-        this.FirstAsync(topic, bound, time, cancellationToken);
+        session.Options.Profile.FewSubscriptions && HasWildcardFor(topic)
+            ? ReadBrieflyAsync(topic, bound, cancellationToken)
+            : this.FirstAsync(topic, bound, time, cancellationToken);
 
     /// <summary>Checks the signature of a message and passes the message to the watchers of its topic.</summary>
     internal void Deliver(BulletinTopic topic, byte[] message) => Deliver(signer.Read(topic, session.Topics.Place(topic), message));
@@ -119,11 +115,103 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
         }
     }
 
+    // Controllers and tools read a topic for each agent. These reads take turns, and a later message arrives through the wildcard. The
+    // wait for a turn does not count for the bound, or a message of a large fleet would seem to be missing.
+    private async Task<Bulletin?> ReadBrieflyAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken)
+    {
+        var watcher = AddWatcher(topic);
+        using var deadline = new Deadline(Timeout.InfiniteTimeSpan, time, cancellationToken);
+        try
+        {
+            await session.Control.Reads.InTurnAsync(
+                () =>
+                {
+                    deadline.Restart(bound);
+                    return SubscribeBrieflyAsync(watcher, deadline.Token);
+                },
+                cancellationToken
+            );
+            var found = watcher.TakeNewest();
+            while (found is null && await watcher.Notices.Reader.WaitToReadAsync(deadline.Token))
+            {
+                found = watcher.TakeNewest();
+            }
+
+            return found;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return watcher.TakeNewest();
+        }
+        finally
+        {
+            RemoveWatcher(watcher);
+        }
+    }
+
+    private async Task SubscribeBrieflyAsync(Watcher watcher, CancellationToken cancellationToken)
+    {
+        string[] filter = [session.Topics.Notice(watcher.Topic)];
+        try
+        {
+            await session.Control.SubscribeOrRetryAsync(filter, cancellationToken);
+            await Deadline.TryAsync(
+                s_retainedBehind,
+                time,
+                token => watcher.Notices.Reader.WaitToReadAsync(token).AsTask(),
+                cancellationToken
+            );
+        }
+        finally
+        {
+            await session.Control.UnsubscribeAsync(filter, CancellationToken.None);
+        }
+    }
+
+    private bool HasWildcardFor(BulletinTopic topic)
+    {
+        lock (_gate)
+        {
+            return _watchers.Exists(watcher => watcher.Topic != topic && watcher.Topic.Covers(topic));
+        }
+    }
+
+    private Watcher AddWatcher(BulletinTopic topic)
+    {
+        var watcher = new Watcher(topic, Queues.DropOldest<Bulletin>(topic.MaxWaiting, "notices"));
+        lock (_gate)
+        {
+            _watchers.Add(watcher);
+        }
+
+        return watcher;
+    }
+
+    private void RemoveWatcher(Watcher watcher)
+    {
+        lock (_gate)
+        {
+            _watchers.Remove(watcher);
+        }
+    }
+
     private sealed record Watcher(BulletinTopic Topic, Channel<Bulletin> Notices)
     {
         private readonly Dictionary<BulletinTopic, Bulletin> _last = [];
 
         public int Rechecks { get; set; }
+
+        /// <summary>Empties the queue and returns its last message; null if there is none, or if it is a deletion.</summary>
+        public Bulletin? TakeNewest()
+        {
+            Bulletin? newest = null;
+            while (Notices.Reader.TryRead(out var notice))
+            {
+                newest = notice.Json.IsEmpty ? null : notice;
+            }
+
+            return newest;
+        }
 
         public bool IsNews(Bulletin notice)
         {

@@ -16,9 +16,6 @@ namespace FlameEdge.Mqtt;
 /// <summary>A worker's end of a channel over MQTT. It maps the worker's presence and packets to topics.</summary>
 internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, IChannelDiagnostics, IPacketPort
 {
-    // The number of subscriptions that are added at a time to read retained messages again.
-    private const int AskedAtOnce = 16;
-
     // The bytes that a topic of up to 256 bytes and the packet's properties may add to a payload.
     private const int PacketOverhead = 512;
 
@@ -299,6 +296,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             await _session.Bulk.SubscribeAsync(_dataFilters, cancellationToken);
             held = _presenceFilters;
             await _session.Control.SubscribeAsync(held, cancellationToken);
+            await AskAsync(_filters.Unread(held), cancellationToken);
         }
         catch
         {
@@ -395,21 +393,13 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     // Subscribing makes the broker send the retained messages again. The channel's own subscriptions remain afterwards.
     private async Task AskAsync(IEnumerable<string> wanted, CancellationToken cancellationToken)
     {
-        foreach (var batch in wanted.Chunk(AskedAtOnce).TakeWhile(_ => _isJoined))
+        try
         {
-            try
-            {
-                await _session.Control.SubscribeAsync(batch, cancellationToken);
-            }
-            catch (ChannelException)
-            {
-                // The link logs missing rights, and the next recheck asks again.
-                return;
-            }
-            finally
-            {
-                await _session.Control.UnsubscribeAsync(batch, cancellationToken);
-            }
+            await _session.Control.Reads.ReadAsync(wanted.TakeWhile(_ => _isJoined), cancellationToken);
+        }
+        catch (ChannelException)
+        {
+            // The link logs missing rights, and the next recheck asks again.
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt.Connecting;
@@ -39,6 +40,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private readonly MqttTrafficCounter _traffic = new();
     private readonly Lock _gate = new();
     private readonly HashSet<string> _skipped = [];
+    private readonly ConcurrentDictionary<string, bool> _leftovers = new(StringComparer.Ordinal);
     private readonly TaskGroup _tasks;
     private readonly PacketLimit _limit;
     private int _announcedBytes = int.MaxValue;
@@ -77,6 +79,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         _current = new(time);
         _lastActivity = time.GetTimestamp();
         Speed = new LineSpeed(time);
+        Reads = new(this, options.Profile.FewSubscriptions);
         _tasks = new TaskGroup(FailureLog.Of(logger, $"The broker connection {clientId}"));
         _subscriptions = new Subscriptions(clientId, _current, time, logger, _tasks);
         var refusedTopics = new RefusedTopics(time);
@@ -127,6 +130,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
 
     /// <summary>Measures how fast the broker acknowledges packets.</summary>
     public LineSpeed Speed { get; }
+
+    /// <summary>Reads retained messages without keeping a subscription for each.</summary>
+    public ReadsByName Reads { get; }
 
     /// <summary>The time from the first to the last byte of the last large packet.</summary>
     public TimeSpan PacketTime => _current.Live?.PacketTime ?? TimeSpan.Zero;
@@ -189,13 +195,17 @@ internal sealed partial class MqttLink : IAsyncDisposable
     {
         var unused = _subscriptions.Release(removed);
 
-        // While disconnected, nothing needs to be sent: released filters are not renewed, and extra filters in a persistent session are
-        // harmless.
+        // If the connection is lost now, a persistent session keeps the filters. That matters only if the broker allows few.
+        foreach (var filter in _options.Profile.FewSubscriptions ? unused : [])
+        {
+            _leftovers[filter] = true;
+        }
+
         if (_current.Live is { } connection)
         {
             try
             {
-                await connection.UnsubscribeAsync(unused, cancellationToken);
+                await RemoveAsync(connection, unused, cancellationToken);
             }
             catch (Exception exception) when (ConnectionTrouble.Is(exception))
             {
@@ -283,10 +293,20 @@ internal sealed partial class MqttLink : IAsyncDisposable
 
     private void RecordActivity() => Interlocked.Exchange(ref _lastActivity, _time.GetTimestamp());
 
+    private async Task RemoveAsync(MqttConnection connection, IReadOnlyList<string> filters, CancellationToken cancellationToken)
+    {
+        await connection.UnsubscribeAsync(filters, cancellationToken);
+        foreach (var filter in filters)
+        {
+            _leftovers.TryRemove(filter, out _);
+        }
+    }
+
     private async Task PrepareAsync(MqttConnection connection, CancellationToken cancellationToken)
     {
         Version = connection.IsOldVersion ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
         _connecting();
+        await RemoveAsync(connection, [.. _leftovers.Keys], cancellationToken);
         var renewed = await _subscriptions.RenewAsync(connection, cancellationToken);
         await _connectedFirst(connection).WaitAsync(cancellationToken);
         await _subscriptions.CompleteAsync(connection, renewed, cancellationToken);

@@ -16,11 +16,17 @@ internal sealed class PresenceFilters(MqttSession session, ChannelEndpoint endpo
 
     private BrokerProfile Profile => session.Options.Profile;
 
-    // Some brokers send no retained messages for wildcards, and others allow only a few subscriptions.
+    // Some brokers send no retained messages for wildcards, and others allow only a few subscriptions. With both limits, an
+    // only peer is named, so that a trainer does not receive the notes of all trainers. The controller, which reports refusals, needs
+    // its subscriptions for many jobs.
     private int AlwaysNamed =>
-        Profile.ExactRetained ? int.MaxValue
-        : Profile.FewSubscriptions ? 0
-        : FewPeers;
+        Profile switch
+        {
+            { FewSubscriptions: true, ExactRetained: true } when !endpoint.ReportsRefusals => 1,
+            { FewSubscriptions: true } => 0,
+            { ExactRetained: true } => int.MaxValue,
+            _ => FewPeers,
+        };
 
     /// <summary>The filters to hold for the current placement. <see cref="Release"/> ends their use.</summary>
     public string[] Choose()
@@ -31,8 +37,15 @@ internal sealed class PresenceFilters(MqttSession session, ChannelEndpoint endpo
         var namesSigns = agents.Count <= AlwaysNamed || (!Profile.FewSubscriptions && session.NamedSigns.TryHold(this, agents.Count));
         var notes = peers.Count <= AlwaysNamed ? peers.Select(NoteOf) : [Topics.AnyHere(endpoint)];
         var signs = namesSigns ? agents.Select(Topics.Alive) : [Topics.AnyAlive()];
-        return [.. notes.Concat(signs).Append(Topics.Here(endpoint, endpoint.Agent, endpoint.Self)).Distinct(StringComparer.Ordinal)];
+
+        // Here the reads by name need the room, and the wildcard shows changes of the worker's own note too.
+        string[] own = Profile.ExactRetained && peers.Count > AlwaysNamed ? [] : [Topics.Here(endpoint, endpoint.Agent, endpoint.Self)];
+        return [.. notes.Concat(signs).Concat(own).Distinct(StringComparer.Ordinal)];
     }
+
+    /// <summary>The peers' topics whose retained messages the held filters do not bring.</summary>
+    public IEnumerable<string> Unread(string[] held) =>
+        Profile.ExactRetained ? Of(endpoint.Placement, held).Except(held, StringComparer.Ordinal) : [];
 
     /// <summary>Frees this channel's share of named heartbeat subscriptions for the session's other channels.</summary>
     public void Release() => session.NamedSigns.Release(this);
@@ -41,7 +54,8 @@ internal sealed class PresenceFilters(MqttSession session, ChannelEndpoint endpo
     /// <param name="held">The channel's filters. A wildcard among them is used if most peers are wanted.</param>
     public string[] Of(IReadOnlyCollection<KeyValuePair<WorkerId, AgentId>> peers, string[] held)
     {
-        var takesWildcards = peers.Count > 0 && (Profile.FewSubscriptions || 2 * peers.Count > endpoint.Placement.Count);
+        var takesWildcards =
+            peers.Count > 0 && !Profile.ExactRetained && (Profile.FewSubscriptions || 2 * peers.Count > endpoint.Placement.Count);
         return
         [
             .. Either(Topics.AnyHere(endpoint), peers.Select(NoteOf)),

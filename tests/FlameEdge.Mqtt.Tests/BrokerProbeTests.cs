@@ -160,7 +160,9 @@ public sealed class BrokerProbeTests
         );
         var hosted = found with { Subscriptions = 50, FewSubscriptions = true };
         Assert.EndsWith("17 jobs can run at once, with any number of agents", BrokerNeeds.FleetSizeOf(hosted), StringComparison.Ordinal);
-        Assert.EndsWith("can have 17 agents", BrokerNeeds.FleetSizeOf(hosted with { ExactRetained = true }), StringComparison.Ordinal);
+        var exact = hosted with { ExactRetained = true };
+        Assert.Equal(BrokerNeeds.FleetSizeOf(hosted), BrokerNeeds.FleetSizeOf(exact));
+        Assert.Contains(": 8 jobs", BrokerNeeds.FleetSizeOf(exact with { Subscriptions = 40 }), StringComparison.Ordinal);
     }
 
     private static Task<ProbeClient> LateAsync(MqttOptions options) =>

@@ -1,3 +1,5 @@
+using FlameEdge.Mqtt.Connecting;
+
 namespace FlameEdge.Mqtt.Probing;
 
 /// <summary>The features that FlameEdge needs from any broker.</summary>
@@ -18,17 +20,19 @@ internal static class BrokerNeeds
     // The controller's own subscriptions, with room for its certificate renewal, trials of models, and one tool.
     private const int ControllerSubscriptions = 16;
 
-    // On a channel, with wildcards for its members. Without them, each member costs two.
+    // The most that a job's channel costs on one of the controller's connections, with any number of members.
     private const int ChannelSubscriptions = 2;
 
     /// <summary>Describes the fleet that the broker's limit on subscriptions allows; null if the probe has found no limit.</summary>
     public static string? FleetSizeOf(BrokerFindings found)
     {
-        var room = Math.Max(0, found.Subscriptions - ControllerSubscriptions) / ChannelSubscriptions;
-        var limit = $"a client may have {found.Subscriptions} subscriptions";
-        return !found.FewSubscriptions ? null
-            : found.ExactRetained ? $"{limit}, and wildcards bring no retained messages: all running jobs together can have {room} agents"
-            : $"{limit}: {room} jobs can run at once, with any number of agents";
+        var room = found.Subscriptions - ControllerSubscriptions;
+
+        // If wildcards bring no retained messages, reads by name need room on the control connection, where a job then costs only one.
+        var jobs = Math.Max(0, Math.Min(room / ChannelSubscriptions, found.ExactRetained ? room - ReadsByName.MaxSubscriptions : room));
+        return found.FewSubscriptions
+            ? $"a client may have {found.Subscriptions} subscriptions: {jobs} jobs can run at once, with any number of agents"
+            : null;
     }
 
     /// <summary>Returns each need that a broker does not meet, with its consequence.</summary>

@@ -42,10 +42,10 @@ internal sealed class CertificateBoard(MqttSession session)
     /// <exception cref="ChannelException">The broker refuses the subscription.</exception>
     public async Task ReadAsync(IReadOnlyCollection<string> names, TimeSpan limit, CancellationToken cancellationToken)
     {
-        await ReadFiltersAsync([_topics.All], limit, cancellationToken);
+        await ReadNotesAsync([], limit, cancellationToken);
         if (_members.IsEmpty && names.Count > 0)
         {
-            await ReadFiltersAsync([.. names.Select(name => _topics.Of(name, name))], limit, cancellationToken);
+            await ReadNotesAsync(names, limit, cancellationToken);
         }
     }
 
@@ -62,8 +62,9 @@ internal sealed class CertificateBoard(MqttSession session)
             cancellationToken
         );
 
-    private async Task ReadFiltersAsync(string[] filters, TimeSpan limit, CancellationToken cancellationToken)
+    private async Task ReadNotesAsync(IEnumerable<string> names, TimeSpan limit, CancellationToken cancellationToken)
     {
+        string[] filters = [_topics.All];
         var arrived = new Wakeup();
         await Deadline.TryAsync(limit, session.Time, token => TaskGroup.RunAsync(token, TakeAsync, UntilQuietAsync), cancellationToken);
 
@@ -80,6 +81,7 @@ internal sealed class CertificateBoard(MqttSession session)
         {
             // Start the wait for a pause only after the broker has confirmed the subscription, because the network may be slow.
             await session.Bulk.RenewAsync(filters, token);
+            await session.Bulk.Reads.ReadAsync(names.Select(name => _topics.Of(name, name)), token);
             while (await arrived.WaitAsync(s_quiet, session.Time, token))
             {
                 // More notes may follow.

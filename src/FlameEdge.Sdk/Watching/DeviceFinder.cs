@@ -101,7 +101,7 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
                 {
                     held.Enqueue(topics);
                     await session.Control.SubscribeAsync(topics, cancellationToken);
-                    if (held.Count > MaxRequestsHeld)
+                    if (held.Count > (session.Options.Profile.FewSubscriptions ? 1 : MaxRequestsHeld))
                     {
                         await session.Control.UnsubscribeAsync(held.Dequeue(), cancellationToken);
                     }

@@ -22,7 +22,10 @@ public static class AgentCrowd
     private const int ConnectingAtOnce = 16;
 
     /// <summary>Runs agents <c>crowd-FIRST</c> and following, each with a dataset <c>rows-N</c> on board, until SIGTERM.</summary>
-    /// <remarks>If it is paced, the top aggregator prints a line after each round, and waits for a line of input.</remarks>
+    /// <remarks>
+    /// If it is paced, the top aggregator prints a line after each round, and waits for a line of input. The variable
+    /// <c>CROWD_BROKER_PROFILE</c> may name a broker's profile.
+    /// </remarks>
     public static async Task RunAsync(string broker, int first, int count, string folder, bool isPaced)
     {
         using var stopping = new CancellationTokenSource();
@@ -52,7 +55,12 @@ public static class AgentCrowd
         await connecting.WaitAsync(cancellationToken);
         var name = new AgentId($"crowd-{index}");
         await using var session = await MqttSession.ConnectAsync(
-            new MqttOptions { Broker = new Uri(broker), StartTimeout = TimeSpan.FromMinutes(1) },
+            new MqttOptions
+            {
+                Broker = new Uri(broker),
+                BrokerProfile = Environment.GetEnvironmentVariable("CROWD_BROKER_PROFILE"),
+                StartTimeout = TimeSpan.FromMinutes(1),
+            },
             name,
             cancellationToken: cancellationToken
         );
