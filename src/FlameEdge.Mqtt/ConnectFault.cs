@@ -83,6 +83,17 @@ internal static class ConnectFault
     /// <summary>Why an attempt to connect has failed, in a few words.</summary>
     public static string ReasonOf(Exception cause) => IsSilence(cause) ? "no answer" : Innermost(cause).Message.TrimEnd('.');
 
+    /// <summary>True if an attempt has failed over a login or a certificate, so that the next one will probably fail too.</summary>
+    public static bool IsRefusal(Exception? cause, MqttOptions options) =>
+        cause switch
+        {
+            MqttRefusedException refusal => !refusal.IsTemporary,
+
+            // A cluster that has just lost a node also ends connections after the handshake.
+            CredentialsException mistrust => mistrust.IsOfHandshake && (mistrust.IsCertain || !options.IsCluster),
+            _ => WebRefusal.IsOfLogin(cause),
+        };
+
     /// <summary>True if an attempt has run out of time.</summary>
     public static bool IsSilence(Exception cause) =>
         cause is TimeoutException or TimeoutRejectedException or OperationCanceledException or MqttCommunicationTimedOutException

@@ -10,4 +10,7 @@ internal sealed class CredentialsException(string message, Exception? inner = nu
     /// True if a retry cannot succeed until a person changes something. False if the credentials are only the most likely cause.
     /// </summary>
     public bool IsCertain { get; init; } = true;
+
+    /// <summary>True if a TLS handshake has shown the fault, and false if a local file cannot be used.</summary>
+    public bool IsOfHandshake { get; init; }
 }

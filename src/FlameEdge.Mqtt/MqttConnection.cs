@@ -140,7 +140,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
         catch (Exception exception) when (ConnectFault.OfTrust(exception, attempt, options) is { } mistrust)
         {
-            throw new CredentialsException(mistrust.Message, exception) { IsCertain = mistrust.IsCertain };
+            throw new CredentialsException(mistrust.Message, exception) { IsCertain = mistrust.IsCertain, IsOfHandshake = true };
         }
 
         if (answer.ResultCode != MqttClientConnectResultCode.Success)

@@ -56,7 +56,7 @@ internal sealed partial class ConnectionKeeper(
             MqttConnection connection;
             try
             {
-                connection = await ConnectInTimeAsync(Retries(_policy.AtStart, ConnectionTrouble.Is), options.StartTimeout);
+                connection = await ConnectInTimeAsync(Retries(_ => _policy.AtStart(), ConnectionTrouble.Is), options.StartTimeout);
             }
             catch (Exception exception) when (IsFailure(exception) && ConnectFault.IsSilence(last ?? exception))
             {
@@ -89,14 +89,14 @@ internal sealed partial class ConnectionKeeper(
         }
     }
 
-    private ResiliencePipeline Retries(Func<TimeSpan> pause, Func<Exception, bool> isRetried) =>
+    private ResiliencePipeline Retries(Func<Exception?, TimeSpan> pause, Func<Exception, bool> isRetried) =>
         new ResiliencePipelineBuilder { TimeProvider = time, Name = $"reconnect {clientId}" }
             .AddRetry(
                 new RetryStrategyOptions
                 {
                     ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is { } exception && isRetried(exception)),
                     MaxRetryAttempts = int.MaxValue,
-                    DelayGenerator = _ => ValueTask.FromResult<TimeSpan?>(pause()),
+                    DelayGenerator = attempt => ValueTask.FromResult<TimeSpan?>(pause(attempt.Outcome.Exception)),
                 }
             )
             .AddTimeout(options.ConnectTimeout)
@@ -124,7 +124,7 @@ internal sealed partial class ConnectionKeeper(
     private async Task RunAsync(MqttConnection connection, CancellationToken stopping)
     {
         // No error ends the attempts: without a connection, the agent cannot be reached or repaired.
-        var retries = Retries(_policy.AfterFailure, static _ => true);
+        var retries = Retries(failure => _policy.AfterFailure(ConnectFault.IsRefusal(failure, options)), static _ => true);
         long? lostBefore = null;
         while (true)
         {

@@ -26,6 +26,7 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     private int _unproved;
     private int _attempts;
     private int _quickUsed;
+    private int _refusals;
 
     /// <summary>The number of broker addresses. The pause doubles only once in each pass through them.</summary>
     public int Addresses { get; init; } = 1;
@@ -49,6 +50,7 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     public TimeSpan AfterLoss(LossKind kind, TimeSpan lifetime)
     {
         (_unproved, _attempts, _quickUsed) = lifetime < Proved ? (_unproved + 1, 0, _quickUsed) : (0, 0, 0);
+        _refusals = 0;
         if (isSet)
         {
             return kind == LossKind.NameTaken ? atMost : Grown();
@@ -68,8 +70,10 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     }
 
     /// <summary>The pause after an attempt to connect has failed.</summary>
-    public TimeSpan AfterFailure()
+    /// <param name="isRefused">True if a login or a certificate was refused. Each such attempt costs a TLS handshake.</param>
+    public TimeSpan AfterFailure(bool isRefused = false)
     {
+        _refusals = isRefused ? _refusals + 1 : 0;
         _attempts++;
         return isSet ? Grown() : Within(TakeQuick() ? s_nextNode : Doubled());
     }
@@ -81,10 +85,10 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
         return isLeft;
     }
 
-    // Only short-lived connections double the pause. A broker's outage must not delay its clients' return.
+    // Only short-lived connections and refusals double the pause. A broker's outage must not delay its clients' return.
     private (TimeSpan Least, TimeSpan Most) Doubled()
     {
-        var factor = 1 << Math.Clamp(_unproved - 1, 0, 3);
+        var factor = 1 << Math.Clamp(Math.Max(_unproved, _refusals) - 1, 0, 3);
         var least = s_further.Least * factor;
         var most = s_further.Most * factor;
         return most < s_longest.Most ? (least, most) : s_longest;

@@ -25,6 +25,10 @@ internal static class WebRefusal
         return null;
     }
 
+    /// <summary>True if a web server or proxy asks for a login.</summary>
+    public static bool IsOfLogin(Exception? failure) =>
+        failure is not null && (StatusOf(failure) is 401 or 403 or 407 || IsOfLogin(failure.InnerException));
+
     // The exception has the status only in its text, whose words differ in a program that is compiled ahead of time.
     private static int? StatusOf(Exception cause) =>
         cause switch

@@ -21,6 +21,25 @@ public sealed class ConnectFaultTests
             ConnectFault.AfterHandshake(alert, OptionsOf(isCluster))
         );
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Only_a_refused_login_or_certificate_is_a_refusal(bool isCluster)
+    {
+        (Exception Cause, bool IsRefusal)[] cases =
+        [
+            (new MqttRefusedException("NotAuthorized"), true),
+            (new MqttRefusedException("ServerBusy") { IsTemporary = true }, false),
+            (new CredentialsException("an alert") { IsOfHandshake = true }, true),
+            (new CredentialsException("cut off") { IsOfHandshake = true, IsCertain = false }, !isCluster),
+            (new CredentialsException("a missing file"), false),
+            (new IOException("a proxy", new HttpRequestException("", null, System.Net.HttpStatusCode.Forbidden)), true),
+            (new TimeoutException(), false),
+        ];
+
+        Assert.All(cases, one => Assert.Equal(one.IsRefusal, ConnectFault.IsRefusal(one.Cause, OptionsOf(isCluster))));
+    }
+
     private static MqttOptions OptionsOf(bool isCluster) =>
         new()
         {

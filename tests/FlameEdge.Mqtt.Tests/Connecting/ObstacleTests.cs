@@ -154,6 +154,21 @@ public sealed class ObstacleTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_connection_whose_login_is_refused_tries_at_most_twice_a_minute_and_returns()
+    {
+        _line.Answer(PacketType.ConnAck, NotAuthorized, times: Always);
+        _line.EndOne(BulkConnection);
+        await _clock.SkipPausesAsync(s_longestPause, () => _line.Connects >= 6);
+        var start = _clock.Elapsed;
+
+        await _clock.SkipPausesAsync(s_longestPause, () => _line.Connects >= 10);
+
+        Assert.InRange((_clock.Elapsed - start).TotalMinutes, 2, 4);
+        _line.ClearRules();
+        await _clock.SkipPausesAsync(s_longestPause, () => _session.IsListening);
+    }
+
+    [Fact]
     public async Task The_answer_to_a_ping_ends_the_quiet()
     {
         _clock.Advance(TimeSpan.FromSeconds(3));

@@ -46,6 +46,23 @@ public sealed class ReconnectPolicyTests
             return policy.AfterLoss(LossKind.Line, s_short);
         });
 
+    [Theory]
+    [InlineData(1, true, 6, 12)]
+    [InlineData(2, true, 12, 24)]
+    [InlineData(3, true, 24, 48)]
+    [InlineData(100, true, 30, 60)]
+    [InlineData(100, false, 6, 12)]
+    public void Refusals_double_the_pause_up_to_a_minute_until_an_outage(int attempts, bool isLastRefused, double least, double most) =>
+        AssertWithin(least, most, policy =>
+        {
+            for (var attempt = 1; attempt < attempts; attempt++)
+            {
+                policy.AfterFailure(isRefused: true);
+            }
+
+            return policy.AfterFailure(isLastRefused);
+        });
+
     [Fact]
     public void A_connection_that_lasted_10_s_forgets_earlier_losses() => AssertWithin(0, 7, policy =>
         {
