@@ -168,6 +168,23 @@ public class OutageTests
         Assert.Equal((JobPhase.Running, null, null), (fleet.Status().State, fleet.Status().Reason, fleet.Status().Missing));
     }
 
+    [Theory]
+    [InlineData("aggregator_0")]
+    [InlineData("trainer_1")]
+    public void The_reason_of_a_waiting_job_has_the_subscription_that_the_broker_refuses_a_worker(string worker)
+    {
+        const string Refusal = "the broker refuses a subscription (QuotaExceeded)";
+        var fleet = ScriptedFleet.Running();
+        var agent = fleet.Core.Lives["demo"].Record.Workers.Single(one => one.Id == worker).Agent!;
+
+        fleet.Report(agent, WorkPhase.Waiting, Refusal);
+        fleet.Pass(5);
+
+        Assert.Equal(JobPhase.Waiting, fleet.Status().State);
+        Assert.Contains(worker, fleet.Status().Reason, StringComparison.Ordinal);
+        Assert.EndsWith(Refusal, fleet.Status().Reason, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_job_whose_quorum_is_there_runs_on_and_still_names_who_is_missing()
     {

@@ -9,9 +9,13 @@ internal static class JobReasons
     /// <summary>A reason, followed by the unplaced workers and why each agent refused them.</summary>
     public static string WithUnplaced(string reason, JobRecord record) => With(reason, Unplaced(record));
 
-    /// <summary>A reason, followed by the workers that agents have refused and why.</summary>
-    public static string WithRefused(string reason, JobRecord record) =>
-        record.Workers.Exists(static worker => worker.MissingWhy == "refused") ? WithUnplaced(reason, record) : reason;
+    /// <summary>A reason, followed by the workers that agents have refused or that must wait, and why.</summary>
+    public static string WithRefused(string reason, JobRecord record)
+    {
+        var refused = record.Workers.Exists(static worker => worker.MissingWhy == "refused") ? Unplaced(record) : [];
+        var waiting = record.Workers.Where(static worker => worker is { MissingWhy: "waiting", Why: not null });
+        return With(reason, refused.Concat(waiting.Select(static worker => (worker.Id, worker.Why!))));
+    }
 
     /// <summary>A reason, followed by all workers that took no part at the end and why.</summary>
     public static string WithMissing(string reason, JobRecord record) =>
