@@ -9,8 +9,12 @@ internal sealed record DeviceReading(DeviceId Id)
     /// <summary>The device's state; null if there is no retained state.</summary>
     public Posted<LiveState>? State { get; init; }
 
-    /// <summary>The device's alarm; null if there is none.</summary>
-    public Posted<LiveAlarm>? Alarm { get; init; }
+    /// <summary>The device's alarm, if any. A newer state without an alarm ends it, because a deletion can get lost.</summary>
+    public Posted<LiveAlarm>? Alarm
+    {
+        get => State?.Value is { Alarm: false } state && state.Time > (field?.Value.Renewed ?? field?.Value.Time) ? null : field;
+        init;
+    }
 
     /// <summary>The open question about the device; null if there is none.</summary>
     public Posted<LiveQuestion>? Question { get; init; }

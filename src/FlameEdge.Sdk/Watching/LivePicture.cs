@@ -22,7 +22,8 @@ internal sealed class LivePicture
         var device = known ?? new(id) { IsLost = _lost.Contains(id.Agent) };
         device = message.Topic.Kind switch
         {
-            LiveKind.State when message.Payload.IsEmpty => device with { State = null },
+            // An alarm that the state has ended stays ended.
+            LiveKind.State when message.Payload.IsEmpty => device with { State = null, Alarm = device.Alarm },
             LiveKind.State when Posted<LiveState>.Read(message.Payload, LiveJson.Default.LiveState) is { Value.Device: not null } state =>
                 device with
                 {

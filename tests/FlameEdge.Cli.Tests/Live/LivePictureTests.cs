@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Live;
 using FlameEdge.Watching;
@@ -24,6 +25,22 @@ public class LivePictureTests
             [DeviceCondition.Alarm, DeviceCondition.Ok],
             _picture.Take(new("line-1"), isLost: false).Select(device => device.Condition)
         );
+    }
+
+    [Theory]
+    [InlineData("11:59:59", false, true)]
+    [InlineData("12:00:00", false, true)]
+    [InlineData("12:00:01", true, true)]
+    [InlineData("12:00:01", false, false)]
+    public void Only_a_newer_state_without_an_alarm_ends_an_alarm_in_either_order(string time, bool hasAlarm, bool stays)
+    {
+        var json = JsonSerializer.Deserialize<JsonObject>(StateOf("press-1", text: hasAlarm ? "unusual" : "").Payload.Span) ?? [];
+        json["time"] = $"2026-03-01T{time}Z";
+        var state = Message("press-1", "line-1", LiveKind.State, json.ToJsonString());
+        var alarm = AlarmOf("press-1", "press-1: unusual");
+
+        Assert.All(Of(state, alarm).Concat(Of(alarm, state)), device => Assert.Equal(stays, device.Alarm is not null));
+        Assert.Equal(stays ? 1 : 0, Of(alarm, state, Message("press-1", "line-1", LiveKind.State, "")).Count);
     }
 
     [Fact]
