@@ -38,6 +38,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     private readonly NameClaim _name;
     private readonly StateWill? _stateWill;
     private readonly RetainedRefresh _refresh;
+    private readonly RetainedDeletions _deletions;
     private readonly CredentialsWatch _watch;
     private readonly MqttTopicFeed _feed;
     private readonly SessionObstacles _obstacles;
@@ -65,14 +66,10 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         var connects = Connects = new ClientOptionsBuilder(options, agent, time);
         _name = new NameClaim(time);
         var runs = new RunSigns(options.Run);
-        _poster = new RetainedPoster(
-            _originals,
-            (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token),
-            time,
-            logger,
-            _tasks
-        );
-        _refresh = new(_originals, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time);
+        _poster = new RetainedPoster(_originals, TryRetainAsync, time, logger, _tasks);
+        _refresh = new(_originals, TryRetainAsync, time);
+        _deletions = new(_originals, TryRetainAsync, time);
+        _tasks.Add(_deletions.RunAsync);
         _presence = new OwnPresence(_aliveTopic, SessionId, options, _name, runs, _originals, _poster, logger);
 
         // Brokers that bind client ids to users accept the user's name, optionally followed by an underscore and a suffix.
@@ -348,12 +345,31 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <inheritdoc cref="RetainedPoster.RepeatSoon"/>
     internal void RepeatSoon(string topic) => _poster.RepeatSoon(topic);
 
-    /// <summary>Deletes a retained message.</summary>
+    /// <summary>Deletes a retained message. The deletion of an own message is repeated after a reconnect.</summary>
     internal Task ClearAsync(string topic, CancellationToken cancellationToken)
     {
         _originals.Drop(topic);
+        if (IsOwn(topic))
+        {
+            _deletions.Add(topic);
+        }
+
         return Control.PublishAsync(topic, ReadOnlyMemory<byte>.Empty, retain: true, cancellationToken);
     }
+
+    // Another program may have written any other topic since the deletion. Runs that are started by hand can share their names.
+    private bool IsOwn(string topic) =>
+        _options is { Run: null, IsVisit: false }
+        && Topics.Read(topic) switch
+        {
+            LiveDataTopic live => live.Topic.Agent == Agent,
+            HereTopic here => here.Agent == Agent,
+            NoticeTopic notice => notice.Topic.Job is not null && notice.Topic.Agent == Agent,
+            _ => TopicScheme.ReadDiscovery(topic)?.Agent == Agent,
+        };
+
+    private Task<bool> TryRetainAsync(string topic, byte[] payload, CancellationToken cancellationToken) =>
+        Control.TryPublishAsync(topic, payload, retain: true, cancellationToken);
 
     private void StartRenewal()
     {
@@ -383,6 +399,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     private void OnControlConnected()
     {
         _refresh.Connected();
+        _deletions.Connected();
         OnConnected();
     }
 
