@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
 using FlameEdge.Mqtt.Signing;
 using FlameEdge.Waiting;
 
@@ -9,7 +10,7 @@ namespace FlameEdge.Mqtt;
 
 /// <summary>Publishes and watches the fleet's retained messages and events over a session's control connection.</summary>
 /// <remarks>An unchanged retained message is delivered once, even if it arrives again after a reconnect or for another watcher.</remarks>
-internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, TimeProvider time) : IBulletin
+internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, TimeProvider time) : IBulletin, IRepairingBulletin
 {
     // Recheck after one and three seconds, to find messages that were retained at the moment of the subscription.
     private const int Rechecks = 2;
@@ -44,6 +45,14 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
         _signed.TryRemove(topic, out _);
         return session.ClearAsync(session.Topics.Notice(topic), cancellationToken);
     }
+
+    public void RepeatAlive() => session.RepeatSoon(session.Topics.Alive(session.Agent));
+
+    public Task<string?> PostForAgentsAsync(IReadOnlyList<Bulletin> notices, CancellationToken cancellationToken) =>
+        session.Short.PublishAsync(
+            notices.Select(notice => MqttLink.ToMessage(session.Topics.Notice(notice.Topic), new(notice.Json), !RepeatRequest.Is(notice))),
+            cancellationToken
+        );
 
     /// <summary>Signs the retained messages again with a new certificate, because the old one will expire.</summary>
     public async Task SignAgainAsync(CancellationToken cancellationToken)
@@ -91,11 +100,13 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     /// <summary>Passes a message to the watchers of its topic.</summary>
     internal void Deliver(Bulletin notice)
     {
+        // Only the agent that is asked reads a request. For other watchers it just makes the answer count as news.
+        var isHidden = RepeatRequest.Is(notice) && notice.Topic != BulletinTopic.OfFleet(session.Agent, BulletinKind.Birth);
         lock (_gate)
         {
             foreach (var watcher in _watchers)
             {
-                if (watcher.Topic.Covers(notice.Topic) && watcher.IsNews(notice))
+                if (watcher.Topic.Covers(notice.Topic) && watcher.IsNews(notice) && !isHidden)
                 {
                     watcher.Notices.Writer.TryWrite(notice);
                 }
@@ -224,6 +235,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
                 _last.TryGetValue(notice.Topic, out var known)
                 && known.Json.Span.SequenceEqual(notice.Json.Span)
                 && known.Signature == notice.Signature
+                && !RepeatRequest.Is(notice)
             )
             {
                 return false;

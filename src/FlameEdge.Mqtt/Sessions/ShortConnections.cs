@@ -102,6 +102,16 @@ internal sealed class ShortConnections(
             cancellationToken
         );
 
+    /// <summary>Publishes messages that may be forbidden. Returns why that has failed, or null.</summary>
+    public Task<string?> PublishAsync(IEnumerable<MqttApplicationMessage> messages, CancellationToken cancellationToken) =>
+        UseAsync(
+            () => connects.Passing($"{controlId}_post", version()),
+            static _ => { },
+            (connection, token) => Task.WhenAll(messages.Select(connection.PublishAsync)).WaitAsync(token),
+            s_longest,
+            cancellationToken
+        );
+
     /// <summary>Reads the messages that an MQTT 3.1.1 broker has stored for the former run, then removes that run's session.</summary>
     /// <remarks>Sessions do not expire in MQTT 3.1.1, so old subscriptions would add up forever.</remarks>
     public async Task EndFormerSessionAsync(Action<MqttApplicationMessage> received, CancellationToken cancellationToken)
@@ -141,7 +151,7 @@ internal sealed class ShortConnections(
         }
     }
 
-    private async Task UseAsync(
+    private async Task<string?> UseAsync(
         Func<ConnectAttempt> attempt,
         Action<MqttApplicationMessage> received,
         Func<MqttConnection, CancellationToken, Task> work,
@@ -156,11 +166,13 @@ internal sealed class ShortConnections(
             await connection.ConnectAsync(attempt(), options, deadline.Token);
             await work(connection, deadline.Token);
             await connection.CloseAsync(options.ConnectTimeout);
+            return null;
         }
         catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {
             // The session's own connections report an unreachable broker.
             cancellationToken.ThrowIfCancellationRequested();
+            return exception is MqttRefusedException ? $"the broker refuses {exception.Message}" : exception.Message;
         }
     }
 }

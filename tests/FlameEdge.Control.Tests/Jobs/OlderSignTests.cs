@@ -6,6 +6,19 @@ namespace FlameEdge.Tests.Control.Jobs;
 /// <summary>A cluster gives a controller that has connected again the life sign of an agent's former connection.</summary>
 public sealed class OlderSignTests
 {
+    [Fact]
+    public void An_agent_without_metrics_stays_lost_when_it_repeats_its_sign()
+    {
+        var fleet = ScriptedFleet.TwoAgents();
+        fleet.Silent.Add("a");
+        var agent = fleet.Pass(31).Core.Fleet.Find("a");
+        Assert.NotNull(agent?.Alive);
+
+        fleet.Core.Fleet.Alive("a", agent.Alive, fleet.Clock);
+
+        Assert.False(agent.IsUp);
+    }
+
     [Theory]
     [InlineData(AliveNote.Online, true)]
     [InlineData(AliveNote.Lost, false)]

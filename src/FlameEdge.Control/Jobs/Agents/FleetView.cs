@@ -19,11 +19,12 @@ internal sealed class FleetView(TimeSpan grace)
     /// </summary>
     public static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
 
+    /// <summary>An agent without metrics for this long is lost. Agents send them at least every 10 s.</summary>
+    public static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(30);
+
     // The limit is above the fleet size that a controller is designed for. Further agents are ignored.
     private const int MaxAgents = BulletinTopic.MaxAgents;
 
-    // Agents send metrics at least every 10 s.
-    private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(30);
     private readonly Dictionary<string, SeenAgent> _agents = new(StringComparer.Ordinal);
     private SeenAgent[]? _sorted;
     private ILookup<string, SeenAgent>? _holders;
@@ -75,7 +76,16 @@ internal sealed class FleetView(TimeSpan grace)
     /// <summary>Handles a message that reports an agent as online or offline.</summary>
     public void Alive(string name, AliveNote note, TimeSpan now)
     {
-        if (Of(name, now) is not { } agent || (agent.Alive is { } known && !note.IsNewsAfter(known)))
+        if (Of(name, now) is not { } agent)
+        {
+            return;
+        }
+
+        agent.Lag.Shown = note;
+        agent.Lag.ShownAt = now;
+
+        // A silent agent may answer the controller's will with the same sign. Only its metrics end the silence.
+        if (agent.Alive is { } known && (!note.IsNewsAfter(known) || (agent.IsSilent && note == known)))
         {
             return;
         }
@@ -125,7 +135,7 @@ internal sealed class FleetView(TimeSpan grace)
     {
         if (Find(name) is { IsUp: false } agent)
         {
-            agent.LostSince = now + s_longestSilence;
+            agent.LostSince = now + LongestSilence;
         }
     }
 
@@ -138,7 +148,7 @@ internal sealed class FleetView(TimeSpan grace)
             return false;
         }
 
-        var over = lastHeartbeat + s_longestSilence;
+        var over = lastHeartbeat + LongestSilence;
         if (now < over)
         {
             effects.Due(over - now);

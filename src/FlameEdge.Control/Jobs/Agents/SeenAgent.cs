@@ -2,6 +2,7 @@ using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Life;
 using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Control.Jobs.Repairing;
 
 namespace FlameEdge.Control.Jobs.Agents;
 
@@ -46,6 +47,12 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 
     /// <summary>The agent's metrics; null if it has published none, or there is no metrics listener.</summary>
     public AgentFigures? Figures { get; set; }
+
+    public AgentLag Lag { get; } = new();
+
+    /// <summary>True if the agent sends metrics, but has neither confirmed nor refused its task in time.</summary>
+    public bool IsTaskOverdue =>
+        Lag.Task is { Pace.Count: > 0 } late && ReferenceEquals(late.Sent, SentTask) && IsUp && ConfirmedTask is null && !HasRefusedTask;
 
     public bool IsDraining { get; set; }
 

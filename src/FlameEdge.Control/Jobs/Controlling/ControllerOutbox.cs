@@ -50,6 +50,15 @@ internal sealed class ControllerOutbox(IBulletin bulletin)
         _posted.Send();
     }
 
+    /// <summary>True while a retained message of this topic is queued.</summary>
+    public bool IsWaiting(BulletinTopic topic)
+    {
+        lock (_gate)
+        {
+            return _retained.ContainsKey(topic);
+        }
+    }
+
     /// <summary>Publishes until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {

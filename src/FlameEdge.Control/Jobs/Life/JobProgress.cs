@@ -9,6 +9,11 @@ namespace FlameEdge.Control.Jobs.Life;
 /// <summary>The phase and the reason that a job shows to operators.</summary>
 internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMembers members, JobEnding ending, ControllerOptions options)
 {
+    private const string Unconfirmed =
+        "the task is not confirmed, and the controller repeats it. If this lasts, check the gateway's log, its rights and any bridge";
+
+    private string? _unconfirmed;
+
     /// <summary>Why the controller cannot serve the job; null if it can.</summary>
     public string? Obstacle { get; set; }
 
@@ -18,6 +23,10 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
     /// <inheritdoc cref="JobStatus.OlderMonitors"/>
     public IReadOnlyList<string>? OlderMonitors { get; set; }
 
+    /// <summary>The stored reason, after the agents that have not confirmed their task.</summary>
+    public string? Reason =>
+        _unconfirmed is null || record.Reason is null ? _unconfirmed ?? record.Reason : $"{_unconfirmed}; {record.Reason}";
+
     /// <summary>Updates the job's phase and reason. Returns true if the phase has changed.</summary>
     public bool Update(FleetView fleet, Moment now, Effects effects)
     {
@@ -26,6 +35,7 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
         var shortage = record is { Outcome: null, HasRun: true } ? QuorumCheck.Shortage(record, places.Reading) : null;
         var before = record.Phase;
         record.Phase = PhaseNow(fleet, now, shortage is not null);
+        _unconfirmed = record.Outcome is null || record.Phase == JobPhase.Stopping ? UnconfirmedTasks(fleet) : null;
         if (record.Outcome is null)
         {
             record.Reason = (places.Reading, members.Warning) switch
@@ -65,6 +75,12 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
             { HasRun: true } => JobPhase.Running,
             _ => JobPhase.Deploying,
         };
+
+    private string? UnconfirmedTasks(FleetView fleet)
+    {
+        var late = fleet.Agents.Where(agent => agent.IsTaskOverdue && agent.SentTask?.Jobs.Any(work => work.Job == record.Job) == true);
+        return JobReasons.Sentences(late.Select(static agent => (agent.Name, Unconfirmed))) is { Length: > 0 } text ? text : null;
+    }
 
     private string? AwaitedModel() =>
         ending.Awaited.Select(static one => $"waiting for the model of round {one.Note.Round} from {one.Agent}").FirstOrDefault();

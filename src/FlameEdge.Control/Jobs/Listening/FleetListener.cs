@@ -3,6 +3,7 @@ using FlameEdge.Channels.Presence;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Control.Jobs.Metrics;
+using FlameEdge.Control.Jobs.Repairing;
 using FlameEdge.Control.Jobs.Standby;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
@@ -20,6 +21,9 @@ internal sealed class FleetListener
     private readonly ControllerWork _work;
     private readonly BrokerEcho _echo;
     private readonly ListingReplies _listing;
+    private readonly AgentTopicPosts _posts;
+    private readonly AgentRepeats _repeats;
+    private readonly JobStateRepeats _states;
     private readonly Wakeup _reconnected = new();
     private int _reads;
     private int _connection;
@@ -31,6 +35,9 @@ internal sealed class FleetListener
         _work = work;
         _echo = new(parts);
         _listing = new(parts);
+        _posts = new(parts);
+        _repeats = new(parts, _posts);
+        _states = new(parts);
         Retained = new(parts.Bulletin, PostAsync, parts.Logger);
     }
 
@@ -60,9 +67,10 @@ internal sealed class FleetListener
         }
 
         _work.StartVital(WatchAliveAsync);
+        _work.StartVital(_posts.RunAsync);
     }
 
-    /// <summary>Sends the echo and the listing that are due after a review, and subscribes to what a trial needs.</summary>
+    /// <summary>Sends the echo, the listing and the repeats that are due after a review, and subscribes to what a trial needs.</summary>
     public void Follow(Effects effects)
     {
         if (effects.WantsEcho)
@@ -71,6 +79,8 @@ internal sealed class FleetListener
         }
 
         _listing.Reply(effects);
+        _states.Follow(effects, _parts.Inbox.Now.Own);
+        MissingWills.Post(Core, _posts, _parts.Inbox.Now.Own, effects);
 
         // Subscribe only once a model is on trial, because access rights from an earlier version may not cover this topic.
         if (effects.HasTrial && !_isWatchingModels && _parts.Live is { } live)
@@ -167,6 +177,7 @@ internal sealed class FleetListener
         }
         else
         {
+            _states.Take(notice);
             Core.Intake.Take(notice, now);
         }
     }
@@ -189,6 +200,10 @@ internal sealed class FleetListener
         if (Core.MayWork(agent.Value))
         {
             Meet(agent, now);
+            if (Core.Fleet.Find(agent.Value) is { } seen)
+            {
+                _repeats.TakeHeartbeat(seen, notice.Json.Span, now.Own);
+            }
         }
 
         FleetMetrics.Take(Core.Fleet.Find(agent.Value), notice.Json);
@@ -203,7 +218,7 @@ internal sealed class FleetListener
         }
 
         Core.Fleet.NoteHeartbeat(agent.Value, now.Own);
-        var isUnknown = Core.Fleet.Find(agent.Value) is null or { Birth: null } or { LostSince: not null };
+        var isUnknown = AgentRepeats.IsUnknown(Core.Fleet.Find(agent.Value));
         if (!isUnknown || !SafeName.IsSafe(agent.Value) || _work.IsRunning($"notices of {agent}"))
         {
             return;
@@ -226,6 +241,7 @@ internal sealed class FleetListener
         try
         {
             await Retained.ReadAsync(agent, cancellationToken);
+            await _parts.Inbox.PostQuietAsync(now => _repeats.AfterRead(agent.Value, now.Own), cancellationToken);
         }
         finally
         {

@@ -205,7 +205,8 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         }
 
         core.Claims.NoteReported(state.Epoch, BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Task));
-        if (agent.State is null || state.Incarnation >= agent.State.Incarnation || agent.Birth?.Incarnation == state.Incarnation)
+        agent.Lag.ShowsOlderState = state.Incarnation < agent.State?.Incarnation && agent.Birth?.Incarnation != state.Incarnation;
+        if (!agent.Lag.ShowsOlderState)
         {
             agent.TakeState(state);
         }
@@ -253,6 +254,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         }
 
         core.Claims.See(task.Epoch, $"controller '{task.Controller}'");
+        agent.Lag.ShowsOlderTask = agent.SentTask is { } sent && (task.Epoch, task.Revision).CompareTo((sent.Epoch, sent.Revision)) < 0;
         if (core.Epoch == 0 || task.Epoch < core.Epoch)
         {
             agent.Foreign = [.. task.Jobs.Where(work => SafeName.IsSafe(work.Job))];

@@ -65,7 +65,7 @@ public sealed partial class FleetAgent : IDisposable
         _memory = new AgentMemory(setup.State);
         _notices = new RetainedAgentNotices(setup, () => Birth, StateNow);
         _core = new AgentCore(setup, new ComputeGate(setup.Facts.Birth.Limits.Threads), _notices.Changed);
-        _tasks = new TaskReconciler(_core, _memory);
+        _tasks = new TaskReconciler(_core, _memory) { Repeated = AnswerRepeat };
         _lastTurn = _time.GetTimestamp();
     }
 
@@ -233,10 +233,18 @@ public sealed partial class FleetAgent : IDisposable
             _notices.Changed();
             while (await next)
             {
+                _core.MustReadTask &= notices.Current.Json.IsEmpty;
                 await _tasks.TakeAsync(notices.Current, cancellationToken);
                 next = notices.MoveNextAsync().AsTask();
             }
         }
+    }
+
+    // A controller repeats a task if it lacks one of the agent's messages.
+    private void AnswerRepeat()
+    {
+        _notices.Repeat();
+        (_setup.Bulletin as IRepairingBulletin)?.RepeatAlive();
     }
 
     // The main loop. It does periodic work, and a watchdog checks that it keeps running.
@@ -279,7 +287,7 @@ public sealed partial class FleetAgent : IDisposable
             {
                 _isBirthOverwritten = false;
                 repeated = _time.GetTimestamp();
-                _notices.RepeatBirth();
+                _notices.Repeat();
             }
 
             if (_time.GetElapsedTime(kept) >= s_countKept)

@@ -11,15 +11,15 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
     private static readonly TimeSpan s_postBound = TimeSpan.FromSeconds(5);
     private readonly Signal _pulse = new();
     private readonly Dictionary<BulletinKind, byte[]> _posted = [];
-    private volatile bool _mustRepeatBirth;
+    private volatile bool _mustRepeat;
 
     /// <summary>Signals that the birth or the state may have changed.</summary>
     public void Changed() => _pulse.Send();
 
-    /// <summary>Publishes the unchanged birth again, because another client has overwritten it.</summary>
-    public void RepeatBirth()
+    /// <summary>Publishes the unchanged birth and state again, because the broker or the controller has other ones.</summary>
+    public void Repeat()
     {
-        _mustRepeatBirth = true;
+        _mustRepeat = true;
         _pulse.Send();
     }
 
@@ -38,10 +38,10 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
     /// <summary>Publishes the birth and the state, each only if it has changed.</summary>
     public async Task PostAsync(CancellationToken cancellationToken)
     {
-        if (_mustRepeatBirth)
+        if (_mustRepeat)
         {
-            _mustRepeatBirth = false;
-            _posted.Remove(BulletinKind.Birth);
+            _mustRepeat = false;
+            _posted.Clear();
         }
 
         await PostAsync(BulletinKind.Birth, NoticeSize.Fit(birth()), cancellationToken);

@@ -21,6 +21,9 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     // The jobs that had a folder before the first task. Some may have ended or moved while the agent was stopped.
     private List<JobId>? _formerJobs;
 
+    /// <summary>Called when the applied task has arrived again.</summary>
+    public Action? Repeated { get; init; }
+
     /// <summary>The revision of the last applied task; 0 if none was applied in this session.</summary>
     public long Revision { get; private set; }
 
@@ -88,6 +91,11 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             {
                 using var held = await changing.EnterAsync(cancellationToken);
                 await ApplyAsync(newest, cancellationToken);
+                if (applied?.Task.Epoch == newest.Task.Epoch && applied.Task.Revision == newest.Task.Revision)
+                {
+                    Repeated?.Invoke();
+                }
+
                 applied = newest;
             }
 

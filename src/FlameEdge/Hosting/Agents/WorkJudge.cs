@@ -113,7 +113,7 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
             );
         }
 
-        return core.TaskReads == _readsAtLoss ? new(WorkPhase.Waiting, "reading its task again after a silence of the broker") : null;
+        return core.TaskReads == _readsAtLoss ? new(WorkPhase.Waiting, RepeatRequest.TaskReason) : null;
     }
 
     private WorkHeld? Obstacle() => core.Setup.Contact.Obstacle is { } obstacle ? new(WorkPhase.Waiting, obstacle) : null;

@@ -1,0 +1,16 @@
+using FlameEdge.Channels;
+
+namespace FlameEdge.Control.Fleet;
+
+/// <summary>A bulletin at a broker, which can lose retained messages or keep old ones.</summary>
+internal interface IRepairingBulletin
+{
+    /// <summary>Publishes this program's life sign again.</summary>
+    void RepeatAlive();
+
+    /// <summary>
+    /// Publishes on the topics of agents, once. A refusal disturbs no other message. All but a <see cref="RepeatRequest"/> are retained.
+    /// </summary>
+    /// <returns>Why the messages were not sent; null if they were.</returns>
+    Task<string?> PostForAgentsAsync(IReadOnlyList<Bulletin> notices, CancellationToken cancellationToken);
+}

@@ -1,0 +1,147 @@
+using FlameEdge.Channels;
+using FlameEdge.Channels.Presence;
+using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Jobs.Agents;
+using FlameEdge.Control.Jobs.Controlling;
+
+namespace FlameEdge.Control.Jobs.Repairing;
+
+/// <summary>Repeats the task that an agent lacks, and asks it for the messages that the controller lacks.</summary>
+/// <remarks>Only a heartbeat causes a repeat, so nothing piles up for an agent that is away.</remarks>
+internal sealed class AgentRepeats(ControllerParts parts, AgentTopicPosts posts)
+{
+    /// <summary>The most repeats within <see cref="RepeatPace.Patience"/>. A fleet that is only slow must not get more load.</summary>
+    public const int MaxRepeats = 100;
+
+    private TimeSpan _countedSince;
+    private int _count;
+
+    private ControllerCore Core => parts.Core;
+
+    private bool IsInCharge => Core is { Epoch: > 0, Claims.Superseded: null };
+
+    /// <summary>True if the controller lacks a message that an agent with heartbeats must have published.</summary>
+    public static bool IsUnknown(SeenAgent? agent) =>
+        agent is not { IsUp: true, Birth: not null, State: not null, Lag.Shown.State: AliveNote.Online };
+
+    /// <summary>Compares a heartbeat with what the controller has sent and received.</summary>
+    public void TakeHeartbeat(SeenAgent agent, ReadOnlySpan<byte> json, TimeSpan now)
+    {
+        if (!IsInCharge)
+        {
+            return;
+        }
+
+        var lag = agent.Lag;
+        lag.Wills = null;
+        FollowTask(agent, now);
+        if (agent.State is not { } state || !IsOutdated(agent, state, FleetJson.Read(json, FleetJson.Default.AgentMetrics)))
+        {
+            lag.Doubted = null;
+            lag.Requests = IsUnknown(agent) ? lag.Requests : null;
+        }
+        else if (lag.Doubted is not { } doubted || !HasSameWork(doubted.State, state))
+        {
+            lag.Doubted = (state, now);
+        }
+        else if (now - doubted.Since >= RepeatPace.Patience)
+        {
+            Ask(agent, now);
+        }
+    }
+
+    /// <summary>Asks the agent itself if the broker did not have its messages.</summary>
+    public void AfterRead(string name, TimeSpan now)
+    {
+        if (IsInCharge && Core.MayWork(name) && Core.Fleet.Of(name, now) is { } agent && IsUnknown(agent))
+        {
+            Ask(agent, now);
+        }
+    }
+
+    private static bool HasSameWork(AgentState one, AgentState other) => one.Work.SequenceEqual(other.Work);
+
+    private static bool IsOutdated(SeenAgent agent, AgentState state, AgentMetrics? metrics) =>
+        agent.Lag.ShowsOlderState
+        || (
+            metrics is { Workers: { } workers }
+            && (metrics.Incarnation > state.Incarnation || metrics.Incarnation > agent.Birth?.Incarnation || !HasCounts(state, workers))
+        );
+
+    private static bool HasCounts(AgentState state, IReadOnlyDictionary<string, int> workers)
+    {
+        var counts = state.WorkCount ?? state.Work.CountBy(static work => work.Phase.ToString().ToLowerInvariant(), StringComparer.Ordinal);
+        return counts.Count() == workers.Count && counts.All(count => workers.GetValueOrDefault(count.Key) == count.Value);
+    }
+
+    private static bool LacksTask(SeenAgent agent) =>
+        agent.ConfirmedTask is null
+        || agent.Lag.ShowsOlderTask
+        || agent.State?.Work.Any(static work => work is { Phase: WorkPhase.Waiting, Reason: RepeatRequest.TaskReason }) == true;
+
+    private void FollowTask(SeenAgent agent, TimeSpan now)
+    {
+        if (agent.SentTask is not { } task || !LacksTask(agent))
+        {
+            agent.Lag.Task = null;
+        }
+        else if (agent.Lag.Task is not var (sent, pace) || !ReferenceEquals(sent, task))
+        {
+            agent.Lag.Task = parts.Outbox.IsWaiting(TaskTopic(agent)) ? null : (task, new(now + RepeatPace.Patience));
+        }
+        else if (TryCount(pace, now))
+        {
+            RepeatTask(agent);
+            parts.Inbox.AskForReview();
+        }
+    }
+
+    private void Ask(SeenAgent agent, TimeSpan now)
+    {
+        var pace = agent.Lag.Requests ??= new(now);
+        if (!TryCount(pace, now))
+        {
+            return;
+        }
+
+        // A bridge or the access rights may have stopped the first request. An agent also answers a repeat of its task.
+        if (pace.Count > 1)
+        {
+            MissingWills.TakeBack(agent, posts);
+            RepeatTask(agent);
+        }
+
+        posts.Add(RepeatRequest.For(new(agent.Name), BulletinKind.Alive));
+        posts.Add(RepeatRequest.For(new(agent.Name), BulletinKind.Birth));
+    }
+
+    // The task of a higher epoch must stay, because it shows that another controller has taken over.
+    private void RepeatTask(SeenAgent agent)
+    {
+        if (agent.SentTask is { } task && !(agent.State?.Epoch > task.Epoch) && !parts.Outbox.IsWaiting(TaskTopic(agent)))
+        {
+            parts.Outbox.Post(TaskTopic(agent), FleetJson.Write(task, FleetJson.Default.AgentTask));
+        }
+    }
+
+    private static BulletinTopic TaskTopic(SeenAgent agent) => BulletinTopic.OfFleet(new(agent.Name), BulletinKind.Task);
+
+    private bool TryCount(RepeatPace pace, TimeSpan now)
+    {
+        if (now - _countedSince >= RepeatPace.Patience)
+        {
+            _countedSince = now;
+            _count = 0;
+        }
+
+        // Half of the limit is for first repeats, so that agents which never answer cannot use it up.
+        if (now < pace.Next || _count >= (pace.Count == 0 ? MaxRepeats : MaxRepeats / 2))
+        {
+            return false;
+        }
+
+        _count++;
+        pace.NoteRepeat(now);
+        return true;
+    }
+}
