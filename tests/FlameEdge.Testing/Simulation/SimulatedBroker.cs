@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using FlameEdge.Channels;
+using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Testing.Simulation;
 
@@ -10,6 +11,15 @@ internal sealed class SimulatedBroker(Action<Bulletin> seen)
     private readonly Lock _gate = new();
     private readonly List<(BulletinTopic Topic, ChannelWriter<Bulletin> Notices)> _watchers = [];
     private Dictionary<BulletinTopic, Bulletin> _retained = [];
+
+    /// <summary>Gets each life sign that it delivers.</summary>
+    public Action<Bulletin>? SignDelivered { get; set; }
+
+    /// <summary>Chooses the messages on retained topics that it confirms and then loses.</summary>
+    public Predicate<Bulletin>? Loses { get; set; }
+
+    /// <summary>True while new subscriptions get no retained messages.</summary>
+    public bool HidesRetained { get; set; }
 
     public IReadOnlyList<Bulletin> Retained
     {
@@ -36,17 +46,26 @@ internal sealed class SimulatedBroker(Action<Bulletin> seen)
     {
         lock (_gate)
         {
+            if (notice.Topic.IsRetained && Loses?.Invoke(notice) == true)
+            {
+                return;
+            }
+
             if (notice.Json.IsEmpty)
             {
                 _retained.Remove(notice.Topic);
             }
-            else if (notice.Topic.IsRetained)
+            else if (notice.Topic.IsRetained && !RepeatRequest.Is(notice))
             {
                 _retained[notice.Topic] = notice;
             }
 
             seen(notice);
             Deliver(notice);
+            if (notice.Topic.Kind == BulletinKind.Alive)
+            {
+                SignDelivered?.Invoke(notice);
+            }
         }
     }
 
@@ -55,7 +74,10 @@ internal sealed class SimulatedBroker(Action<Bulletin> seen)
     {
         lock (_gate)
         {
-            _retained.Values.Where(notice => topic.Covers(notice.Topic)).ToList().ForEach(notice => notices.TryWrite(notice));
+            _retained
+                .Values.Where(notice => !HidesRetained && topic.Covers(notice.Topic))
+                .ToList()
+                .ForEach(notice => notices.TryWrite(notice));
             _watchers.Add((topic, notices));
         }
     }

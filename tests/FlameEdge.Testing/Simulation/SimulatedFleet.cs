@@ -6,6 +6,7 @@ using FlameEdge.Collaborative.Roles;
 using FlameEdge.Control.Content;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Jobs;
+using FlameEdge.Control.Jobs.Controlling;
 using FlameEdge.Federated;
 using FlameEdge.Rounds;
 using FlameEdge.Topology;
@@ -25,6 +26,7 @@ internal sealed class SimulatedFleet : IAsyncDisposable
 
     private readonly TemporaryFolder _folder = new();
     private (SimulatedLine Line, BackgroundLoop Running)? _controller;
+    private Controller? _started;
 
     public SimulatedFleet()
     {
@@ -143,10 +145,20 @@ internal sealed class SimulatedFleet : IAsyncDisposable
             MakeModel = HasMonitors ? static (_, snapshot, _) => Task.FromResult(RunSnapshot.ModelOf(snapshot)) : null,
             Live = HasMonitors ? Reports : null,
         };
+        _started = controller;
         _controller = (
             line,
             new(token => controller.RunAsync(token).ContinueWith(static run => RequireNoFault(run), TaskScheduler.Default))
         );
+    }
+
+    /// <summary>What the running controller knows. Read it only while the clock stands.</summary>
+    public async Task<ControllerCore> ControllerCoreAsync()
+    {
+        Assert.NotNull(_started);
+        var asked = _started.AskAsync(static (core, _) => core, CancellationToken.None);
+        PassUntil(() => asked.IsCompleted);
+        return await asked;
     }
 
     public async Task StopControllerAsync()

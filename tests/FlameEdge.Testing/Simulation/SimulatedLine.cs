@@ -4,12 +4,13 @@ using System.Text.Json;
 using System.Threading.Channels;
 using FlameEdge.Channels;
 using FlameEdge.Channels.Presence;
+using FlameEdge.Control.Fleet;
 using FlameEdge.Topology;
 
 namespace FlameEdge.Testing.Simulation;
 
 /// <summary>The connection of one run of a program. Like the real one, it repeats its retained messages after a reconnect.</summary>
-internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimeProvider time) : IBulletin, IContact
+internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimeProvider time) : IBulletin, IRepairingBulletin, IContact
 {
     private readonly ConcurrentDictionary<BulletinTopic, Bulletin> _retained = [];
     private long? _cutAt;
@@ -21,12 +22,17 @@ internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimePr
 
     public TimeSpan Silence => _cutAt is { } since ? time.GetElapsedTime(since) : TimeSpan.Zero;
 
+    /// <summary>True while nothing passes in either direction, although the broker at its site answers.</summary>
+    public bool IsBridgeCut { get; set; }
+
     public void Connect()
     {
         _cutAt = null;
         _connections++;
+        broker.SignDelivered -= CorrectSign;
+        broker.SignDelivered += CorrectSign;
         PublishAlive(AliveNote.Online);
-        _retained.Values.ToList().ForEach(broker.Publish);
+        _retained.Values.ToList().ForEach(Publish);
     }
 
     public void Cut() => _cutAt ??= time.GetTimestamp();
@@ -35,6 +41,7 @@ internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimePr
     public void End()
     {
         Cut();
+        broker.SignDelivered -= CorrectSign;
         PublishAlive(AliveNote.Lost);
     }
 
@@ -53,7 +60,7 @@ internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimePr
 
         if (IsConnected)
         {
-            broker.Publish(notice);
+            Publish(notice);
         }
 
         return Task.CompletedTask;
@@ -69,7 +76,10 @@ internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimePr
         {
             await foreach (var notice in notices.Reader.ReadAllAsync(cancellationToken))
             {
-                yield return notice;
+                if (!IsBridgeCut && (!RepeatRequest.Is(notice) || notice.Topic.Agent == name))
+                {
+                    yield return notice;
+                }
             }
         }
         finally
@@ -81,9 +91,39 @@ internal sealed class SimulatedLine(SimulatedBroker broker, AgentId name, TimePr
     public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
         this.FirstAsync(topic, bound, time, cancellationToken);
 
+    public void RepeatAlive()
+    {
+        if (IsConnected)
+        {
+            PublishAlive(AliveNote.Online);
+        }
+    }
+
+    public Task<string?> PostForAgentsAsync(IReadOnlyList<Bulletin> notices, CancellationToken cancellationToken)
+    {
+        notices.Where(_ => IsConnected).ToList().ForEach(Publish);
+        return Task.FromResult<string?>(null);
+    }
+
+    private void CorrectSign(Bulletin sign)
+    {
+        if (sign.Topic.Agent == name && PresenceJson.ReadAlive(sign.Json.Span) != new AliveNote(Session, _connections, AliveNote.Online))
+        {
+            RepeatAlive();
+        }
+    }
+
+    private void Publish(Bulletin notice)
+    {
+        if (!IsBridgeCut)
+        {
+            broker.Publish(notice);
+        }
+    }
+
     private void PublishAlive(string state)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(new(Session, _connections, state), PresenceJson.Default.AliveNote);
-        broker.Publish(new(BulletinTopic.OfFleet(name, BulletinKind.Alive), json));
+        Publish(new(BulletinTopic.OfFleet(name, BulletinKind.Alive), json));
     }
 }
