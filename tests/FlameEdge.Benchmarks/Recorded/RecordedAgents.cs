@@ -16,6 +16,7 @@ internal sealed class RecordedAgents(int count) : IDisposable
     private static readonly TimeSpan s_turn = TimeSpan.FromSeconds(10);
     private readonly IMqttClient _client = new MqttClientFactory().CreateMqttClient();
     private readonly ConcurrentDictionary<string, AgentTask> _tasks = new(StringComparer.Ordinal);
+    private readonly int[] _running = new int[count];
     private volatile JobStatus? _status;
 
     /// <summary>The state of the job.</summary>
@@ -53,7 +54,8 @@ internal sealed class RecordedAgents(int count) : IDisposable
             for (; sent < TimeProvider.System.GetElapsedTime(start) / s_turn * count; sent++)
             {
                 var number = (int)(sent % count);
-                var json = $$"""{"agent":"{{Name(number)}}","incarnation":1,"bytesToday":{{sent}},"workers":{"running":1} }""";
+                var workers = _running[number] > 0 ? $$"""{"running":{{_running[number]}} }""" : "{}";
+                var json = $$"""{"agent":"{{Name(number)}}","incarnation":1,"bytesToday":{{sent}},"workers":{{workers}} }""";
                 await PostAsync(number, "metrics", Encoding.UTF8.GetBytes(json), cancellationToken);
             }
         }
@@ -136,6 +138,7 @@ internal sealed class RecordedAgents(int count) : IDisposable
             Revision = task?.Revision ?? 0,
             Work = [.. work],
         };
+        _running[number] = state.Work.Count;
         return PostAsync(number, "state", FleetJson.Write(state, FleetJson.Default.AgentState), cancellationToken);
     }
 
