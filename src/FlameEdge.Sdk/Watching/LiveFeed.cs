@@ -122,7 +122,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
 
     private async IAsyncEnumerable<(LiveMessage?, Bulletin?)> MessagesAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await foreach (var message in live.WatchAsync(null, s_kinds, cancellationToken))
+        await foreach (var message in live.WatchAsync(Finder?.Only, s_kinds, cancellationToken))
         {
             yield return (message, null);
         }

@@ -17,6 +17,7 @@ internal sealed class OtherAgents(string self)
     private readonly Lock _gate = new();
     private readonly Dictionary<string, HashSet<(string Agent, string Dataset)>> _watchers = new(StringComparer.Ordinal);
     private readonly Dictionary<(string Agent, string Dataset), DatasetForm> _forms = [];
+    private readonly Dictionary<string, HashSet<(string Dataset, string Device)>> _devices = new(StringComparer.Ordinal);
     private int _count;
 
     public bool HasDevices => _count > 0;
@@ -101,12 +102,29 @@ internal sealed class OtherAgents(string self)
         {
             Note(key, topic.Device);
         }
-        else if (topic.Kind == LiveKind.Devices && payload.Length is > 0 and <= LiveTopic.LongestListBytes)
+        else if (topic.Kind == LiveKind.Devices && payload.Length <= LiveTopic.LongestListBytes)
         {
-            foreach (var (dataset, devices) in JsonNode.Parse(payload.Span)?["datasets"]?.AsObject() ?? [])
-            {
-                devices?.AsArray().ToList().ForEach(device => Note((key.Agent, dataset), $"{device}"));
-            }
+            TakeList(key.Agent, payload.IsEmpty ? null : JsonNode.Parse(payload.Span));
+        }
+    }
+
+    // A search reads states only at its start. Later, a complete list shows which devices are free.
+    private void TakeList(string agent, JsonNode? list)
+    {
+        HashSet<(string Dataset, string Device)> listed =
+        [
+            .. from dataset in list?["datasets"]?.AsObject() ?? []
+            from device in dataset.Value?.AsArray() ?? []
+            select (dataset.Key, $"{device}"),
+        ];
+        if (list?["more"] is null && _devices.TryGetValue(agent, out var known))
+        {
+            known.Except(listed).ToList().ForEach(one => Free((agent, one.Dataset), one.Device));
+        }
+
+        foreach (var (dataset, device) in listed)
+        {
+            Note((agent, dataset), device);
         }
     }
 
@@ -116,6 +134,13 @@ internal sealed class OtherAgents(string self)
         {
             _count--;
             Freed++;
+            var own = _devices[watcher.Agent];
+            own.Remove((watcher.Dataset, device));
+            if (own.Count == 0)
+            {
+                _devices.Remove(watcher.Agent);
+            }
+
             if (watchers.Count == 0)
             {
                 _watchers.Remove(device);
@@ -128,6 +153,7 @@ internal sealed class OtherAgents(string self)
         if (_count < MaxDevices && SafeName.IsSafe(device) && SafeName.IsSafe(watcher.Dataset))
         {
             _count += (_watchers.GetValueOrDefault(device) ?? (_watchers[device] = [])).Add(watcher) ? 1 : 0;
+            (_devices.GetValueOrDefault(watcher.Agent) ?? (_devices[watcher.Agent] = [])).Add((watcher.Dataset, device));
         }
     }
 }
