@@ -128,6 +128,9 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("""{ "brokr": { "url": "mqtt://x" } }""", "there is no key 'brokr'")]
     [InlineData("""{ "broker": "mqtt://x" }""", "'broker' must be a mapping with url, ")]
     [InlineData("""{ "broker": { "ur": "mqtt://x" } }""", "did you mean 'broker.url'")]
+    [InlineData("""{ "sensorBroker": { "url": "mqtt://user:secret@x" } }""", "sensorBroker.passwordFile")]
+    [InlineData("""{ "sensorBroker": { "user": "a" } }""", "add sensorBroker.url")]
+    [InlineData("""{ "sensorBroker": { "url": "mqtt://x", "caFile": "ca.pem" } }""", "without TLS")]
     [InlineData("""{ "broker": { "url": "mqtt://user:secret@x" } }""", "broker.passwordFile")]
     [InlineData("""{ "limits": { "threads": "many" } }""", "limits.threads is 'many', but must be a whole number from 1 to 1024")]
     [InlineData("""{ "limits": { "trainingWindows": ["22-06"] } }""", "such as \"22:00-06:00\"")]
@@ -148,6 +151,7 @@ public sealed class ConfigurationTests : IDisposable
 
     [Theory]
     [InlineData("""{ "name": "other", "labels": { "a": "b" } }""", "name", "only the gateway itself")]
+    [InlineData("""{ "sensorBroker": { "url": "mqtt://x" }, "labels": { "a": "b" } }""", "sensorBroker.url", "only the gateway")]
     [InlineData("""{ "broker": { "url": "mqtt://evil" }, "labels": { "a": "b" } }""", "broker.url", "only the gateway itself")]
     [InlineData("""{ "limits": { "threads": 0 }, "labels": { "a": "b" } }""", "limits.threads", "must be a whole number")]
     [InlineData("""{ "logLevel": "debug", "labels": { "a": "b" } }""", "logLevel", "policy")]

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Serving;
+using FlameEdge.Agent.Sites;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Control.Profiles;
@@ -52,7 +53,7 @@ public sealed class OwnedSensorTests : IDisposable
         var time = new TestClock(new(2026, 1, 5, 0, 0, 0, TimeSpan.Zero));
         var told = new ConcurrentQueue<string>();
         var settings = Pasted(name);
-        await using var datasets = new AgentDatasets(session, state, _folder.Path, time, told.Enqueue);
+        await using var datasets = new AgentDatasets(DatasetLines.Of(session), state, _folder.Path, time, told.Enqueue);
         await datasets.ApplyAsync(settings, new AgentLimits(), cancellationToken);
         var running = datasets.RunAsync(static () => { }, stopping.Token);
         var first = FirstAlarmAsync(person, stopping.Token);

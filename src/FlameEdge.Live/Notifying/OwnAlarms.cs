@@ -30,6 +30,8 @@ internal sealed class OwnAlarms(
     // Long enough for the broker's machine to boot.
     private static readonly TimeSpan s_lostAfter = TimeSpan.FromMinutes(3);
     private readonly OwnCause _broker = new(name, "broker", "the broker is back, and watching goes on");
+    private readonly OwnCause _fleet = new(name, "broker", "the fleet's broker is back");
+    private readonly OwnCause _sensors = new(name, "sensor-broker", "the sensors' broker is back, and watching goes on");
     private readonly OwnCause _certificate = new(name, "certificate", "its certificate is renewed");
     private readonly OwnCause _disk = new(name, "disk", "the disk works again, and the state is stored");
     private readonly OwnCause _space = new(name, "space", "the disk has room again", AlarmWords.Warning);
@@ -37,10 +39,14 @@ internal sealed class OwnAlarms(
     private readonly Dictionary<OwnCause, CauseLife> _lives = [];
     private readonly List<AlarmEvent> _steps = [];
     private long _connectedAt = time.GetTimestamp();
+    private long _listenedAt = time.GetTimestamp();
     private long _checks;
 
     /// <summary>Reads the state of the program's disk; null if the disk is not watched.</summary>
     public Func<DiskState>? Disk { get; init; }
+
+    /// <summary>Returns true while the sensors' own broker is connected; null if they use the fleet's.</summary>
+    public Func<bool>? HasSensorBroker { get; init; }
 
     /// <summary>Reports lost state; null for none.</summary>
     public LossNotice? Loss { get; init; }
@@ -73,16 +79,7 @@ internal sealed class OwnAlarms(
     /// <summary>Checks once. A shorter loss neither raises nor ends an alarm, so that a restart repeats no message.</summary>
     public void Check()
     {
-        if (isConnected())
-        {
-            _connectedAt = time.GetTimestamp();
-            Update(_broker, null);
-        }
-        else if (time.GetElapsedTime(_connectedAt) >= s_lostAfter)
-        {
-            Update(_broker, new("no connection to the broker", s_lostAfter, ", so nothing is watched"));
-        }
-
+        CheckBrokers();
         if (++_checks % ChecksPerReading == 0 && certificate() is var (end, isSoon))
         {
             var date = end.UtcDateTime.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
@@ -97,6 +94,38 @@ internal sealed class OwnAlarms(
             {
                 Update(_space, DiskTexts.OfSpace(disk, isOn: _lives.GetValueOrDefault(_space)?.Present is not null));
             }
+        }
+    }
+
+    private void CheckBrokers()
+    {
+        const string Blind = ", so nothing is watched";
+        if (HasSensorBroker is not null)
+        {
+            Check(_fleet, isConnected(), ref _connectedAt, "the fleet's broker", ", so alarms reach only this gateway's webhooks");
+            Check(_sensors, HasSensorBroker(), ref _listenedAt, "the sensors' broker", Blind);
+            return;
+        }
+
+        Check(_broker, isConnected(), ref _connectedAt, "the broker", Blind);
+
+        // The last run may have had a second broker.
+        if (journal?.Find(_sensors.Kind) is not null && isConnected())
+        {
+            Update(_sensors, null);
+        }
+    }
+
+    private void Check(OwnCause cause, bool isThere, ref long seenAt, string broker, string effect)
+    {
+        if (isThere)
+        {
+            seenAt = time.GetTimestamp();
+            Update(cause, null);
+        }
+        else if (time.GetElapsedTime(seenAt) >= s_lostAfter)
+        {
+            Update(cause, new($"no connection to {broker}", s_lostAfter, effect));
         }
     }
 

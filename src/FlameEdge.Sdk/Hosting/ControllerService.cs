@@ -97,7 +97,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         }
 
         await using var session = await ConnectAsync(wait, cancellationToken);
-        self.Session = session;
+        self.Session = () => session;
         broker.IsConnected = () => session.IsConnected;
         await using var channels = new MqttChannelBackend(session);
         options.Session = session.SessionId;

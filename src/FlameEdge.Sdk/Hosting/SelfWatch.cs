@@ -13,8 +13,11 @@ internal sealed class SelfWatch(Notifier notifier, ILogger logger, TimeProvider 
     private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "The watch of broker, certificate, disk and heartbeat"));
     private Heartbeat? _heartbeat;
 
-    /// <summary>The session; null until the program has connected.</summary>
-    public MqttSession? Session { get; set; }
+    /// <summary>Returns the session; null until the program has connected.</summary>
+    public Func<MqttSession?> Session { get; set; } = static () => null;
+
+    /// <summary>Returns true while the sensors' own broker is connected; null if they have none. Set it before the start.</summary>
+    public Func<bool>? HasSensorBroker { get; set; }
 
     /// <summary>Returns true if the program has monitors.</summary>
     public Func<bool> HasMonitors { get; set; } = static () => false;
@@ -37,13 +40,18 @@ internal sealed class SelfWatch(Notifier notifier, ILogger logger, TimeProvider 
         if (journal is not null || notifier.Statuses().Count > 0)
         {
             var credentials = new Credentials(mqtt, time);
-            Alarms = new(name, notifier, HasBroker, () => EndOf(credentials), time, journal) { Disk = Disk, Loss = Loss };
+            Alarms = new(name, notifier, HasBroker, () => EndOf(credentials), time, journal)
+            {
+                Disk = Disk,
+                Loss = Loss,
+                HasSensorBroker = HasSensorBroker,
+            };
             _tasks.StartAndRestart(OwnAlarms.Pause, time, Alarms.RunAsync);
         }
 
         if (heartbeat is not null)
         {
-            _heartbeat = new(heartbeat, HasBroker, () => HasMonitors() ? notifier.Turns : null, new(logger), time);
+            _heartbeat = new(heartbeat, HasSensorBroker ?? HasBroker, () => HasMonitors() ? notifier.Turns : null, new(logger), time);
             _tasks.StartAndRestart(heartbeat.Every, time, _heartbeat.RunAsync);
         }
     }
@@ -52,7 +60,8 @@ internal sealed class SelfWatch(Notifier notifier, ILogger logger, TimeProvider 
     public ValueTask DisposeAsync() => _tasks.DisposeAsync();
 
     // Sensors' messages come on a connection of their own.
-    private bool HasBroker() => Session is { IsConnected: true } session && (session.IsListening || !HasMonitors());
+    private bool HasBroker() =>
+        Session() is { IsConnected: true } session && (session.IsListening || HasSensorBroker is not null || !HasMonitors());
 
     private (DateTimeOffset, bool)? EndOf(Credentials credentials) =>
         credentials.Life() is { } life ? (life.Until, life.EndsSoon(time.GetUtcNow())) : null;

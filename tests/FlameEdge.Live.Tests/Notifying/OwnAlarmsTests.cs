@@ -33,6 +33,24 @@ public sealed class OwnAlarmsTests : IAsyncDisposable
         );
     }
 
+    [Theory]
+    [InlineData(true, "the fleet's broker for 3 min, so alarms reach only this gateway's webhooks", "the fleet's broker is back")]
+    [InlineData(false, "the sensors' broker for 3 min, so nothing is watched", "the sensors' broker is back, and watching goes on")]
+    public async Task With_two_brokers_the_lost_one_is_named(bool hasSensors, string loss, string end)
+    {
+        await _bench.StartAsync("missing");
+        var isBack = false;
+        var own = new OwnAlarms("gw-1", _bench.Notifier, () => isBack || !hasSensors, () => null, _bench.Time)
+        {
+            HasSensorBroker = () => isBack || hasSensors,
+        };
+        Pass(own, 240);
+        isBack = true;
+        Pass(own, 5);
+
+        Assert.Equal([$"gw-1: no connection to {loss}", $"gw-1: {end}"], (await _bench.StoredAsync()).Select(NotificationText.HeadOf));
+    }
+
     [Fact]
     public async Task A_certificate_that_ends_soon_is_reported_and_hides_no_lost_broker()
     {

@@ -42,6 +42,11 @@ internal sealed class AgentConfiguration
                 .ToDictionary();
         }
 
+        if (SensorBrokerKeys.ProblemOf(Settings, Values) is { } unfit && !problems.Exists(known => known.Key == unfit.Key))
+        {
+            problems.Add(unfit);
+        }
+
         if (Settings.Name.Length == 0)
         {
             problems.Add(new("name", "the machine's name is not valid as an agent's name; give one with --name"));

@@ -25,6 +25,9 @@ internal sealed class AgentSettings
     /// <summary>The broker.</summary>
     public BrokerSettings Broker { get; } = new();
 
+    /// <summary>The sensors' broker; null if they use <see cref="Broker"/>.</summary>
+    public MqttOptions? SensorBroker { get; set; }
+
     /// <summary>The settings for direct connections to peers.</summary>
     public DirectOptions Peer { get; } = new();
 

@@ -23,7 +23,9 @@ internal static class ConfigKeys
         new("prefix", "flameedge", "first level of every topic of FlameEdge", (value, to) =>
             to.Prefix = value.Text(Name, SafeName.IsSafe) ?? to.Prefix
         ),
-        new("broker.url", "mqtt://localhost:1883", "address of the broker, or several of a cluster with commas", Url),
+        new("broker.url", "mqtt://localhost:1883", "address of the broker, or several of a cluster with commas", (value, to) =>
+            to.Broker.Url = Url(value, "broker") ?? to.Broker.Url
+        ),
         new(
             "broker.cluster",
             "false",
@@ -65,6 +67,7 @@ internal static class ConfigKeys
             "seconds for which the broker keeps messages for an agent that is away",
             (value, to) => to.Broker.SessionExpirySeconds = value.Whole(0, 30 * 24 * 3600)
         ),
+        .. SensorBrokerKeys.All,
         new(
             "peer.listen",
             "the address that the agent uses towards the broker",
@@ -229,17 +232,19 @@ internal static class ConfigKeys
     public static string Hint(string path) =>
         NearestName.Of(path, All.Select(key => key.Path)) is { } nearest ? $" (did you mean '{nearest}'?)" : string.Empty;
 
-    private static string? File(FieldValue value) =>
+    /// <summary>Reads a path; null if it is refused.</summary>
+    public static string? File(FieldValue value) =>
         value.Text("a path", static path => path.Length > 0 && !path.Contains('\0', StringComparison.Ordinal)) is { } file
             ? HomeFolder.Resolve(file)
             : null;
 
-    private static void Url(FieldValue value, AgentSettings to)
+    /// <summary>Reads the addresses below the key <paramref name="broker"/>; null if they are refused.</summary>
+    public static BrokerList? Url(FieldValue value, string broker)
     {
         if (value.Node is not SpecScalar scalar || !BrokerList.TryParse(scalar.Text, out var url))
         {
             var shown = value.Node is SpecScalar address ? new SpecScalar(address.Position, BrokerAddress.Shown(address.Text)) : value.Node;
-            value.Owner.Wrong(shown, value.Key, $"{BrokerList.Form}; the password belongs in a file (broker.passwordFile)");
+            value.Owner.Wrong(shown, value.Key, $"{BrokerList.Form}; the password belongs in a file ({broker}.passwordFile)");
         }
         else if (url.Fault is { } fault)
         {
@@ -247,8 +252,10 @@ internal static class ConfigKeys
         }
         else
         {
-            to.Broker.Url = url;
+            return url;
         }
+
+        return null;
     }
 
     private static void Listen(FieldValue value, AgentSettings to) =>

@@ -1,6 +1,7 @@
 using System.Numerics;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Output;
+using FlameEdge.Agent.Sites;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Hosting.Monitoring;
@@ -12,7 +13,6 @@ using FlameEdge.Models;
 using FlameEdge.Models.Description;
 using FlameEdge.Models.Loading;
 using FlameEdge.Models.Telemetry;
-using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Sessions;
 using FlameEdge.Onnx.Predicting;
 using FlameEdge.State;
@@ -29,15 +29,18 @@ internal sealed class AgentDatasets : IAsyncDisposable
     private static readonly TimeSpan s_firstRowsTimeout = TimeSpan.FromHours(1);
     private static readonly TimeSpan s_countInterval = TimeSpan.FromSeconds(2);
     private const int MaxNames = 20;
+    private const string NoBroker = "no connection to the sensors' broker";
     private readonly DatasetLoader _loader = new();
     private readonly TelemetryCollector _collector;
     private readonly LiveMonitors _monitors;
     private readonly TelemetryReporter _reporter;
     private readonly TimeProvider _time;
     private readonly Notifier? _notifier;
+    private readonly Func<string?> _sensorFault;
+    private volatile string? _outage;
     private volatile string? _alert;
 
-    /// <param name="session">Receives the sensors' messages and publishes the monitors' messages.</param>
+    /// <param name="lines">Receive the sensors' messages and publish the monitors' messages.</param>
     /// <param name="state">The store for rows.</param>
     /// <param name="dataFolder">The folder with the model files.</param>
     /// <param name="log">Logs each distinct line about rejected or lost data once.</param>
@@ -48,7 +51,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <param name="journal">The agent's journal; null to open one.</param>
     /// <param name="clock">The clock of the monitors; null for <paramref name="time"/>.</param>
     public AgentDatasets(
-        MqttSession session,
+        DatasetLines lines,
         IStateStore state,
         string dataFolder,
         TimeProvider time,
@@ -63,28 +66,28 @@ internal sealed class AgentDatasets : IAsyncDisposable
     {
         _time = time;
         _notifier = notifier;
+        _sensorFault = lines.SensorFault;
         Models = new(state);
         _reporter = new(time);
-        _collector = new TelemetryCollector(session.Feed, state, time, log) { Found = found, HasMonitors = true };
-        var events = BulletinTopic.OfFleet(session.Agent, BulletinKind.Event);
+        _collector = new TelemetryCollector(lines.Feed, state, time, log) { Found = found, HasMonitors = true };
         _monitors = new LiveMonitors(
             _collector,
             new()
             {
-                Agent = session.Agent,
-                Board = session.Live,
+                Agent = lines.Agent,
+                Board = lines.Board,
                 State = state,
                 DataFolder = dataFolder,
                 Models = Models,
                 Open = LiveClassifier.Open,
-                IsListening = () => session.IsListening,
-                BrokerQuiet = () => session.Bulk.Quiet,
-                Ping = session.Bulk.Ping,
-                Refuse = new RefusalEvents((json, token) => session.Bulletin.PostAsync(events, json, token), time).ReportAsync,
-                FindRetained = (prefixes, token) => RetainedLive.FindAsync(session, prefixes, token),
+                IsListening = () => lines.Sensors.IsConnected,
+                BrokerQuiet = () => lines.Sensors.Quiet,
+                Ping = lines.Sensors.Ping,
+                Refuse = new RefusalEvents(lines.PostEvent, time).ReportAsync,
+                FindRetained = async (prefixes, token) => await RetainedLive.FindAsync(await lines.Fleet.WaitAsync(token), prefixes, token),
                 LastActive = lastActive,
                 SendsHistory = sendsHistory,
-                IsCluster = session.Options.IsCluster,
+                IsCluster = lines.IsCluster,
                 Notifier = notifier,
                 Journal = journal,
                 Tell = new OnceEach(log).Report,
@@ -114,8 +117,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
     /// <summary>The figures for the agent's metrics; null if none are due.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue() => _reporter.TakeDue();
 
-    /// <summary>A message that names a dataset that drops devices, and the remedy. Null if no dataset drops devices.</summary>
-    public string? Alert => _alert;
+    /// <summary>Why the sensors' broker is missing, or which dataset drops devices, with the remedy. Null for neither.</summary>
+    public string? Alert => _outage is { } why ? $"{NoBroker}: {why}" : _alert;
 
     /// <summary>The figures of the monitors; null if there are no monitors.</summary>
     public LiveFigures? Live => _monitors.Figures;
@@ -156,7 +159,14 @@ internal sealed class AgentDatasets : IAsyncDisposable
         {
             await Task.Delay(s_countInterval, _time, cancellationToken);
             var before = _alert;
-            if (_reporter.Update(await CountAsync(cancellationToken)) || _alert != before)
+            var outage = _outage;
+            var figures = await CountAsync(cancellationToken);
+            if (_outage != outage)
+            {
+                _reporter.Announce(figures);
+            }
+
+            if (_reporter.Update(figures) || _alert != before || _outage != outage)
             {
                 changed();
             }
@@ -180,13 +190,19 @@ internal sealed class AgentDatasets : IAsyncDisposable
     {
         var blind = _monitors.Figures?.Blind;
         var statuses = await _collector.StatusAsync(cancellationToken);
+        _outage = _sensorFault();
         _alert = statuses
             .Where(static one => one.Overflow is not null)
             .Select(static one => $"telemetry '{one.Name}': {one.Overflow}")
             .FirstOrDefault();
         return statuses.ToDictionary(
             status => status.Name,
-            status => FiguresOf(status) with { Blind = blind?.GetValueOrDefault(status.Name) },
+            status =>
+                FiguresOf(status) with
+                {
+                    Blind = blind?.GetValueOrDefault(status.Name),
+                    Fault = _outage is null ? status.Fault : NoBroker,
+                },
             StringComparer.Ordinal
         );
     }
@@ -198,7 +214,6 @@ internal sealed class AgentDatasets : IAsyncDisposable
             Windows = status.IsLearnable ? null : status.Windows,
             Rows = Largest(status.RowsByClass),
             Dropped = Largest(status.DroppedByField),
-            Fault = status.Fault,
             DroppedPercent = status.DroppedPercent,
             Waiting = status.Waiting,
             SetAside = status.SetAside > 0 ? status.SetAside : null,

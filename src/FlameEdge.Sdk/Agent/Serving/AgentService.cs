@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using FlameEdge.Agent.Configuration;
+using FlameEdge.Agent.Sites;
 using FlameEdge.Agent.Systemd;
 using FlameEdge.Channels;
 using FlameEdge.Control.Fleet;
@@ -25,6 +26,7 @@ namespace FlameEdge.Agent.Serving;
 
 /// <summary>
 /// Runs the agent as a service. It waits for its broker without a time limit, joins the fleet, and runs until it is stopped.
+/// If the sensors have a broker of their own, the monitors do not wait for the fleet's.
 /// </summary>
 /// <param name="host">The program's roles and engines.</param>
 /// <param name="local">The local configuration, without faults.</param>
@@ -41,8 +43,10 @@ internal sealed partial class AgentService(
     TimeProvider time
 ) : BackgroundService
 {
-    // The interval must be well below the service manager's watchdog timeout.
-    private static readonly TimeSpan s_heartbeatInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_faultInterval = TimeSpan.FromSeconds(5);
+
+    // No turn of the monitors takes this long, unless it hangs.
+    private static readonly TimeSpan s_longestTurn = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(30);
     private readonly ILogger _logger = loggers.CreateLogger<AgentService>();
     private readonly RecentLog _recent = new(time);
@@ -96,11 +100,13 @@ internal sealed partial class AgentService(
             mqtt.RequestFolder = Path.Combine(held.Folder, "requests");
             mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
             var journal = new AgentJournal(state, clock);
+            await using var brokers = new AgentBrokers(new(settings.Name), mqtt, notifier, loggers, time);
+            var site = settings.SensorBroker is { } sensors ? brokers.OpenSite(sensors, ReportTelemetry) : null;
+            self.HasSensorBroker = site is null ? null : () => site.Sensors.IsConnected;
             self.Start(settings.Name, mqtt, settings.Heartbeat, new(settings.Name, journal, state, clock));
             var follower = new ClockFollower(clock, webhooks, journal, ReportTelemetry) { Own = self.Alarms };
-            await using var session = await ConnectAsync(mqtt, follower, stoppingToken);
             await using var datasets = new AgentDatasets(
-                session,
+                site ?? DatasetLines.Of(await brokers.JoinAsync(token => BeatAsync(follower, token), stoppingToken)),
                 state,
                 settings.DataFolder,
                 time,
@@ -114,22 +120,17 @@ internal sealed partial class AgentService(
             );
             follower.Monitors = datasets.Monitors;
             self.HasMonitors = () => config.Present.Configuration.Settings.Watched.Monitors.Count > 0;
-            self.Session = session;
+            self.Session = () => brokers.Session;
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
-            var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, stoppingToken);
-            FleetAgent? agent = null;
-            var gates = new AgentGates(
-                policy,
-                budget,
-                new GateSources { StateFolder = settings.State, Running = () => agent?.Running ?? [] },
-                time
+            using var run = new AgentRun(parts, config, datasets);
+            await TaskGroup.RunAsync(
+                stoppingToken,
+                token => ServeFleetAsync(run, brokers, policy, rules, state, () => stoppingToken.IsCancellationRequested, token),
+                follower.RunAsync,
+                token => config.FollowAsync(_locals.Reader, changed => ApplyAsync(run, changed, token), token),
+                token => datasets.RunAsync(run.UpdateFacts, token),
+                token => ReportFaultsAsync(parts, run.UpdateFacts, token)
             );
-            gates.Keep(parts.LimitsOf(present));
-            agent = new FleetAgent(SetupOf(parts, rules, config, session, state, datasets, gates, budget, stoppingToken));
-            using (agent)
-            {
-                await RunAsync(agent, session, config, parts, datasets, gates, follower, stoppingToken);
-            }
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
@@ -137,34 +138,53 @@ internal sealed partial class AgentService(
         }
     }
 
-    private async Task RunAsync(
-        FleetAgent agent,
-        MqttSession session,
-        RemoteConfiguration config,
-        AgentParts parts,
-        AgentDatasets datasets,
-        AgentGates gates,
-        ClockFollower follower,
-        CancellationToken stoppingToken
+    private async Task ServeFleetAsync(
+        AgentRun run,
+        AgentBrokers brokers,
+        AgentPolicy policy,
+        PolicyWatch rules,
+        BufferedStateStore state,
+        Func<bool> isStopWanted,
+        CancellationToken cancellationToken
     )
     {
+        var session = await brokers.JoinAsync(_ => BeatAsync(run.Datasets), cancellationToken);
+        var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, cancellationToken);
+        FleetAgent? agent = null;
+        var sources = new GateSources { StateFolder = local.Settings.State, Running = () => agent?.Running ?? [] };
+        var gates = new AgentGates(policy, budget, sources, time);
+        agent = run.Join(gates, facts => SetupOf(facts, rules, session, state, run.Datasets, gates, budget, isStopWanted));
         var watch = new ProgressWatch(
             notifier,
-            () => TimeSpan.FromTicks(Math.Max(agent.SinceTurn.Ticks, datasets.Stalled.Ticks)),
+            () => TimeSpan.FromTicks(Math.Max(agent.SinceTurn.Ticks, run.Datasets.Stalled.Ticks)),
             () => session.IsConnected ? session.Silence : null,
-            () => StatusOf(agent, session, parts.Disk),
+            () => StatusOf(agent, session, run.Parts.Disk),
             time
         );
         await TaskGroup.RunAsync(
-            stoppingToken,
+            cancellationToken,
             agent.RunAsync,
-            follower.RunAsync,
-            token => config.RunAsync(session.Bulletin, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
-            token => config.FollowAsync(_locals.Reader, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
-            token => datasets.RunAsync(() => UpdateFacts(agent, parts, config.Present, datasets), token),
-            token => ReportFaultsAsync(parts, () => UpdateFacts(agent, parts, config.Present, datasets), token),
+            token => run.Config.RunAsync(session.Bulletin, present => ApplyAsync(run, present, token), token),
             token => WatchAsync(agent, session, watch, token)
         );
+    }
+
+    // No loop runs yet, so the wait for the broker sends the heartbeat and follows the clock.
+    private Task BeatAsync(ClockFollower follower, CancellationToken cancellationToken)
+    {
+        notifier.Alive();
+        return follower.CheckAsync(cancellationToken);
+    }
+
+    // Only the monitors run, so the heartbeat depends on them.
+    private Task BeatAsync(AgentDatasets datasets)
+    {
+        if (datasets.Stalled < s_longestTurn)
+        {
+            notifier.Alive();
+        }
+
+        return Task.CompletedTask;
     }
 
     private void ReportReady()
@@ -194,7 +214,7 @@ internal sealed partial class AgentService(
         IReadOnlyList<WebhookReport>? webhooks = null;
         while (true)
         {
-            await Task.Delay(s_heartbeatInterval, time, cancellationToken);
+            await Task.Delay(s_faultInterval, time, cancellationToken);
             var fault = (parts.Disk?.Fault, parts.Disk?.StartFault, parts.Disk?.Loss);
             var reports = parts.Webhooks();
             if (_recent.TryRenew() || fault != reported || !WebhookReports.AreSame(reports, webhooks))
@@ -220,14 +240,7 @@ internal sealed partial class AgentService(
         }
     }
 
-    private async Task ApplyAsync(
-        FleetAgent agent,
-        AgentParts parts,
-        TopicConfiguration present,
-        AgentDatasets datasets,
-        AgentGates gates,
-        CancellationToken cancellationToken
-    )
+    private async Task ApplyAsync(AgentRun run, TopicConfiguration present, CancellationToken cancellationToken)
     {
         var settings = present.Configuration.Settings;
         setLogLevel?.Invoke(settings.LogLevel);
@@ -241,10 +254,10 @@ internal sealed partial class AgentService(
             LogRemoved(string.Join(", ", removed));
         }
 
-        gates.Keep(parts.LimitsOf(settings));
-        UpdateFacts(agent, parts, present, datasets);
-        await ApplyAsync(datasets, settings, parts.LimitsOf(settings), cancellationToken);
-        UpdateFacts(agent, parts, present, datasets);
+        run.UpdateLimits();
+        run.UpdateFacts();
+        await ApplyAsync(run.Datasets, settings, run.Parts.LimitsOf(settings), cancellationToken);
+        run.UpdateFacts();
     }
 
     // Applying reads the stored rows first. It retries, because a full disk may have space later.
@@ -260,76 +273,22 @@ internal sealed partial class AgentService(
         }
     }
 
-    private static void UpdateFacts(FleetAgent agent, AgentParts parts, TopicConfiguration present, AgentDatasets datasets) =>
-        agent.Change(FactsOf(parts, present, datasets));
-
-    private static AgentFacts FactsOf(AgentParts parts, TopicConfiguration present, AgentDatasets datasets)
-    {
-        var facts = parts.FactsOf(present.Configuration.Settings, present.Report, datasets.Collected);
-        string[] unlabelled =
-        [
-            .. from source in present.Configuration.Settings.Telemetry.Sources
-            where source.Classes.Count > 0 && datasets.Figures.ContainsKey(source.Name) && !facts.Collected.Contains(new(source.Name))
-            select source.Name,
-        ];
-        var birth = facts.Birth with { Telemetry = datasets.Figures, Unlabelled = unlabelled.Length > 0 ? unlabelled : null };
-        return datasets.Figures.Count == 0 ? facts : facts with { Birth = birth, Alert = facts.Alert ?? datasets.Alert };
-    }
-
-    // Retries forever. An unreachable or refusing broker may recover, and an unattended gateway would not be restarted by hand.
-    private async Task<MqttSession> ConnectAsync(MqttOptions options, ClockFollower follower, CancellationToken cancellationToken)
-    {
-        var agent = new AgentId(local.Settings.Name);
-        var lastError = string.Empty;
-        var pause = new ConnectPause();
-        while (true)
-        {
-            try
-            {
-                var session = await MqttSession.ConnectAsync(options, agent, time, loggers, cancellationToken);
-                notifier.Connected(() => session.IsConnected);
-                return session;
-            }
-            catch (ChannelException exception)
-            {
-                if (exception.Message != lastError)
-                {
-                    lastError = exception.Message;
-                    LogWaiting(lastError);
-                }
-
-                notifier.Status($"waiting for the broker: {lastError}");
-                for (
-                    var left = pause.After(isRefused: exception.InnerException is MqttRefusedException);
-                    left > TimeSpan.Zero;
-                    left -= s_heartbeatInterval
-                )
-                {
-                    notifier.Alive(); // The main loop has not started yet, so this loop sends the heartbeat.
-                    await follower.CheckAsync(cancellationToken);
-                    await Task.Delay(s_heartbeatInterval, time, cancellationToken);
-                }
-            }
-        }
-    }
-
     private FleetAgentSetup SetupOf(
-        AgentParts parts,
+        AgentFacts facts,
         PolicyWatch rules,
-        RemoteConfiguration config,
         MqttSession session,
         BufferedStateStore state,
         AgentDatasets datasets,
         AgentGates gates,
         ByteBudget budget,
-        CancellationToken stoppingToken
+        Func<bool> isStopWanted
     )
     {
         var settings = local.Settings;
         var folders = JobFolders.In(settings.State, _logger);
         return new FleetAgentSetup
         {
-            Facts = FactsOf(parts, config.Present, datasets),
+            Facts = facts,
             Bulletin = session.Bulletin,
             Contact = session,
             OpenBackends = () => [new MqttChannelBackend(session), new MqttChannelBackend(session, isDirect: true)],
@@ -360,7 +319,7 @@ internal sealed partial class AgentService(
             Vitals = OperatingSystem.IsLinux() ? new LinuxVitals(time) : null,
             Time = time,
             Loggers = loggers,
-            IsStopWanted = () => stoppingToken.IsCancellationRequested,
+            IsStopWanted = isStopWanted,
         };
     }
 
@@ -391,9 +350,6 @@ internal sealed partial class AgentService(
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Agent} has joined the fleet at {Broker} (start number {Incarnation}).")]
     private partial void LogReady(string agent, Uri broker, long incarnation);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Why}; the agent keeps trying.")]
-    private partial void LogWaiting(string why);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{What}")]
     private partial void LogTelemetry(string what);

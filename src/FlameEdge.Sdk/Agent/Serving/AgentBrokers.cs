@@ -1,0 +1,136 @@
+using FlameEdge.Agent.Output;
+using FlameEdge.Agent.Sites;
+using FlameEdge.Diagnostics;
+using FlameEdge.Hosting;
+using FlameEdge.Mqtt;
+using FlameEdge.Topology;
+using FlameEdge.Waiting;
+using Microsoft.Extensions.Logging;
+
+namespace FlameEdge.Agent.Serving;
+
+/// <summary>Connects an agent to the fleet's broker, and to its sensors' broker if they have one. It owns the connections.</summary>
+/// <remarks>It retries forever. A broker may recover, and an unattended gateway would not be restarted by hand.</remarks>
+/// <param name="mqtt">The options for the fleet's broker.</param>
+internal sealed partial class AgentBrokers(
+    AgentId agent,
+    MqttOptions mqtt,
+    IServiceReporter reporter,
+    ILoggerFactory loggers,
+    TimeProvider time
+) : IAsyncDisposable
+{
+    // The interval must be well below the service manager's watchdog timeout.
+    private static readonly TimeSpan s_beatInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_lastPosts = TimeSpan.FromSeconds(2);
+
+    private readonly ILogger _logger = loggers.CreateLogger<AgentService>();
+    private readonly TaskGroup _tasks = new(FailureLog.Of(loggers.CreateLogger<AgentService>(), "A connection of the monitors"));
+
+    // Its waiters go on at once, so the monitors subscribe to answers before their first states are sent.
+    private readonly TaskCompletionSource<MqttSession> _joined = new();
+    private volatile MqttSession? _session;
+    private SensorConnection? _sensors;
+    private DistantBoard? _board;
+    private Task _sending = Task.CompletedTask;
+
+    /// <summary>The session at the fleet's broker; null before the first connection.</summary>
+    public MqttSession? Session => _session;
+
+    /// <summary>Begins to connect to the sensors' broker. The lines can be used at once, and posts never wait.</summary>
+    /// <param name="log">Receives lines about refused messages.</param>
+    public DatasetLines OpenSite(MqttOptions options, Action<string> log)
+    {
+        options = options.Copy();
+        options.Prefix = mqtt.Prefix;
+        var sensors = new SensorConnection(options, agent, time, loggers.CreateLogger<MqttSession>());
+        _sensors = sensors;
+        _board = new(_joined.Task, new(mqtt.Prefix), new OnceEach(log).Report);
+        _tasks.AddOnPool(token => RetryAsync(sensors.StartAsync, LogNoSensors, static _ => Task.CompletedTask, token));
+        return new(agent, sensors.Feed, sensors.Link, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster)
+        {
+            SensorFault = () => sensors.Fault,
+        };
+    }
+
+    /// <summary>Returns the session at the fleet's broker. The first call connects.</summary>
+    /// <param name="beat">Runs every few seconds between the attempts.</param>
+    public async Task<MqttSession> JoinAsync(Func<CancellationToken, Task> beat, CancellationToken cancellationToken)
+    {
+        if (_session is null)
+        {
+            await RetryAsync(ConnectAsync, ReportWaiting, beat, cancellationToken);
+        }
+
+        return await _joined.Task;
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask DisposeAsync()
+    {
+        if (_board is not null && _session is { IsConnected: true })
+        {
+            _board.End();
+            await Deadline.TryAsync(s_lastPosts, time, _sending.WaitAsync, CancellationToken.None);
+        }
+
+        await _tasks.DisposeAsync();
+        await (_sensors?.DisposeAsync() ?? default);
+        await (_session?.DisposeAsync() ?? default);
+    }
+
+    private async Task ConnectAsync(CancellationToken cancellationToken)
+    {
+        var session = await MqttSession.ConnectAsync(mqtt, agent, time, loggers, cancellationToken);
+        _session = session;
+        reporter.Connected(() => session.IsConnected);
+        _joined.SetResult(session);
+        _sending = _board is null ? Task.CompletedTask : _tasks.Start(_board.RunAsync);
+    }
+
+    private void ReportWaiting(string why)
+    {
+        LogWaiting(why);
+        reporter.Status($"waiting for the broker: {why}");
+    }
+
+    private async Task RetryAsync(
+        Func<CancellationToken, Task> connect,
+        Action<string> report,
+        Func<CancellationToken, Task> beat,
+        CancellationToken cancellationToken
+    )
+    {
+        var lastError = string.Empty;
+        var pause = new ConnectPause();
+        while (true)
+        {
+            try
+            {
+                await connect(cancellationToken);
+                return;
+            }
+            catch (ChannelException exception)
+            {
+                if (exception.Message != lastError)
+                {
+                    lastError = exception.Message;
+                    report(lastError);
+                }
+
+                var isRefused = exception.InnerException is MqttRefusedException;
+                for (var left = pause.After(isRefused); left > TimeSpan.Zero; left -= s_beatInterval)
+                {
+                    await beat(cancellationToken);
+                    await Task.Delay(s_beatInterval, time, cancellationToken);
+                }
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Why}; the agent keeps trying.")]
+    private partial void LogWaiting(string why);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "No connection to the sensors' broker: {Why}; the agent keeps trying.")]
+    private partial void LogNoSensors(string why);
+}

@@ -1,0 +1,36 @@
+using FlameEdge.Channels;
+using FlameEdge.Mqtt;
+using FlameEdge.Topology;
+
+namespace FlameEdge.Agent.Sites;
+
+/// <summary>Where an agent's datasets get the sensors' messages, and where their monitors publish.</summary>
+/// <param name="Sensors">The connection that carries <paramref name="Feed"/>. Silence timers follow it.</param>
+/// <param name="PostEvent">Posts an event of the agent.</param>
+/// <param name="Fleet">Completes at the first connection to the fleet's broker.</param>
+/// <param name="IsCluster">True if the fleet's broker is a cluster.</param>
+internal sealed record DatasetLines(
+    AgentId Agent,
+    ITopicFeed Feed,
+    MqttLink Sensors,
+    ILiveBoard Board,
+    Func<byte[], CancellationToken, Task> PostEvent,
+    Task<MqttSession> Fleet,
+    bool IsCluster
+)
+{
+    /// <summary>Returns why the sensors' own broker is missing; null if it is connected, or if they have none.</summary>
+    public Func<string?> SensorFault { get; init; } = static () => null;
+
+    /// <summary>The lines of an agent whose sensors use the fleet's broker.</summary>
+    public static DatasetLines Of(MqttSession session) =>
+        new(
+            session.Agent,
+            session.Feed,
+            session.Bulk,
+            session.Live,
+            (json, token) => session.Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Event), json, token),
+            Task.FromResult(session),
+            session.Options.IsCluster
+        );
+}
