@@ -21,12 +21,21 @@ internal static class ListCommand
         var filters = arguments.Filters(parsed);
         var listening = arguments.Listening(parsed);
         var streams = parsed.InvocationConfiguration;
-        if (!arguments.Broker.IsGiven(parsed))
+        var sensors = arguments.Sensors.Read(parsed);
+        var fleet = arguments.Broker.IsGiven(parsed) ? arguments.Broker.Read(parsed) : sensors;
+        if (fleet is null)
         {
             throw new TopologyException("watch --list needs your sensors' broker: name it with --broker, such as --broker mqtt://plant");
         }
 
-        await using var search = await SensorSearch.StartAsync(arguments.Broker.Read(parsed), filters, agent, time, cancellationToken);
+        await using var search = await SensorSearch.StartAsync(
+            fleet,
+            fleet == sensors ? null : sensors,
+            filters,
+            agent,
+            time,
+            cancellationToken
+        );
         search.Collected.ListsAllDoubts = true;
         search.AllowRebirths(arguments.Rebirth(parsed));
         await streams.Error.WriteLineAsync($"Listening for {Durations.Text(listening)}…");

@@ -43,10 +43,14 @@ internal sealed class SearchArguments
         }
 
         Broker = new(verb, isRequired: isOfService);
+        Sensors = new(verb);
     }
 
     /// <summary>The broker's options.</summary>
     public BrokerArguments Broker { get; }
+
+    /// <summary>The options of the sensors' own broker.</summary>
+    public SensorBrokerArguments Sensors { get; }
 
     /// <summary>True with <c>--list</c>.</summary>
     public bool IsList(ParseResult parsed) => parsed.GetValue(_list);

@@ -15,6 +15,10 @@ internal sealed class SensorSearch : IAsyncDisposable
     private const string Everything = "#";
     private const string Visitor = "watch";
 
+    // Retained messages follow their subscription without such a pause, also on a slow line.
+    private static readonly TimeSpan s_retainedPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_fleetPause = TimeSpan.FromMinutes(1);
+
     private readonly TopicListener _listener;
     private readonly CollectedSensors _collected;
     private readonly TimeSpan _timeout;
@@ -22,6 +26,7 @@ internal sealed class SensorSearch : IAsyncDisposable
     private readonly TaskGroup _tasks;
     private readonly ConcurrentQueue<string> _faults = new();
     private readonly UnbornNodes _unborn;
+    private volatile string[] _fleetNotes = [];
     private bool _asksForRebirths;
     private bool _isDisposed;
 
@@ -47,22 +52,46 @@ internal sealed class SensorSearch : IAsyncDisposable
     /// <param name="agent">The local agent, whose devices do not count as watched by another agent; empty for none.</param>
     /// <param name="cancellationToken">Cancels the start.</param>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
-    public static async Task<SensorSearch> StartAsync(
+    public static Task<SensorSearch> StartAsync(
         MqttOptions options,
+        IReadOnlyList<string> filters,
+        string agent,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    ) => StartAsync(options, sensors: null, filters, agent, time, cancellationToken);
+
+    /// <summary>Starts a search. If the sensors have a broker of their own, it does not wait for the fleet's.</summary>
+    /// <param name="sensors">The sensors' broker; null if they use the fleet's.</param>
+    /// <exception cref="ChannelException">The sensors' broker cannot be reached, or refuses a filter.</exception>
+    public static async Task<SensorSearch> StartAsync(
+        MqttOptions fleet,
+        MqttOptions? sensors,
         IReadOnlyList<string> filters,
         string agent,
         TimeProvider time,
         CancellationToken cancellationToken
     )
     {
+        var options = (sensors ?? fleet).Copy();
+        options.Prefix = fleet.Prefix;
+        var login = agent.Length == 0 ? Visitor : agent;
+
         // A broker may send a message once for each filter that matches it.
         var given = filters.Distinct(StringComparer.Ordinal).DefaultIfEmpty(Everything).ToList();
         string[] wanted = [.. given.Where(filter => !given.Exists(other => other != filter && TopicFilter.Covers(other, filter)))];
-        var listener = await TopicListener.ConnectAsync(options, agent.Length == 0 ? Visitor : agent, time, cancellationToken);
+        var listener = await TopicListener.ConnectAsync(options, login, time, cancellationToken);
         var search = new SensorSearch(listener, new(options.Prefix, wanted, agent, time), options.StartTimeout, time);
         try
         {
-            await search.ListenToAgentsAsync(cancellationToken);
+            if (sensors is null)
+            {
+                await search.ListenToAgentsAsync(cancellationToken);
+            }
+            else
+            {
+                search._tasks.StartAndRestart(s_fleetPause, time, token => search.ListenToFormsAsync(fleet, login, token));
+            }
+
             await search.ListenToSensorsAsync(wanted, cancellationToken);
             return search;
         }
@@ -84,7 +113,10 @@ internal sealed class SensorSearch : IAsyncDisposable
         var proposal = _collected.Propose(settings, earlier, isOlder);
         string[] loss = _listener.WasInterrupted ? ["The connection to the broker was interrupted, so a sensor may be missing."] : [];
         RebirthKey.Set(proposal.Datasets.Select(static dataset => dataset.Telemetry), _asksForRebirths);
-        return proposal with { Notes = [.. proposal.Notes, .. _unborn.Notes(settings, _asksForRebirths), .. _faults, .. loss] };
+        return proposal with
+        {
+            Notes = [.. proposal.Notes, .. _unborn.Notes(settings, _asksForRebirths), .. _faults, .. _fleetNotes, .. loss],
+        };
     }
 
     /// <summary>If the owner allows it, asks Sparkplug nodes for their births from now on, and proposes datasets that do so too.</summary>
@@ -116,7 +148,12 @@ internal sealed class SensorSearch : IAsyncDisposable
         // first.
         foreach (var kind in new[] { LiveKind.Model, LiveKind.Devices, LiveKind.State })
         {
-            if (await TryListenAsync(_listener.Own, [_listener.Topics.AnyLive(null, kind)], TakeOfAgent, cancellationToken) is not null)
+            // Each device of the fleet repeats its state. The lists of devices show later changes with far fewer bytes.
+            var pause = kind == LiveKind.State ? s_retainedPause : Timeout.InfiniteTimeSpan;
+            if (
+                await TryListenAsync(_listener.Own, [_listener.Topics.AnyLive(null, kind)], TakeOfAgent, pause, cancellationToken)
+                is not null
+            )
             {
                 _faults.Enqueue("The broker does not let this login read other agents' messages, so they may watch these devices too.");
                 return;
@@ -124,9 +161,27 @@ internal sealed class SensorSearch : IAsyncDisposable
         }
     }
 
+    // It does not read the others' devices: one of the same name at another site is another device.
+    private async Task ListenToFormsAsync(MqttOptions fleet, string login, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await using var listener = await TopicListener.ConnectAsync(fleet, login, _time, cancellationToken);
+            string[] filters = [listener.Topics.AnyLive(null, LiveKind.Model)];
+            await foreach (var message in listener.Own.WatchAsync(filters, () => _fleetNotes = [], cancellationToken))
+            {
+                TakeOfAgent(message);
+            }
+        }
+        catch (ChannelException error)
+        {
+            _fleetNotes = [$"New datasets do not take over the settings of other gateways at present: {error.Message.TrimEnd('.')}."];
+        }
+    }
+
     private async Task ListenToSensorsAsync(string[] filters, CancellationToken cancellationToken)
     {
-        if (await TryListenAsync(_listener.Others, filters, TakeOfSensor, cancellationToken) is { } refusal)
+        if (await TryListenAsync(_listener.Others, filters, TakeOfSensor, Timeout.InfiniteTimeSpan, cancellationToken) is { } refusal)
         {
             var what = filters is [Everything] ? "all topics (#)" : string.Join(" and ", filters);
             throw new ChannelException(
@@ -152,27 +207,44 @@ internal sealed class SensorSearch : IAsyncDisposable
         }
     }
 
-    // Returns the broker's refusal; null if it confirmed the subscription.
+    // Returns the broker's refusal, or null. The subscription ends after a pause without retained messages.
     private async Task<ChannelException?> TryListenAsync(
         MqttTopicFeed feed,
         string[] filters,
         Action<TopicMessage> take,
+        TimeSpan pause,
         CancellationToken cancellationToken
     )
     {
         var answer = new TaskCompletionSource<ChannelException?>(TaskCreationOptions.RunContinuationsAsynchronously);
         _tasks.Add(async stopping =>
         {
+            using var end = new Deadline(Timeout.InfiniteTimeSpan, _time, stopping);
             try
             {
-                await foreach (var message in feed.WatchAsync(filters, () => answer.TrySetResult(null), stopping))
+                await foreach (var message in feed.WatchAsync(filters, Subscribed, end.Token))
                 {
+                    if (message.IsRetained)
+                    {
+                        end.Restart(pause);
+                    }
+
                     take(message);
                 }
+            }
+            catch (OperationCanceledException) when (end.IsOver)
+            {
+                // All retained messages are read.
             }
             catch (ChannelException refusal) when (!answer.Task.IsCompleted)
             {
                 answer.SetResult(refusal);
+            }
+
+            void Subscribed()
+            {
+                end.Restart(pause);
+                answer.TrySetResult(null);
             }
         });
         try

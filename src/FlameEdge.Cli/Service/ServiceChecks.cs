@@ -33,7 +33,7 @@ internal sealed class ServiceChecks(ServiceSettings stored, WatchScreen screen, 
 
         var mqtt = request.Mqtt.Copy();
         mqtt.User ??= mqtt.PasswordFile is null ? null : known?.Name ?? request.Name ?? SafeName.From(Environment.MachineName);
-        var warning = await TryBrokerAsync(mqtt, request, isNew: known is null, cancellationToken);
+        var warning = await TryBrokerAsync(mqtt, request, known?.Name, cancellationToken);
         var page = stored.Complete(request.Page);
         var port = page.Port ?? stored.Port ?? Enumerable.Range(WatchPage.UsualPort, 100).FirstOrDefault(WatchPage.IsFree);
         var opened = await TryPageAsync(page with { Port = isRunning && port == stored.Port ? 0 : port }, mqtt, cancellationToken);
@@ -45,6 +45,7 @@ internal sealed class ServiceChecks(ServiceSettings stored, WatchScreen screen, 
         return request with
         {
             Mqtt = mqtt,
+            Sensors = request.Sensors ?? known?.SensorBroker,
             Name = known?.Name ?? request.Name,
             Page = page with { Port = port == 0 ? opened : port },
         };
@@ -93,12 +94,12 @@ internal sealed class ServiceChecks(ServiceSettings stored, WatchScreen screen, 
         };
 
     // Returns why the broker is missing, or null.
-    private async Task<string?> TryBrokerAsync(MqttOptions mqtt, WatchRequest request, bool isNew, CancellationToken cancellationToken)
+    private async Task<string?> TryBrokerAsync(MqttOptions mqtt, WatchRequest request, string? known, CancellationToken cancellationToken)
     {
         try
         {
             await using var session = await Gateway.VisitAsync(mqtt, time, cancellationToken);
-            if (isNew)
+            if (known is null)
             {
                 var fleet = await FleetReading.ReadAsync(session, cancellationToken);
                 var name = GatewayName.Choose(
@@ -106,7 +107,18 @@ internal sealed class ServiceChecks(ServiceSettings stored, WatchScreen screen, 
                     Environment.MachineName,
                     fleet.ToDictionary(static agent => agent.Birth.Agent, static agent => agent.IsUp, StringComparer.Ordinal)
                 );
-                await using var search = await SensorSearch.StartAsync(mqtt, request.Filters, name, time, cancellationToken);
+                await using var search = await SensorSearch.StartAsync(
+                    mqtt,
+                    request.Sensors,
+                    request.Filters,
+                    name,
+                    time,
+                    cancellationToken
+                );
+            }
+            else if (request.Sensors is { } sensors)
+            {
+                await using var listener = await TopicListener.ConnectAsync(sensors, known, time, cancellationToken);
             }
 
             return null;

@@ -4,6 +4,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Settings;
 using FlameEdge.Agent.Verbs;
+using FlameEdge.Cli.Searching;
 using FlameEdge.Cli.Verbs;
 using FlameEdge.Cli.Watching;
 using FlameEdge.Live.Notifying;
@@ -62,6 +63,7 @@ internal sealed class ServiceSettings(string folder)
 
         Set("--name", request.Name ?? ValueOf("--name"));
         Set("--listen", $"{Math.Ceiling(request.Listen.TotalSeconds)}s");
+        SetSensors(request.Sensors, next);
         SetPage(request.Page, next);
         SetNotify(request.Notify, next);
         _lines.RemoveAll(line => request.Filters.Count > 0 && line.StartsWith('"'));
@@ -74,6 +76,15 @@ internal sealed class ServiceSettings(string folder)
         var path = Path.Combine(next, name);
         DurableFile.Write(path, new(Encoding.UTF8.GetBytes($"{text}\n")));
         return path;
+    }
+
+    private void SetSensors(MqttOptions? sensors, string next)
+    {
+        foreach (var (option, _, given) in SensorBrokerArguments.ValuesOf(sensors))
+        {
+            var text = sensors is null ? ValueOf(option) : given;
+            Set(option, text is not null && option.EndsWith("-file", StringComparison.Ordinal) ? Copy(option, text, next) : text);
+        }
     }
 
     private void SetPage(PageSettings page, string next)

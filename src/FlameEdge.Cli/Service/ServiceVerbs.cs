@@ -39,6 +39,7 @@ internal static class ServiceVerbs
                 var request = running.Read(parsed, search.Broker.Read(parsed), search.Filters(parsed), search.Listening(parsed)) with
                 {
                     Folder = machine.Current,
+                    Sensors = search.Sensors.Read(parsed),
                 };
                 var install = new ServiceInstall(machine, parts, new(parsed.InvocationConfiguration, parts.Time))
                 {

@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using FlameEdge.Agent;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
+using FlameEdge.Cli.Searching;
 using FlameEdge.Cli.Securing;
 using FlameEdge.Control.Fleet;
 using FlameEdge.Diagnostics;
@@ -28,6 +29,7 @@ internal static class DoctorVerb
             HelpName = "DIR",
         };
         verb.Add(folder);
+        var sensors = new SensorBrokerArguments(verb);
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -35,6 +37,7 @@ internal static class DoctorVerb
                 List<Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()];
                 found.Add(new(true, "version", $"FlameEdge {BuildVersion.Current}"));
                 found.AddRange(LostStateFindings.In(parsed.GetValue(folder)!)); // The option has a default.
+                found.AddRange(await SensorBrokerFindings.ReadAsync(sensors.Read(parsed), asking.Timeout(parsed), cancellationToken));
                 if (asking.HasBroker(parsed))
                 {
                     found.AddRange(await BrokerAsync(asking, parsed, cancellationToken));

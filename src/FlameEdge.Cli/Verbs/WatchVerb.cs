@@ -74,11 +74,14 @@ internal sealed class WatchVerb : Command, IGroupedOptions
         var request = _running.Read(parsed, _search.Broker.Read(parsed), filters, _search.Listening(parsed)) with
         {
             Rebirth = _search.Rebirth(parsed),
+            Sensors = _search.Sensors.Read(parsed),
         };
         if (!_search.Broker.IsGiven(parsed))
         {
             throw new TopologyException(
-                "watch needs your sensors' broker, such as --broker mqtt://localhost; or play a recording with --file, or try --demo"
+                request.Sensors is not null
+                    ? "--sensor-broker needs the fleet's broker too; add --broker, or use only --broker if you have one broker"
+                    : "watch needs your sensors' broker, such as --broker mqtt://localhost; or play a recording with --file, or try --demo"
             );
         }
 

@@ -38,7 +38,7 @@ internal sealed class FoundSensors(
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
     public async Task ListenAsync(CancellationToken cancellationToken)
     {
-        _search = await SensorSearch.StartAsync(request.Mqtt, kept.Filters, agent, time, cancellationToken);
+        _search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, agent, time, cancellationToken);
         _search.AllowRebirths(request.Rebirth);
         screen.Line($"Listening for sensors for {request.Listen.TotalSeconds:0.#} s.");
         await Task.Delay(request.Listen, time, cancellationToken);
@@ -47,7 +47,7 @@ internal sealed class FoundSensors(
         _shown.UnionWith(proposal.Notes);
         if (!file.Exists)
         {
-            file.Create(agent);
+            file.Create(agent, request.Sensors);
         }
 
         Describe(proposal).ForEach(screen.Line);
@@ -67,7 +67,7 @@ internal sealed class FoundSensors(
             {
                 if (_search is null)
                 {
-                    _search = await SensorSearch.StartAsync(request.Mqtt, kept.Filters, agent, time, cancellationToken);
+                    _search = await SensorSearch.StartAsync(request.Mqtt, request.Sensors, kept.Filters, agent, time, cancellationToken);
                     _search.AllowRebirths(request.Rebirth);
                     await Task.Delay(request.Listen, time, cancellationToken);
                 }

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Settings;
+using FlameEdge.Cli.Searching;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Topology;
@@ -55,18 +56,26 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
     private string OwnState => System.IO.Path.GetFullPath(folder.State);
 
     /// <summary>Writes the file for a new agent without datasets.</summary>
-    public void Create(string name)
+    /// <param name="sensors">The sensors' own broker; null for none.</param>
+    public void Create(string name, MqttOptions? sensors = null)
     {
-        Write(
-            new()
-            {
-                ["name"] = name,
-                ["state"] = OwnState,
-                ["logLevel"] = "warning",
-            }
-        );
+        var settings = new JsonObject
+        {
+            ["name"] = name,
+            ["state"] = OwnState,
+            ["logLevel"] = "warning",
+        };
+        if (sensors is not null)
+        {
+            SetSensorBroker(settings, sensors);
+        }
+
+        Write(settings);
         SetState(OwnState);
     }
+
+    /// <summary>Replaces the address of the sensors' broker and the whole login. Its other keys stay.</summary>
+    public void SetSensorBroker(MqttOptions sensors) => Change(settings => SetSensorBroker(settings, sensors));
 
     /// <summary>Replaces a damaged file by the last good one. Returns a warning; null if the file is not damaged.</summary>
     public string? Repair()
@@ -188,6 +197,20 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
         {
             Files.Write(Path, before);
             throw;
+        }
+    }
+
+    private static void SetSensorBroker(JsonObject settings, MqttOptions sensors)
+    {
+        var keys = (settings[SensorBrokerKeys.Name] ??= new JsonObject()).AsObject();
+        foreach (var (_, key, text) in SensorBrokerArguments.ValuesOf(sensors))
+        {
+            settings.Remove($"{SensorBrokerKeys.Name}.{key}");
+            keys[key] = text;
+            if (text is null)
+            {
+                keys.Remove(key);
+            }
         }
     }
 

@@ -55,6 +55,11 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             }
 
             file.FollowMove();
+            if (known is not null && request.Sensors is { } sensors)
+            {
+                file.SetSensorBroker(sensors);
+            }
+
             await RunAsync(file, known is null ? null : file.Read().Settings, held, cancellationToken);
         }
         finally
@@ -141,7 +146,18 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         }
 
         await using var finds = search is not null
-            ? new FoundSensors(request with { Mqtt = mqtt }, search, file, _name, screen, time)
+            ? new FoundSensors(
+                request with
+                {
+                    Mqtt = mqtt,
+                    Sensors = known?.SensorBroker ?? request.Sensors,
+                },
+                search,
+                file,
+                _name,
+                screen,
+                time
+            )
             : null;
         _fields.Search = finds;
         if (isSearching && finds is not null)
@@ -226,13 +242,20 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
 
     private async ValueTask ChooseNameAsync(CancellationToken cancellationToken)
     {
-        await using var session = await Gateway.VisitAsync(WithUser(_name), time, cancellationToken);
-        var fleet = await FleetReading.ReadAsync(session, cancellationToken);
-        _name = GatewayName.Choose(
-            request.Name,
-            _machine,
-            fleet.ToDictionary(static agent => agent.Birth.Agent, static agent => agent.IsUp, StringComparer.Ordinal)
-        );
+        try
+        {
+            await using var session = await Gateway.VisitAsync(WithUser(_name), time, cancellationToken);
+            var fleet = await FleetReading.ReadAsync(session, cancellationToken);
+            _name = GatewayName.Choose(
+                request.Name,
+                _machine,
+                fleet.ToDictionary(static agent => agent.Birth.Agent, static agent => agent.IsUp, StringComparer.Ordinal)
+            );
+        }
+        catch (ChannelException error) when (request is { Sensors: not null, Name: not null } && BrokerWait.IsMissing(error))
+        {
+            screen.Warn($"watch starts without the fleet, and cannot check that the name {_name} is free: {error.Message}");
+        }
     }
 
     // Agent, page and controller share one login. Without a user each would log in under its own name.

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using FlameEdge.Agent.Settings;
 using FlameEdge.Cli.Output;
+using FlameEdge.Cli.Searching;
 using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Watching;
@@ -24,7 +25,15 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
         "--people-file",
         "--new-page-key",
     ];
-    private static readonly string[] s_running = [.. s_search, .. s_page, .. NotifyArguments.Names, "--again", "--wait"];
+    private static readonly string[] s_running =
+    [
+        .. s_search,
+        .. SensorBrokerArguments.Names,
+        .. s_page,
+        .. NotifyArguments.Names,
+        "--again",
+        "--wait",
+    ];
     private static readonly string[] s_demo = ["--demo", "--stay"];
 
     /// <summary>The options by what they are for, as the help lists them.</summary>
@@ -33,6 +42,7 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
             new("Options to watch live sensors:", ["--broker", .. s_search, "--list", "--again", "--wait", "--health"]),
             new("Options for live alarms on a phone:", NotifyArguments.Names),
             new("Options for the connection to the broker:", ["--config", .. ClientSetting.All.Select(static setting => setting.Option)]),
+            new("Options for a second broker, which only the sensors use:", [.. SensorBrokerArguments.Names]),
             new("Options for the page, live and with --demo:", s_page),
             new("Options to play recordings, with --file:", ofReplay),
             new("Options for the demo, with --demo:", s_demo),
@@ -44,7 +54,7 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
         (string Flag, IReadOnlyList<string> Options)[] modes =
         [
             ("--file", ofReplay),
-            ("--list", ["--list", .. s_search]),
+            ("--list", ["--list", .. s_search, .. SensorBrokerArguments.Names]),
             ("--health", ["--health"]),
             ("--demo", [.. s_demo, .. s_page]),
         ];

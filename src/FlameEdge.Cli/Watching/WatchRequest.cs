@@ -12,6 +12,9 @@ internal sealed record WatchRequest(MqttOptions Mqtt, IReadOnlyList<string> Filt
 {
     public WatchFolder Folder { get; init; } = WatchFolder.Here;
 
+    /// <summary>The sensors' own broker; null to keep what the settings have.</summary>
+    public MqttOptions? Sensors { get; init; }
+
     /// <summary>The agent's name, if the user has chosen one.</summary>
     public string? Name { get; init; }
 

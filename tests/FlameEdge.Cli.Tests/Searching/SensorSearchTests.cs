@@ -1,11 +1,14 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using FlameEdge.Channels;
 using FlameEdge.Cli.Searching;
 using FlameEdge.Diagnostics;
 using FlameEdge.Mqtt;
 using FlameEdge.Mqtt.Access;
 using FlameEdge.Mqtt.Identity;
+using FlameEdge.Telemetry.Finding;
 using FlameEdge.Testing;
+using FlameEdge.Testing.Lines;
 
 namespace FlameEdge.Cli.Tests.Searching;
 
@@ -38,6 +41,42 @@ public sealed class SensorSearchTests : Tool
         Assert.Equal("saw plant/saw-2 7", $"{dataset.Name} {dataset.Telemetry["filter"]} {dataset.Telemetry["window"]?["samples"]}");
         Assert.Equal([("saw-1", "watched by gw-1")], proposal.LeftOut);
         Assert.Empty(search.Propose(proposal.ToSettings()).Datasets);
+    }
+
+    [Fact]
+    public async Task After_its_start_a_search_receives_no_states_of_other_agents()
+    {
+        await using var broker = await EmbeddedBroker.StartAsync(new());
+        await using var line = new LineProxy(() => broker.Uri.Port);
+        await using var sender = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("sender"), cancellationToken: Cancel);
+        var clock = new TestClock();
+        var options = new MqttOptions { Broker = new($"mqtt://127.0.0.1:{line.Port}") };
+        await using var search = await SensorSearch.StartAsync(options, ["plant/#"], "gw-2", clock, Cancel);
+        clock.Advance(TimeSpan.FromSeconds(5));
+        await Eventually.HoldsAsync(() => line.Count(PacketType.UnsubAck) == 1);
+
+        await SendAsync(sender, "flameedge/live/gw-1/saw/saw-1/state", "{}");
+        await SendAsync(sender, "plant/saw-2", "{'heat':1}");
+        await Eventually.HoldsAsync(() => search.Propose(settings: null).Topics == 1);
+
+        Assert.Equal(1, line.Count(PacketType.Publish));
+    }
+
+    [Theory]
+    [InlineData("", 2)]
+    [InlineData("""{"datasets":{"saw":["saw-2"]}}""", 1)]
+    [InlineData("""{"datasets":{"saw":["saw-2"]},"more":1}""", 0)]
+    public void A_complete_list_of_another_agent_frees_the_devices_that_it_lacks(string list, int freed)
+    {
+        var others = new OtherAgents("gw-2");
+        others.Add(new(new("gw-1"), "saw", "saw-1", LiveKind.State), "{}"u8.ToArray());
+        others.Add(new(new("gw-1"), "saw", "saw-2", LiveKind.State), "{}"u8.ToArray());
+        others.Add(new(new("gw-3"), "saw", "saw-3", LiveKind.State), "{}"u8.ToArray());
+
+        others.Add(new(new("gw-1"), string.Empty, string.Empty, LiveKind.Devices), Encoding.UTF8.GetBytes(list));
+
+        Assert.Equal(freed, others.Freed);
+        Assert.Equal(freed == 0 ? "gw-1" : null, others.WatcherOf("saw-1", []));
     }
 
     [Fact]

@@ -76,6 +76,10 @@ public sealed class WatchCommandTests : IDisposable
     [InlineData("--notify-format mail", "--notify-format")]
     [InlineData("--notify-repeat 30", "--notify-repeat")]
     [InlineData("--label state", "--label needs --file")]
+    [InlineData("--sensor-user a", "--sensor-user needs --sensor-broker")]
+    [InlineData("--sensor-broker mqtt://a:secret@127.0.0.1:1", "--sensor-broker")]
+    [InlineData("--sensor-broker mqtt://127.0.0.1:1", "add --broker")]
+    [InlineData("--sensor-broker mqtt://127.0.0.1:1 --sensor-ca-file ca.pem", "without TLS")]
     [InlineData("--name Line_1", "--name")]
     public async Task Options_that_would_have_no_effect_are_refused(string options, string named)
     {

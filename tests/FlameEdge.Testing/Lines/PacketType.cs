@@ -15,6 +15,9 @@ public enum PacketType
     /// <summary>Answers a subscription.</summary>
     SubAck = 9,
 
+    /// <summary>Confirms the end of a subscription.</summary>
+    UnsubAck = 11,
+
     /// <summary>Answers a sign of life.</summary>
     PingResp = 13,
 }
