@@ -46,7 +46,7 @@ internal sealed partial class AgentBrokers(
         var sensors = new SensorConnection(options, agent, time, loggers.CreateLogger<MqttSession>());
         _sensors = sensors;
         _board = new(_joined.Task, new(mqtt.Prefix), new OnceEach(log).Report);
-        _tasks.AddOnPool(token => RetryAsync(sensors.StartAsync, LogNoSensors, static _ => Task.CompletedTask, token));
+        _tasks.AddOnPool(token => RetryAsync(options, sensors.StartAsync, LogNoSensors, static _ => Task.CompletedTask, token));
         return new(agent, sensors.Feed, sensors.Link, _board, _board.PostEventAsync, _joined.Task, mqtt.IsCluster)
         {
             SensorFault = () => sensors.Fault,
@@ -59,7 +59,7 @@ internal sealed partial class AgentBrokers(
     {
         if (_session is null)
         {
-            await RetryAsync(ConnectAsync, ReportWaiting, beat, cancellationToken);
+            await RetryAsync(mqtt, ConnectAsync, ReportWaiting, beat, cancellationToken);
         }
 
         return await _joined.Task;
@@ -95,6 +95,7 @@ internal sealed partial class AgentBrokers(
     }
 
     private async Task RetryAsync(
+        MqttOptions options,
         Func<CancellationToken, Task> connect,
         Action<string> report,
         Func<CancellationToken, Task> beat,
@@ -118,7 +119,8 @@ internal sealed partial class AgentBrokers(
                     report(lastError);
                 }
 
-                var isRefused = exception.InnerException is MqttRefusedException;
+                var isRefused =
+                    exception.InnerException is MqttRefusedException || ConnectFault.IsRefusal(exception.InnerException, options);
                 for (var left = pause.After(isRefused); left > TimeSpan.Zero; left -= s_beatInterval)
                 {
                     await beat(cancellationToken);
