@@ -46,6 +46,7 @@ mode-kills          kills      weekly       Kills workers in every topology and 
 operator-steps      released   weekly       Upgrade, going back, backup and a new gateway, with the commands of the manual
 packages            table      weekly       Builds each package into each template of the SDK, and updates projects of 0.1.0
 publish-profiles    profiles   weekly       Publishes, installs and removes every firmware profile
+retained-faults     table      weekly       200 simulated fleets lose and restore retained messages, and all views agree again
 service-arm64       service    weekly       The arm64 tool watches a sensor and serves its page under qemu
 service-guest       service    weekly       The packages under systemd in a guest: install, kill, upgrade, reboots on bad disks, purge
 steady-pauses       steady     weekly       The tests with sockets and processes, with random pauses of up to 3 s and beside busy loops
@@ -104,6 +105,12 @@ fleet_faults() {
 # ./test long fleet-faults-300 [FIRST_SEED]
 fleet_faults_300() {
   fleet_faults "${1:-}" 300
+}
+
+# ./test long retained-faults
+retained_faults() {
+  build tests/FlameEdge.Tests
+  run_explicit Tests -trait long=retained-faults
 }
 
 # ./test long many-runs

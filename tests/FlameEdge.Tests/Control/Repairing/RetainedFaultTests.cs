@@ -29,7 +29,7 @@ public sealed class RetainedFaultTests
 
     [Theory(Explicit = true)]
     [MemberData(nameof(FurtherSeeds))]
-    [Trait("long", "fleet-faults")]
+    [Trait("long", "retained-faults")]
     public Task All_views_agree_with_further_seeds(int seed) => Two_minutes_after_the_last_fault_all_views_agree(seed);
 
     // In the longest cut, the aggregator behind the bridge ends the job with the trainer of its site.
