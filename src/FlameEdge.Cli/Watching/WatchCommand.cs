@@ -145,20 +145,8 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             search?.Write(request.Folder.SearchFile, file.Files);
         }
 
-        await using var finds = search is not null
-            ? new FoundSensors(
-                request with
-                {
-                    Mqtt = mqtt,
-                    Sensors = known?.SensorBroker ?? request.Sensors,
-                },
-                search,
-                file,
-                _name,
-                screen,
-                time
-            )
-            : null;
+        var settled = request with { Mqtt = mqtt, Sensors = known?.SensorBroker ?? request.Sensors };
+        await using var finds = search is not null ? new FoundSensors(settled, search, file, _name, screen, time) : null;
         _fields.Search = finds;
         if (isSearching && finds is not null)
         {
