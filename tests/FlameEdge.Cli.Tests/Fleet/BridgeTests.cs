@@ -60,7 +60,10 @@ public sealed class BridgeTests
             .ToLookup(static words => words[2], static words => words[1].Split('/'), StringComparer.Ordinal);
 
         Assert.Equal(["out", "in"], filters.Select(static direction => direction.Key));
-        Assert.All(filters["out"], sent => Assert.DoesNotContain(filters["in"], received => sent.Zip(received).All(Overlap)));
+        Assert.All(filters["out"], sent => Assert.DoesNotContain(filters["in"], received => ShareTopic(sent, received)));
+
+        static bool ShareTopic(string[] one, string[] other) =>
+            (one.Length == other.Length || one[^1] == "#" || other[^1] == "#") && one.Zip(other).All(Overlap);
 
         static bool Overlap((string Sent, string Received) level) =>
             level.Sent == level.Received || level is ("+" or "#", _) or (_, "+" or "#");
