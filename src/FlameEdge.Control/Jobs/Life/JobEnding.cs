@@ -180,7 +180,8 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, ResultWor
                 ? $"each site's results stay on its gateway, in results/{record.Job}/"
                 : JobReasons.WithModelRound($"after round {record.Round}", record);
             var older = ModelFileJobs.Doubt(Reading.Job, record.Workers, fleet) ?? ModelFileJobs.DoubtOfStart(record.Start, Tops, fleet);
-            var reason = string.Join("; ", RunNotes.Doubts(record).Concat(Doubts()).Prepend(older).Prepend(outcome).OfType<string>());
+            string?[] parts = [outcome, older, .. results.LeftGroups(), .. RunNotes.Doubts(record), .. Doubts()];
+            var reason = string.Join("; ", parts.OfType<string>());
             End(JobPhase.Completed, JobReasons.WithMissing(reason, record), now);
         }
     }

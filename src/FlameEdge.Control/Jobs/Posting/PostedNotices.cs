@@ -116,12 +116,18 @@ internal sealed class PostedNotices(string controller)
             _events.AddRange(Bounded(name, life.TakeEvents(), effects).Select(what => (name, what)));
             var (request, why) = _refusals.GetValueOrDefault(name);
             Retain(name, BulletinKind.Spec, FleetJson.Write(JobNotes.Summary(life), FleetJson.Default.JobSummary), effects);
+            var own = JobNotes.Status(life, controller, epoch);
+
+            // The next own run replaces an unknown one, and waits for the trial.
             var status = unknown.TryGetValue(name, out var generation)
                 ? FormerWork.UnknownStatus(name, generation, controller, epoch) with
                 {
-                    Request = life.Record.Request,
+                    Request = own.Request,
+                    Trial = own.Trial,
+                    Versions = own.Versions,
+                    VersionCount = own.VersionCount,
                 }
-                : JobNotes.Status(life, controller, epoch);
+                : own;
             Retain(
                 name,
                 BulletinKind.State,

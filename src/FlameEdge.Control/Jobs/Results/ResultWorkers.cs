@@ -21,6 +21,12 @@ internal sealed class ResultWorkers(JobRecord record, WorkerPlaces places)
         }
     }
 
+    /// <summary>A warning for each group that this run has had, and that has lost all its datasets.</summary>
+    public IEnumerable<string> LeftGroups() =>
+        from result in record.Results.Except(All.Select(static one => one.Result))
+        where IsGroupOfRun(result)
+        select $"the group {result.Group} gets no new version, because all its datasets have left the run";
+
     /// <summary>The result of a top worker; null for other workers.</summary>
     public ResultRecord? Of(string worker)
     {
@@ -62,6 +68,8 @@ internal sealed class ResultWorkers(JobRecord record, WorkerPlaces places)
             : group;
     }
 
+    private bool IsGroupOfRun(ResultRecord result) => result.Group is not null && result.Serial == record.Serial;
+
     // Both objects are replaced when the job's workers change.
     private void Fit()
     {
@@ -89,6 +97,9 @@ internal sealed class ResultWorkers(JobRecord record, WorkerPlaces places)
             result.Serial = record.Serial;
         }
 
-        record.Results = [.. _all.Select(static one => one.Result).Union(record.Results.Where(static result => result.Content().Any()))];
+        record.Results =
+        [
+            .. _all.Select(static one => one.Result).Union(record.Results.Where(result => IsGroupOfRun(result) || result.Content().Any())),
+        ];
     }
 }

@@ -196,6 +196,7 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
 
     private async Task RequireRoundsAsync()
     {
+        PassTrialOfUnknownRun();
         fleet.PassUntil(() => fleet.Status?.State is JobPhase.Completed or JobPhase.Failed);
         if (fleet.Status?.State == JobPhase.Failed)
         {
@@ -208,7 +209,32 @@ internal sealed class FaultStory(SimulatedFleet fleet, FleetFaults faults, strin
         RequireModel(await fleet.ContentAsync(fleet.Summary?.Checkpoint), Rounds);
         foreach (var group in drawn?.Groups ?? [null])
         {
+            if (fleet.Status?.Reason?.Contains($"the group {group} gets no new version", StringComparison.Ordinal) == true)
+            {
+                Assert.All(_rows.Keys.Where(device => device.Hall == group), device =>
+                    Assert.Contains(faults.Events, line => TakesData(line, device))
+                );
+                continue;
+            }
+
             RequireModel(await fleet.ContentAsync(_ledger.Versions.FirstOrDefault(version => version.Group == group)?.Checkpoint), Rounds);
+        }
+    }
+
+    private static bool TakesData(string fault, Device device) =>
+        fault.Contains($"{device.Name} is drained", StringComparison.Ordinal)
+        || fault.Contains($"{device.Name} is configured", StringComparison.Ordinal);
+
+    // The run of a restored controller stays until the next own run. That waits for a trial, which takes at most a week.
+    private void PassTrialOfUnknownRun()
+    {
+        fleet.PassUntil(() =>
+            fleet.Status is { State: JobPhase.Completed or JobPhase.Failed } or { State: JobPhase.Unknown, Trial: not null }
+        );
+        for (var day = 0; day < 7 && fleet.Status is { State: JobPhase.Unknown, Trial: not null }; day++)
+        {
+            fleet.Clock.Advance(TimeSpan.FromDays(1));
+            fleet.Pass(SimulatedFleet.Step);
         }
     }
 

@@ -11,7 +11,8 @@ public sealed class FleetFaultTests
     // In seed 1001862 an aggregator offers a restored controller the checkpoint of a run that it does not know.
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 30), 1422, 1001862];
 
-    public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24)];
+    // In seed 1002213 a restored controller begins a run during a trial. In seed 1002247 all gateways of a group are drained.
+    public static TheoryData<int> DrawnSeeds => [.. Enumerable.Range(0, 24), 1002213, 1002247];
 
     [Theory]
     [MemberData(nameof(Seeds))]
