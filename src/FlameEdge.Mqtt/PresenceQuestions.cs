@@ -29,6 +29,9 @@ internal sealed class PresenceQuestions(MqttSession session, ChannelEndpoint end
     private readonly Wakeup _asked = new();
     private readonly ConcurrentDictionary<WorkerId, Absence> _absences = new();
 
+    // Many peers take longer to start: a second more for each, up to 30 s in all.
+    private TimeSpan FirstPause => s_patience + TimeSpan.FromSeconds(Math.Clamp(endpoint.Placement.Count - 1, 0, 25));
+
     /// <summary>True if a message on a data topic is a question, and not a packet.</summary>
     public static bool IsQuestion(ReadOnlySequence<byte> message) =>
         message.Length == s_question.Length && new SequenceReader<byte>(message).IsNext(s_question);
@@ -77,7 +80,7 @@ internal sealed class PresenceQuestions(MqttSession session, ChannelEndpoint end
         var last = presence.LastOf(peer, agent);
         if (!_absences.TryGetValue(peer, out var known) || known.Last != last)
         {
-            _absences[peer] = new(last, session.Time.GetTimestamp(), s_patience);
+            _absences[peer] = new(last, session.Time.GetTimestamp(), FirstPause);
             return false;
         }
 
