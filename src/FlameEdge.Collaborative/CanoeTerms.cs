@@ -70,6 +70,11 @@ public static class CanoeTerms
     /// <summary>True if the sites extract and use relative specialists.</summary>
     internal static bool IsRelative(CanoeSpec spec) => spec.IsLive && Number(spec, "relative", 1) != 0;
 
+    /// <summary>True if the sites ask for the classes that they have not met, after their last batch.</summary>
+    /// <remarks>A stored stream repeats a measured case, so it gets no further help.</remarks>
+    internal static bool BorrowsAhead(CanoeSpec spec) =>
+        spec is { Stream: null, Value: null } && SettingsOf(spec).Collaborates && Number(spec, "borrowsAhead", 1) != 0;
+
     /// <summary>Returns the directory's rules for which site may help which.</summary>
     public static DirectorySettings DirectoryOf(CanoeSpec spec)
     {

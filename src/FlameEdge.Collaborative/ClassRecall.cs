@@ -44,8 +44,7 @@ internal sealed class ClassRecall(Ensemble lender, ExampleStore replay)
     {
         foreach (var label in labels)
         {
-            var step = Math.Max(1, stored.Rows(label).Count / MeasuredRows);
-            float[][] rows = [.. stored.Rows(label).Where((_, row) => row % step == 0).Take(MeasuredRows)];
+            var rows = stored.Spaced(label, MeasuredRows);
             var logits = lender.Combined(BinaryTraining.Stack(rows));
             Values[label] = Enumerable.Range(0, rows.Length).Average(row => IsRight(logits, row, label) ? 1.0 : 0);
         }

@@ -25,7 +25,7 @@ public sealed class Intake(
     private const int MaxPerClass = 3;
 
     // Each patch adds a forward pass of the whole front.
-    private const int MaxPatches = 2;
+    internal const int MaxPatches = 2;
     private const double EvictBelow = -3;
     private const int RedundantBatches = 30;
     private const int SettledBatches = 20;
@@ -74,20 +74,15 @@ public sealed class Intake(
     /// <exception cref="PayloadException">The bytes are not a knowledge packet.</exception>
     public void Deliver(ReadOnlySpan<byte> bytes, string helper)
     {
-        var content = PacketWriter.ContentHash(bytes);
-        if (PacketReader.Read(bytes).Knowledge is not { } packet)
-        {
-            throw new PayloadException($"{setup.Name} asked {helper} for specialists, but received a whole model");
-        }
-
-        foreach (var knowledge in packet.Classes)
-        {
-            if (_known.Add((content, knowledge.LabelId)))
-            {
-                _waiting.Add(ArrivalOf(packet, knowledge, bytes.ToArray(), helper));
-            }
-        }
+        _waiting.AddRange(ArrivalsOf(bytes, helper).Where(arrival => _known.Add((arrival.Origin.Content, arrival.Knowledge.LabelId))));
     }
+
+    /// <summary>Tests the wanted specialists of a packet, and installs none. A stage is null if it does not fit this site.</summary>
+    /// <exception cref="PayloadException">The bytes are not a knowledge packet.</exception>
+    internal IEnumerable<(Verdict Verdict, Stage? Stage)> Inspect(ReadOnlySpan<byte> bytes, string helper, IReadOnlySet<ulong> wanted) =>
+        ArrivalsOf(bytes, helper)
+            .Where(arrival => wanted.Contains(arrival.Knowledge.LabelId))
+            .Select(arrival => (VerdictOn(arrival, Test(arrival, out var stage)), stage));
 
     /// <summary>Counts the labels of a batch towards the hand-over: η_c = min(1, n_c / n₀), n_c the rows of c since help came.</summary>
     public void Count(ReadOnlySpan<int> labels)
@@ -243,6 +238,18 @@ public sealed class Intake(
 
     private Refusal? Admit(Arrival arrival)
     {
+        var refusal = Test(arrival, out var stage);
+        if (refusal is null && stage is not null)
+        {
+            Install(stage, arrival);
+        }
+
+        return refusal;
+    }
+
+    private Refusal? Test(Arrival arrival, out Stage? stage)
+    {
+        stage = null;
         var label = Array.IndexOf(_labelIds, arrival.Knowledge.LabelId);
         if (arrival.Packet.Cut != setup.Cut)
         {
@@ -271,14 +278,8 @@ public sealed class Intake(
             return Refusal.Revoked;
         }
 
-        var stage = StageOf(arrival, label);
-        var refusal = settings.IsGated ? AcceptanceGate.Judge(stage, ensemble.Model, replay.Rows(label), Base(label)) : null;
-        if (refusal is null)
-        {
-            Install(stage, arrival);
-        }
-
-        return refusal;
+        stage = StageOf(arrival, label);
+        return settings.IsGated ? AcceptanceGate.Judge(stage, ensemble.Model, replay.Rows(label), Base(label)) : null;
     }
 
     private bool TakesInputs(KnowledgePacket packet, InputAveraging averaging) =>
@@ -381,6 +382,14 @@ public sealed class Intake(
         }
     }
 
+    private IEnumerable<Arrival> ArrivalsOf(ReadOnlySpan<byte> bytes, string helper)
+    {
+        var packet = PacketReader.Read(bytes).Knowledge
+            ?? throw new PayloadException($"{setup.Name} asked {helper} for specialists, but received a whole model");
+        var copy = bytes.ToArray();
+        return packet.Classes.Select(knowledge => ArrivalOf(packet, knowledge, copy, helper));
+    }
+
     private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper, DateTimeOffset? expires = null)
     {
         var origin = new PacketOrigin(
@@ -456,7 +465,7 @@ public sealed class Intake(
         Revoked.UnionWith(reader.Items(reader.Hash));
     }
 
-    private void Write(SnapshotWriter writer, Stage stage)
+    internal void Write(SnapshotWriter writer, Stage stage)
     {
         Write(writer, stage.Packet.Span, stage.Origin.Helper, _labelIds[stage.Label]);
         writer.Hash(stage.Origin.Content);
@@ -484,7 +493,7 @@ public sealed class Intake(
         return ArrivalOf(packet!, knowledge!, bytes, helper, expires); // Require has checked both for null.
     }
 
-    private Stage ReadStage(SnapshotReader reader)
+    internal Stage ReadStage(SnapshotReader reader)
     {
         var arrival = ReadArrival(reader);
         var label = Array.IndexOf(_labelIds, arrival.Knowledge.LabelId);

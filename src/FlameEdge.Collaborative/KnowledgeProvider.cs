@@ -16,6 +16,7 @@ internal sealed class KnowledgeProvider : IRemembered
     private const int CacheRows = 320;
     private const int MaxSent = 256;
     private const int MaxCached = 64;
+    private const ulong AheadStream = 8;
     private readonly SiteSetup _setup;
     private readonly CanoeSettings _settings;
     private readonly Ensemble _ensemble;
@@ -26,7 +27,10 @@ internal sealed class KnowledgeProvider : IRemembered
     private readonly HashSet<ulong> _revoked = [];
     private readonly ulong[] _labelIds;
     private readonly OrderedDictionary<(string Target, ulong Label), SentKnowledge> _sent = [];
-    private readonly Dictionary<(int Label, int Factor, int Budget, bool IsAligned), (ClassKnowledge Knowledge, long Row)> _cache = [];
+    private readonly Dictionary<
+        (int Label, int Factor, int Budget, bool IsAligned, bool IsAhead),
+        (ClassKnowledge Knowledge, long Row)
+    > _cache = [];
     private PatchExtractor? _patches;
     private (string Key, long Row, KnowledgePacket? Packet)? _lastPatch;
     private long _rows;
@@ -151,11 +155,11 @@ internal sealed class KnowledgeProvider : IRemembered
             .Select(static (id, label) => (Id: id, Label: label))
             .IntersectBy(request.Classes.Select(static demand => demand.LabelId), static one => one.Id)
             .ToList();
-        var key = $"{request.BudgetBytes}: {string.Join(' ', wanted.Select(static one => one.Label))}";
+        var key = $"{request.BudgetBytes} {request.IsAhead}: {string.Join(' ', wanted.Select(static one => one.Label))}";
         if (_lastPatch is not { Packet: not null } last || last.Key != key || _rows - last.Row >= CacheRows)
         {
-            _patches ??= new(PatchSource ?? network, network.Front, _examples, _random);
-            var packet = _patches.Extract(wanted, SettingsFor(request)) is var (patch, known)
+            _patches ??= new(PatchSource ?? network, network.Front, _examples);
+            var packet = _patches.Extract(wanted, SettingsFor(request), RandomFor(request)) is var (patch, known)
                 ? PacketOf(known, network.Front.Width) with
                 {
                     Patch = patch,
@@ -233,6 +237,9 @@ internal sealed class KnowledgeProvider : IRemembered
         }
     }
 
+    // Help that is borrowed ahead must not depend on which site has asked before.
+    private PortableRandom RandomFor(KnowledgeRequest request) => request.IsAhead ? new(_setup.Seed, AheadStream) : _random;
+
     private SpecialistExtractor Extractor(KnowledgeRequest request) => new(_settings.Extraction.Significance, SettingsFor(request));
 
     private ExtractionSettings SettingsFor(KnowledgeRequest request) =>
@@ -265,8 +272,8 @@ internal sealed class KnowledgeProvider : IRemembered
             return null;
         }
 
-        var isAligned = _settings.Extraction.AlignedDeltas > 0 && request.Lineage == Lineage;
-        var key = (label, averaging.Factor, request.BudgetBytes, isAligned);
+        var isAligned = _settings.Extraction.AlignedDeltas > 0 && request.Lineage == Lineage && !request.IsAhead;
+        var key = (label, averaging.Factor, request.BudgetBytes, isAligned, request.IsAhead);
         if (_cache.TryGetValue(key, out var cached) && _rows - cached.Row < CacheRows)
         {
             return cached.Knowledge;
@@ -280,7 +287,7 @@ internal sealed class KnowledgeProvider : IRemembered
                 _ensemble.Of(label).FirstOrDefault(stage => !_revoked.Contains(stage.Origin.ModelHash)),
                 _examples,
                 averaging,
-                _random
+                RandomFor(request)
             );
         if (knowledge is not null && isAligned)
         {

@@ -65,6 +65,7 @@ public sealed class Site : ISite
         _balanced = settings.IsLive ? null : new BalancedBatches(_provider.Examples, setup.Seed);
         _demand = new DemandBook(settings, setup.Classes.Count) { DistinctRows = settings.IsLive ? null : _provider.Examples.Seen };
         _intake = new Intake(setup, settings, _ensemble, _replay, lineage, label => !_demand.IsOpen(label), clock);
+        Ahead = new AheadHelp(setup, _ensemble, _provider.Examples, _intake);
         _refreshes = new RefreshIntake(setup, settings, _ensemble, _replay, _intake.Revoked.Contains, clock);
         _watch = new SiteWatch(setup.Classes.Count, settings, trigger ?? new ErrorTrigger(16), _replay, _demand);
         _models = new ModelIntake(setup, _ensemble, _watch.Recent, _intake.Revoked.Contains, hasTwin: _twin is not null);
@@ -99,6 +100,9 @@ public sealed class Site : ISite
     /// <summary>The network that learns without help; null if the site has none.</summary>
     internal ISiteModel? Twin => _twin?.Network;
 
+    /// <inheritdoc cref="AheadHelp"/>
+    internal AheadHelp Ahead { get; }
+
     /// <inheritdoc cref="ModelIntake.Loaded"/>
     internal ulong? BorrowedModel => _models.Loaded;
 
@@ -114,6 +118,7 @@ public sealed class Site : ISite
     public SiteStep Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels)
     {
         Batches++;
+        Ahead.Clear();
         samples = Rows(samples);
         var own = new float[labels.Length * _model.ClassCount];
         var combined = new float[own.Length];
@@ -163,6 +168,19 @@ public sealed class Site : ISite
 
     /// <summary>Repeats stored rows at the end of a recording, if a class needs it. Returns the number of steps.</summary>
     internal int Practise(int batchRows) => Practice.Run(_provider.Examples, _recall, batchRows, _setup, Step);
+
+    /// <summary>Makes the final steps of an own network. Other networks gain nothing from them.</summary>
+    internal void Finish(int batchRows)
+    {
+        if (_model is OwnNetwork && KnownClasses > 1)
+        {
+            FinalSteps.Run(_ensemble, _twin, _provider.Examples, batchRows + _settings.ReplayedRows, _settings.AloneRate, _setup.Seed);
+            _recall.Measure(_provider.Examples, _provider.Examples.Classes);
+        }
+    }
+
+    /// <summary>Returns the requests for the classes that the site has not met, each for at most so many classes.</summary>
+    internal IEnumerable<KnowledgeRequest> RequestsAhead(int maxClasses) => _requests.AskAhead(Ahead.Wanted, maxClasses);
 
     /// <summary>True if the site has had a label of this class.</summary>
     internal bool Knows(int label) => _replay.Seen(label) > 0;
@@ -230,6 +248,7 @@ public sealed class Site : ISite
             _twin?.Join(rows, logits);
         }
 
+        AheadSpecialist.Apply(Ahead.Answering, rows, logits, _model.ClassCount);
         return logits;
     }
 
@@ -270,13 +289,16 @@ public sealed class Site : ISite
     }
 
     /// <summary>True if knowledge received from <paramref name="helper"/> was extracted from this model.</summary>
-    public bool Descends(ulong modelHash, string helper) => _intake.Descends(modelHash, helper);
+    public bool Descends(ulong modelHash, string helper) =>
+        _intake.Descends(modelHash, helper)
+        || Ahead.Specialists.Any(one => one.Stage.Origin.ModelHash == modelHash && one.Stage.Origin.Helper == helper);
 
     /// <summary>Removes the knowledge that was extracted from a model, from whichever site it came, and accepts no more of it.</summary>
     public void Revoke(ulong modelHash)
     {
         _intake.Revoke(modelHash);
         _provider.Revoke(modelHash);
+        Ahead.Remove(origin => origin.ModelHash == modelHash);
     }
 
     /// <inheritdoc cref="Intake.RemoveRevoked"/>

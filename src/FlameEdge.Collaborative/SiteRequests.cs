@@ -28,9 +28,7 @@ internal sealed class SiteRequests(
         var missing = demand.Ask(recent, ensemble.Serves);
         recalled.AddRange(missing.Where(intake.Recall));
 
-        // Classes that exclude the same helpers share a request.
-        var groups = missing.Except(recalled).GroupBy(label => string.Join('|', demand.Tried(label).Order(StringComparer.Ordinal)));
-        foreach (var group in groups)
+        foreach (var group in missing.Except(recalled).GroupBy(TriedFor))
         {
             var classes = group.Select(label => new ClassDemand(_labelIds[label], Math.Max(1, recent.Seen(label))));
             requests.Add(For([.. classes], [.. demand.Tried(group.First())]));
@@ -56,6 +54,14 @@ internal sealed class SiteRequests(
         var unseen = demand.AskUnseen(replay.Seen);
         return unseen.Count == 0 ? [] : [For([.. unseen.Select(label => new ClassDemand(_labelIds[label], 1))], [])];
     }
+
+    /// <summary>Returns the requests after the last batch, each for at most so many classes.</summary>
+    public IEnumerable<KnowledgeRequest> AskAhead(IEnumerable<int> wanted, int maxClasses) =>
+        wanted
+            .GroupBy(TriedFor)
+            .SelectMany(group => group.Chunk(maxClasses))
+            .Select(labels => For([.. labels.Select(label => new ClassDemand(_labelIds[label], 1))], [.. demand.Tried(labels[0])]))
+            .Select(static request => request with { IsAhead = true });
 
     /// <summary>Creates this site's request for the given classes.</summary>
     public KnowledgeRequest For(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) =>
@@ -107,6 +113,9 @@ internal sealed class SiteRequests(
             demand.Retry(label, verdict.Helper);
         }
     }
+
+    // Classes that exclude the same helpers share a request.
+    private string TriedFor(int label) => string.Join('|', demand.Tried(label).Order(StringComparer.Ordinal));
 
     private ClassDemand DemandOf(int label) => new(_labelIds[label], recent.Seen(label));
 }

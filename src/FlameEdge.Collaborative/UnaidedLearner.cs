@@ -28,6 +28,10 @@ internal sealed class UnaidedLearner : IRemembered
     // The initial lead, in nats, for a specialist that has just passed the gate.
     private const double InitialLead = 15;
     private const double MaxWeight = 3;
+    private const int FittedRows = 32;
+
+    // Both models have learned the rows that the share is fitted on, so neither loses its whole say.
+    private static readonly double[] s_fittedShares = [0.5, 0.3, 0.7, 0.1, 0.9];
     private readonly ISiteModel _network;
     private readonly Ensemble _alone;
     private readonly CanoeSettings _settings;
@@ -115,6 +119,22 @@ internal sealed class UnaidedLearner : IRemembered
 
     /// <summary>Favours the twin, after a specialist was evicted.</summary>
     public void Discredit() => _lead = Math.Min(_lead, -InitialLead);
+
+    /// <summary>Sets the share with which the mix is nearest to the labels of stored rows. Classes count equally.</summary>
+    public void FitShare(Ensemble helped, ExampleStore stored)
+    {
+        var classes = stored.Classes.Select(label => OfLabel(helped, label).Zip(OfLabel(_alone, label)).ToList()).ToList();
+        var best = s_fittedShares.MaxBy(share =>
+            classes.Sum(rows => rows.Average(row => Math.Log((share * row.First) + ((1 - share) * row.Second))))
+        );
+        _lead = Math.Log(best / (1 - best)) / Temper;
+
+        IEnumerable<double> OfLabel(Ensemble model, int label) =>
+            model
+                .Combined(BinaryTraining.Stack(stored.Spaced(label, FittedRows)))
+                .Chunk(_network.ClassCount)
+                .Select(logits => Math.Exp(Logits.LogLikelihood(logits, label)));
+    }
 
     /// <summary>Learns a batch with as many replayed rows as the site.</summary>
     public void Learn(ReadOnlySpan<float> samples, ReadOnlySpan<int> labels, ExampleStore replay)

@@ -264,6 +264,7 @@ public static class JobKeys
         "asksForDipped",
         "asksToRefresh",
         "collaborates",
+        "borrowsAhead",
         "units",
         "budgetBytes",
         "examples",

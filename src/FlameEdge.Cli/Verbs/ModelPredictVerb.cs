@@ -74,7 +74,7 @@ internal static class ModelPredictVerb
             // In a file or a pipe the cells are data, and keep all their characters.
             Action<TextWriter, FilePrediction> write = parsed.GetValue(format) == "json" ? PredictedJson.Write : PredictedCsv.Write;
             write(Terminal.Is(output) ? output : PlainWriter.Unwrapped(output), prediction);
-            WriteLines(error, new[] { prediction.Gaps, prediction.Unusual }.OfType<string>());
+            WriteLines(error, new[] { prediction.Gaps, prediction.Unusual, prediction.NotTested }.OfType<string>());
             if (prediction.Matrix is { } matrix)
             {
                 ClassTable.Write(error, matrix);

@@ -66,7 +66,7 @@ public static class AcceptanceGate
     /// </summary>
     public static bool StillSeparates(Stage stage, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
-        var arrived = new Stage(stage.Label, stage.Arrived, stage.Averaging, stage.Origin, stage.Front) { Patched = stage.Patched };
+        var arrived = stage.AsArrived();
         return positives.Count == 0
             || negatives.Count == 0
             || Auc(arrived, positives, arrived.Score(BinaryTraining.Stack(negatives)).ToArray()) >= LeastAucLater;

@@ -66,6 +66,9 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     /// <summary>The network as it was received, before any local training. Later rows can test it without bias.</summary>
     public DenseNetwork Arrived { get; init; } = Copy(network);
 
+    /// <summary>Returns the specialist without its local training.</summary>
+    internal Stage AsArrived() => new(label, Arrived, averaging, origin, front) { Patched = Patched };
+
     /// <summary>Returns a copy of the stage with a refresh added to both the received and the locally trained network.</summary>
     public Stage Refreshed(SparseValues change, PacketOrigin from) =>
         new(label, Copy(network, change), averaging, from, front)

@@ -14,4 +14,7 @@ public sealed record Verdict(string Target, string Helper, ulong LabelId, ulong 
 
     /// <summary>True if it is about a relative specialist.</summary>
     internal bool IsRelative { get; init; }
+
+    /// <summary>True if it is about help that was borrowed ahead.</summary>
+    internal bool IsAhead { get; init; }
 }

@@ -28,6 +28,11 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
         }
 
         _records[record.Site] = record with { At = now };
+        if (record.IsFinal)
+        {
+            Close(record.Site);
+        }
+
         List<(KnowledgeRequest, RankedHelper)> answers = [];
         foreach (var request in _openRequests.ToArray())
         {
@@ -48,8 +53,22 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
         Close(site);
     }
 
-    /// <summary>Drops the open requests of a site that can use no more help.</summary>
-    internal void Close(string site) => _openRequests.RemoveAll(request => request.Target == site);
+    /// <summary>Records that a site has learned its last batch, and drops its open requests.</summary>
+    internal void Close(string site)
+    {
+        _openRequests.RemoveAll(request => request.Target == site);
+        if (_records.TryGetValue(site, out var record))
+        {
+            _records[site] = record with { IsFinal = true };
+        }
+    }
+
+    /// <summary>True if a site has learned its last batch.</summary>
+    internal bool HasEnded(string site) => _records.GetValueOrDefault(site) is { IsFinal: true };
+
+    /// <summary>True if a site can help with a request once it is present.</summary>
+    internal bool CanHelp(string site, KnowledgeRequest request) =>
+        _records.TryGetValue(site, out var record) && HelperRanking.Rank(request, [record], _trust.Of, clock.GetUtcNow(), settings) is [_];
 
     /// <summary>Returns the helpers for a request, best first. Classes without a helper stay open until a site can help.</summary>
     public IReadOnlyList<RankedHelper> Ask(KnowledgeRequest request)
@@ -112,7 +131,7 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
 
         _openRequests.RemoveAll(older => older.Classes.Count == 0);
         ClassDemand[] rest =
-            request.WantsModel && helpers.Count > 0
+            request.IsAhead || (request.WantsModel && helpers.Count > 0)
                 ? []
                 : [.. request.Classes.Where(demand => !helpers.Any(helper => helper.Classes.Contains(demand.LabelId)))];
         if (rest.Length > 0)

@@ -57,9 +57,11 @@ public static class HelperRanking
         record.IsWilling
         && record.Site != request.Target
         && record.InputContract == request.InputContract
-        && now - record.At <= settings.OldestRecord
+        && AgeOf(record, now) <= settings.OldestRecord
         && !settings.Denied.Contains(record.Site)
         && !request.Excluded.Contains(record.Site);
+
+    private static TimeSpan AgeOf(SiteRecord record, DateTimeOffset now) => record.IsFinal ? TimeSpan.Zero : now - record.At;
 
     private static IReadOnlyList<ulong> Covered(KnowledgeRequest request, SiteRecord record, DirectorySettings settings) =>
         [
@@ -92,7 +94,7 @@ public static class HelperRanking
     {
         var wanted = request.Classes.Select(demand => demand.LabelId).ToHashSet();
         var rest = request.Counts.Where(pair => !wanted.Contains(pair.Key)).ToDictionary(pair => pair.Key, pair => pair.Value);
-        var freshness = 1 - Math.Clamp((now - record.At) / settings.OldestRecord, 0, 1);
+        var freshness = 1 - Math.Clamp(AgeOf(record, now) / settings.OldestRecord, 0, 1);
         return (0.5 * Coverage(request, record))
             + (0.2 * Likeness(rest, Counts(record)))
             + (0.15 * trust)

@@ -36,6 +36,9 @@ public sealed record SiteRecord
     /// <summary>True if the site has relative specialists of its own.</summary>
     internal bool HasRelative { get; init; }
 
+    /// <summary>True if the site has learned its last batch. Such a record does not age.</summary>
+    internal bool IsFinal { get; init; }
+
     /// <summary>The time of the record, by the receiver's clock.</summary>
     public DateTimeOffset At { get; init; }
 }

@@ -6,7 +6,7 @@ namespace FlameEdge.Collaborative.Messages;
 /// <summary>Encodes a site's record.</summary>
 /// <remarks>
 /// Fields and their bytes: version 1, flags 1, model hash 8, lineage 4, input contract 8, batches 4, link 1, class count 1, and 10 for each
-/// class. Flag 1 means willing to help. Flag 2 means that the site has relative specialists.
+/// class. Flag 1 means willing to help. Flag 2 means that the site has relative specialists, and flag 4 that it has ended.
 /// </remarks>
 internal static class RecordMessage
 {
@@ -16,11 +16,12 @@ internal static class RecordMessage
     private const byte Version = 1;
     private const int Willing = 1;
     private const int HasRelative = 2;
+    private const int Final = 4;
 
     public static byte[] Write(SiteRecord record) =>
         new WireWriter()
             .Byte(Version)
-            .Byte((byte)((record.IsWilling ? Willing : 0) | (record.HasRelative ? HasRelative : 0)))
+            .Byte((byte)((record.IsWilling ? Willing : 0) | (record.HasRelative ? HasRelative : 0) | (record.IsFinal ? Final : 0)))
             .Long(record.ModelHash)
             .Int(record.Lineage)
             .Long(record.InputContract)
@@ -64,6 +65,7 @@ internal static class RecordMessage
                 Link = link / 255.0,
                 IsWilling = (flags & Willing) != 0,
                 HasRelative = (flags & HasRelative) != 0,
+                IsFinal = (flags & Final) != 0,
                 Classes = classes,
             }
             : throw reader.Fault("a class occurs twice");

@@ -1,8 +1,9 @@
+using FlameEdge.Collaborative.Boosting;
 using static System.FormattableString;
 
 namespace FlameEdge.Collaborative.Results;
 
-/// <summary>All help that a site has accepted from one helper.</summary>
+/// <summary>Help that a site has accepted from one helper.</summary>
 internal sealed record Loan
 {
     /// <summary>The helper's worker.</summary>
@@ -20,6 +21,22 @@ internal sealed record Loan
     /// <summary>The size of the accepted packets; 0 if an older version has accepted them.</summary>
     public long Bytes { get; init; }
 
+    /// <summary>True if the classes were borrowed ahead, so the site has not tested them on rows of its own; else null.</summary>
+    public bool? NotTested { get; init; }
+
+    /// <summary>One loan for each helper of these specialists.</summary>
+    public static IEnumerable<Loan> AheadOf(IEnumerable<AheadSpecialist> specialists, IReadOnlyList<string> classes) =>
+        specialists
+            .GroupBy(static one => one.Stage.Origin.Helper, static one => one.Stage, StringComparer.Ordinal)
+            .Select(stages => new Loan
+            {
+                From = stages.Key,
+                Classes = [.. stages.Select(stage => classes[stage.Label])],
+                InUse = [.. stages.Select(stage => classes[stage.Label])],
+                Bytes = stages.DistinctBy(static stage => stage.Origin.Content).Sum(static stage => stage.Packet.Length),
+                NotTested = true,
+            });
+
     /// <summary>The loan as a line for people.</summary>
     public string Line()
     {
@@ -27,6 +44,7 @@ internal sealed record Loan
         string[] gone = [.. Classes.Except(InUse, StringComparer.Ordinal)];
         return $"has borrowed {string.Join(", ", parts)} from {From}"
             + (Bytes > 0 ? Invariant($" in {Bytes} bytes") : string.Empty)
+            + (NotTested == true ? "; not tested at this site" : string.Empty)
             + (gone.Length > 0 ? $"; it no longer uses the help for {string.Join(", ", gone)}" : string.Empty);
     }
 }

@@ -1,3 +1,4 @@
+using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Streams;
 using FlameEdge.Models.Description;
 using FlameEdge.Tasklets;
@@ -9,7 +10,8 @@ namespace FlameEdge.Collaborative.Results;
 /// <param name="isOfDataset">True if the site learns from its dataset of the job; false for a stored stream or a user's source.</param>
 internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource source, bool isOfDataset)
 {
-    private (long Batches, int Revoked)? _reported;
+    private (long Batches, int Revoked, int Ahead)? _stored;
+    private List<string?> _lines = [];
 
     /// <summary>What the site has borrowed.</summary>
     public LoanBook Book { get; } = new(context.State, context.Worker.Id, site, source.Classes);
@@ -21,37 +23,60 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
         : context.Job.Canoe.Value is { } value ? SiteOutputs.OfValue(data, value)
         : SiteOutputs.OfClasses(data, source.Classes);
 
-    /// <summary>Reports the site. A later call reports it again only if it has learned more, or if a model was revoked meanwhile.</summary>
-    public async Task ReportAsync(CancellationToken cancellationToken)
+    // The predictor's names. Without canoe.classes, the sites know a class only by its number.
+    private string[] Names => [.. Description?.Classes ?? [], .. source.Classes.Skip(Description?.Classes.Count ?? 0)];
+
+    private IReadOnlyList<AheadSpecialist> Ahead => (site as Site)?.Ahead.Specialists ?? [];
+
+    /// <summary>Scores the site and stores its model. A later call does so again only if the model has changed.</summary>
+    public async Task StoreAsync(CancellationToken cancellationToken)
     {
-        if (_reported == (site.Batches, site.Revoked.Count))
+        var state = (site.Batches, site.Revoked.Count, Ahead.Count);
+        if (_stored == state)
         {
             return;
         }
 
-        _reported = (site.Batches, site.Revoked.Count);
+        _stored = state;
         (site as Site)?.RemoveRevoked();
         var scoring = new FinalScoring(context, site, source);
         var score = Dataset is { } own
             ? await scoring.OnDatasetsAsync(own, cancellationToken)
             : await scoring.OnStreamAsync(cancellationToken);
-        var summary = new SiteSummary(site.Batches, score, Book.Loans);
-        foreach (var line in LinesOf(summary))
+        var summary = new SiteSummary(site.Batches, score, [.. Book.Loans, .. Loan.AheadOf(Ahead, Names)], Lacking());
+        _lines = [.. LinesOf(summary)];
+        if (context.Observer is ISiteResults results)
+        {
+            var result = new SiteResult(site, source.SampleShape, Description, summary);
+            _lines.Add(await context.Compute.RunAsync(1, () => results.Store(context.Worker.Id, result), cancellationToken));
+        }
+    }
+
+    /// <summary>Stores the model, and reports it unless it has been reported.</summary>
+    public async Task ReportAsync(CancellationToken cancellationToken)
+    {
+        await StoreAsync(cancellationToken);
+        foreach (var line in _lines.OfType<string>())
         {
             context.Observer.Say(context.Worker.Id, line);
         }
 
-        if (context.Observer is ISiteResults results)
-        {
-            var result = new SiteResult(site, source.SampleShape, Description, summary);
-            if (await context.Compute.RunAsync(1, () => results.Store(context.Worker.Id, result), cancellationToken) is { } place)
-            {
-                context.Observer.Say(context.Worker.Id, place);
-            }
-        }
+        _lines = [];
     }
 
-    private static IEnumerable<string> LinesOf(SiteSummary summary) =>
+    private string[] Lacking() =>
+        site is Site own && context.Job.Canoe.Stream is null
+            ? [.. own.Ahead.Wanted.Where(label => !own.Knows(label)).Select(label => Names[label])]
+            : [];
+
+    private string WhyLacking() =>
+        !CanoeTerms.BorrowsAhead(context.Job.Canoe) ? "the job has switched borrowing ahead off"
+        : site is Site { Ahead.HasRoom: false } ? $"it already runs {Intake.MaxPatches} patches, which is the limit"
+        : FormattableString.Invariant(
+            $"no site has lent usable help. A helper needs {CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount} rows of a class"
+        );
+
+    private IEnumerable<string?> LinesOf(SiteSummary summary) =>
         [
             summary.Score switch
             {
@@ -60,5 +85,6 @@ internal sealed class SiteEnd(RoleContext context, ISite site, IBatchSource sour
                 var score => score.Line(),
             },
             .. summary.Borrowed.Select(static loan => loan.Line()).DefaultIfEmpty("has borrowed nothing"),
+            summary.Lacks is [] ? null : $"its model lacks {string.Join(", ", summary.Lacks)}: it has no such rows, and {WhyLacking()}",
         ];
 }

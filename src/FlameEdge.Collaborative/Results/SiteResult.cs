@@ -13,8 +13,9 @@ internal sealed record SiteResult(ISite Site, IReadOnlyList<int> SampleShape, Da
 /// <summary>The content of <c>SITE/site.json</c>.</summary>
 /// <param name="Batches">The batches that the site has learned, with its warm-up.</param>
 /// <param name="Score">Null if it has no rows for a score.</param>
-/// <param name="Borrowed">One entry for each helper.</param>
-internal sealed record SiteSummary(long Batches, FinalScore? Score, IReadOnlyList<Loan> Borrowed)
+/// <param name="Borrowed">One entry for each helper, and then one for each helper that has lent ahead.</param>
+/// <param name="Lacks">The classes of which the site has neither a row nor help.</param>
+internal sealed record SiteSummary(long Batches, FinalScore? Score, IReadOnlyList<Loan> Borrowed, IReadOnlyList<string> Lacks)
 {
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, ResultsJson.Default.SiteSummary);
 }

@@ -14,6 +14,7 @@ internal sealed class Announcements(IChannel metadata, ISite site, SiteSender ou
 {
     private readonly HashSet<(WorkerId Worker, long Incarnation)> _informed = [];
     private bool _isHeldBack;
+    private bool _isFinal;
     private long? _waitsAt;
 
     /// <summary>True once the site's stream is over.</summary>
@@ -89,11 +90,18 @@ internal sealed class Announcements(IChannel metadata, ISite site, SiteSender ou
     }
 
     /// <summary>Sends the current record to one worker, for the given batch.</summary>
-    public void SendRecord(WorkerId to, long batch = -1) =>
-        outbox.Send(metadata, to, MessageKind.Record, RecordMessage.Write(site.Record()), batch);
+    public void SendRecord(WorkerId to, long batch = -1) => outbox.Send(metadata, to, MessageKind.Record, CurrentRecord(), batch);
 
     /// <summary>Forgets a worker that has left, so that it gets the record again if it returns.</summary>
     public void Forget(WorkerId worker) => _informed.RemoveWhere(run => run.Worker == worker);
+
+    /// <summary>Sends the record of the last batch, for the sites that borrow ahead.</summary>
+    public void AnnounceFinal()
+    {
+        _isFinal = true;
+        _isHeldBack = false;
+        outbox.SendToAll(metadata, MessageKind.Record, CurrentRecord(), isLast: true);
+    }
 
     /// <summary>Announces the end of the stream.</summary>
     public void Done()
@@ -101,6 +109,8 @@ internal sealed class Announcements(IChannel metadata, ISite site, SiteSender ou
         IsDone = true;
         outbox.SendToAll(metadata, MessageKind.Done, ReadOnlyMemory<byte>.Empty, isLast: true);
     }
+
+    private byte[] CurrentRecord() => RecordMessage.Write(site.Record() with { IsFinal = _isFinal });
 
     private void SendWait(WorkerId to) => outbox.Send(metadata, to, MessageKind.Request, ReadOnlyMemory<byte>.Empty, _waitsAt ?? -1);
 }

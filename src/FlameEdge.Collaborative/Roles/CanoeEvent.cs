@@ -41,6 +41,9 @@ public sealed record CanoeEvent
     /// <summary><c>true</c> if it is about specialists that see values relative to each device's usual windows.</summary>
     public bool? Relative { get; init; }
 
+    /// <summary><c>true</c> if it is about classes that a site borrows after its last batch, without enough rows to test them.</summary>
+    public bool? Ahead { get; init; }
+
     /// <summary>Sites that can help, the best first.</summary>
     public IReadOnlyList<Offer>? Helpers { get; init; }
 

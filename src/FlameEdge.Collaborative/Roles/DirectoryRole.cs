@@ -82,7 +82,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
         {
             var helpers = _directory!.Ask(request);
             CrashPoint.Reach("helpers-ranked");
-            Answer(request, (int)batch + 1, helpers);
+            Answer(request, request.IsAhead ? 0 : (int)batch + 1, helpers);
         }
     }
 
@@ -187,7 +187,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
             },
             Patience
         );
-        _events.Ranking(round - 1, request.Number, request.Target, helpers);
+        _events.Ranking(round - 1, request, helpers);
     }
 
     // In lockstep, every other site advances to the target's batch and sends its record. If a site is too slow, its last record is used.

@@ -21,7 +21,13 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
     public bool IsComplete => planned().All(_here.Contains);
 
     /// <summary>True if every planned worker has finished, or has been absent for longer than the patience.</summary>
-    public bool IsOver => planned().All(worker => _done.Contains(worker) || (!_here.Contains(worker) && AwayFor(worker) > patience));
+    public bool IsOver => planned().All(worker => _done.Contains(worker) || IsLost(worker));
+
+    /// <summary>The planned workers that are present or may still come.</summary>
+    public IEnumerable<WorkerId> Expected => planned().Where(worker => !IsLost(worker));
+
+    /// <summary>True if a worker has reported the end of its stream.</summary>
+    public bool IsDone(WorkerId worker) => _done.Contains(worker);
 
     /// <summary>The planned workers that have not reported the end of their stream.</summary>
     public IEnumerable<WorkerId> Unfinished => planned().Where(worker => !_done.Contains(worker));
@@ -53,6 +59,8 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
             _absent[item.Worker] = time.GetTimestamp();
         }
     }
+
+    private bool IsLost(WorkerId worker) => !_here.Contains(worker) && AwayFor(worker) > patience;
 
     private TimeSpan AwayFor(WorkerId worker) =>
         _absent.TryGetValue(worker, out var since) ? time.GetElapsedTime(since) : time.GetElapsedTime(_start) - TimeToStart;

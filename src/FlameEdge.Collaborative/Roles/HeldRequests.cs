@@ -6,7 +6,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>Delays the ranking of a request until it has good helpers, or the other sites have learned all that they can.</summary>
 /// <remarks>
 /// Sites without a pace run at different speeds, so a fast site would find no helper. If all sites wait, the request of the earliest batch
-/// is ranked first. In other jobs no request is held.
+/// is ranked first. In other jobs no such request is held. A request ahead waits for the last batch of every site.
 /// </remarks>
 /// <param name="job">The job.</param>
 /// <param name="directory">Has the sites' records.</param>
@@ -14,6 +14,9 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="time">The clock.</param>
 internal sealed class HeldRequests(JobSpec job, HelperDirectory directory, ExpectedWorkers sites, TimeProvider time)
 {
+    /// <summary>The batch of a request ahead. It follows all others, also at a released directory, which does not know its flag.</summary>
+    public const long AfterAll = 1 << 30;
+
     private const int MaxOfOneSite = 16;
 
     // A helper that is still learning is asked at once only with such a record. A target asks a helper no more after a refusal.
@@ -31,7 +34,8 @@ internal sealed class HeldRequests(JobSpec job, HelperDirectory directory, Expec
     /// <summary>Takes a request that was made in the given batch. It replaces an earlier copy of itself.</summary>
     public void Add(KnowledgeRequest request, long batch)
     {
-        _held.RemoveAll(held => held.Request.Target == request.Target && held.Request.Number == request.Number);
+        // A site that asks ahead has no use for its earlier requests.
+        _held.RemoveAll(held => held.Request.Target == request.Target && (request.IsAhead || held.Request.Number == request.Number));
         _held.Add((request, batch, time.GetTimestamp()));
     }
 
@@ -55,6 +59,11 @@ internal sealed class HeldRequests(JobSpec job, HelperDirectory directory, Expec
 
     private bool IsReady(KnowledgeRequest request, long batch, long since)
     {
+        if (request.IsAhead)
+        {
+            return sites.Expected.All(site => site.Value == request.Target || IsSettled(site, request));
+        }
+
         if (
             !HelpWait.IsUsedBy(job)
             || time.GetElapsedTime(since) >= LongestHold
@@ -64,12 +73,19 @@ internal sealed class HeldRequests(JobSpec job, HelperDirectory directory, Expec
             return true;
         }
 
-        var others = sites.Learning.Select(static site => site.Value).Where(site => site != request.Target).ToList();
+        var others = sites
+            .Learning.Select(static site => site.Value)
+            .Where(site => site != request.Target && !directory.HasEnded(site))
+            .ToList();
         return others.TrueForAll(WaitsBehind) || HasGoodHelpers(request, others);
 
         bool WaitsBehind(string site) =>
             WaitsAt(site) is { } other && (other > batch || (other == batch && string.CompareOrdinal(site, request.Target) > 0));
     }
+
+    // A helper that restarts after its last batch is awaited too, so that its restart does not change the result.
+    private bool IsSettled(WorkerId site, KnowledgeRequest request) =>
+        (sites.IsDone(site) || directory.HasEnded(site.Value)) && (sites.IsHere(site) || !directory.CanHelp(site.Value, request));
 
     private long? WaitsAt(string site) =>
         _waitingElsewhere.TryGetValue(site, out var batch)

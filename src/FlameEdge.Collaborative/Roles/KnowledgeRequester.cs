@@ -38,6 +38,7 @@ internal sealed class KnowledgeRequester(
     private const int MaxPacketBytes = 16 << 20;
     private const int QuietBatches = 20;
     private long _alarmed = long.MinValue / 2;
+    private long? _endedAt;
 
     /// <summary>
     /// The pending requests. Their numbers include the worker's incarnation, so that an answer to an earlier run matches none.
@@ -73,6 +74,15 @@ internal sealed class KnowledgeRequester(
         Ask(step.Requests, batch);
     }
 
+    /// <summary>Sends a request after the site's last batch, and returns its number. The caller takes the answers.</summary>
+    public uint AskAhead(KnowledgeRequest request, long batch)
+    {
+        _endedAt = batch;
+        var numbered = Pending.Begin(request, HeldRequests.AfterAll);
+        Ask(numbered, HeldRequests.AfterAll);
+        return numbered.Number;
+    }
+
     /// <summary>Sends the request to the helpers that a directory has named.</summary>
     public void Pull(uint number, IReadOnlyList<RankedHelper> helpers, long batch)
     {
@@ -93,7 +103,7 @@ internal sealed class KnowledgeRequester(
     {
         foreach (var (request, helper) in own!.Publish(record)) // Only a site with its own ranking handles records, so this is not null.
         {
-            events.Ranking(batch, request.Number, site.Name, [helper]);
+            events.Ranking(batch, request, [helper]);
             Pull(request.Number, [helper], batch - 1);
         }
     }
@@ -104,7 +114,7 @@ internal sealed class KnowledgeRequester(
         foreach (var (request, batch) in held?.TakeReady() ?? [])
         {
             var helpers = own!.Ask(request); // Only a site with its own ranking holds requests.
-            events.Ranking(batch, request.Number, site.Name, helpers);
+            events.Ranking(_endedAt ?? batch, request, helpers);
             Pull(request.Number, helpers, batch);
         }
     }
@@ -112,7 +122,7 @@ internal sealed class KnowledgeRequester(
     /// <summary>Asks other helpers for what a helper that has left still owes.</summary>
     public void Replace(WorkerId helper)
     {
-        foreach (var (request, batch) in Pending.Owed(helper.Value))
+        foreach (var (request, batch) in _endedAt is null ? Pending.Owed(helper.Value) : [])
         {
             Ask([request with { Excluded = [.. request.Excluded, helper.Value] }], batch);
         }
@@ -182,7 +192,7 @@ internal sealed class KnowledgeRequester(
 
     private void Ask(KnowledgeRequest request, long batch)
     {
-        events.Request(batch, request.Number, request);
+        events.Request(_endedAt ?? batch, request.Number, request);
         if (own is null)
         {
             foreach (var peer in requests!.Peers) // A site that does not rank helpers itself has a directory.

@@ -64,6 +64,12 @@ internal sealed class PendingRequests(TimeProvider time)
     /// <summary>The batch of a request that has been ranked before; null for any other number.</summary>
     public long? RankedIn(uint number) => _open.Find(open => open.Number == number && open.IsRanked)?.Batch;
 
+    /// <summary>The parts of a request; null until it is ranked.</summary>
+    public IReadOnlyList<Part>? PartsOf(uint number) => _open.Find(open => open.Number == number && open.IsRanked)?.Parts;
+
+    /// <summary>Forgets a request. Later answers to it are refused.</summary>
+    public void Remove(uint number) => _open.RemoveAll(open => open.Number == number);
+
     /// <summary>True if a request has not been ranked yet.</summary>
     public bool HasUnranked => _open.Exists(static open => !open.IsRanked);
 

@@ -54,7 +54,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     {
         _publicScore = batch;
         var wantsMore = request.IsRelative && request.Classes.All(static demand => demand.Held > RelativeHelp.HeldOf(0));
-        var classes = string.Join(", ", Names(request.Classes.Select(demand => demand.LabelId)));
+        var classes = NamesOf(request);
         Publish(
             Event("request", batch, request.IsRelative) with
             {
@@ -62,9 +62,11 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
                 Classes = Names(request.Classes.Select(demand => demand.LabelId)),
                 WholeModel = request.WantsModel ? true : null,
                 Reason = wantsMore ? "MoreRows" : null,
+                Ahead = request.IsAhead ? true : null,
             },
             request.WantsModel ? "asks for a whole model"
                 : wantsMore ? null
+                : request.IsAhead ? $"asks ahead for {classes}"
                 : $"asks for {classes}"
         );
     }
@@ -101,15 +103,16 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
                 : $"does not use the models of {Agent(helper)}: they were right no more often than guessing"
         );
 
-    public void Ranking(long batch, uint number, string target, IReadOnlyList<RankedHelper> helpers) =>
+    public void Ranking(long batch, KnowledgeRequest request, IReadOnlyList<RankedHelper> helpers) =>
         Publish(
             Event("ranking", batch) with
             {
-                Request = number,
-                Peer = target,
+                Request = request.Number,
+                Peer = request.Target,
+                Ahead = request.IsAhead ? true : null,
                 Helpers = [.. helpers.Select(helper => new Offer(helper.Site, Math.Round(helper.Score, 3), Names(helper.Classes)))],
             },
-            RankingLine(target, helpers)
+            request.IsAhead && helpers.Count == 0 ? null : RankingLine(request.Target, helpers)
         );
 
     public void Sent(long batch, uint number, string target, int bytes, string? content, bool isRelative = false) =>
@@ -145,6 +148,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
                 Content = Hex(verdict.Content),
                 Source = source == 0 ? null : Hex(source),
                 Accepted = verdict.IsAccepted,
+                Ahead = verdict.IsAhead ? true : null,
                 Reason = verdict.Refusal?.ToString(),
                 Gain = Math.Round(verdict.Gain, 4),
             },
@@ -241,6 +245,8 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     }
 
     public void Done(long batch) => Publish(Event("done", batch), $"has processed all {batch} batches of its stream");
+
+    public string NamesOf(KnowledgeRequest request) => string.Join(", ", Names(request.Classes.Select(static demand => demand.LabelId)));
 
     public static string Hex(ulong hash) => hash.ToString("x16", CultureInfo.InvariantCulture);
 

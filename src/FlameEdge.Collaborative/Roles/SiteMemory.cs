@@ -44,14 +44,14 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
         }
 
         _blob = entry?.Blob;
-        var bytes = _blob is null ? null : await state.BlobsOf(owner).ReadAsync(_blob, cancellationToken);
-        var reader = new SnapshotReader(
-            bytes
-                ?? throw new StateException(
-                    $"the stored state of {owner} is damaged. Start it in another folder to learn from the beginning"
-                )
-        );
-        StoredContent.Read(owner.Value, () => site.Read(reader));
+        var bytes = (_blob is null ? null : await state.BlobsOf(owner).ReadAsync(_blob, cancellationToken))
+            ?? throw new StateException($"the stored state of {owner} is damaged. Start it in another folder to learn from the beginning");
+        StoredContent.Read(owner.Value, () => site.Read(new SnapshotReader(entry?.AheadAt is { } end ? bytes[..end] : bytes)));
+        if (entry?.AheadAt is { } start && site is Site { Ahead: var ahead })
+        {
+            StoredContent.Read(owner.Value, () => ahead.Read(new SnapshotReader(bytes[start..])));
+        }
+
         if (directory is not null && entry!.Trust is { } trust) // Without an entry, the check above has thrown.
         {
             directory.TrustCounts = trust;
@@ -65,8 +65,15 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
     {
         var writer = new SnapshotWriter();
         site.Write(writer);
+        int? aheadAt = null;
+        if (site is Site { Ahead: { Specialists.Count: > 0 } ahead })
+        {
+            aheadAt = (int)writer.Bytes.Length;
+            ahead.Write(writer);
+        }
+
         var latest = await state.BlobsOf(owner).PutAsync(writer.Bytes, cancellationToken);
-        var entry = new StoredSite(latest, site.Batches, directory?.TrustCounts, Format);
+        var entry = new StoredSite(latest, site.Batches, directory?.TrustCounts, Format, aheadAt);
         await state.CommitAsync(
             [
                 new StateChange(
@@ -92,7 +99,8 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
 /// <param name="Batches">Batches learned when it was written.</param>
 /// <param name="Trust">The trust in helpers, if the site ranks them itself.</param>
 /// <param name="Format">The format of the file; 0 if the document has no number.</param>
-internal sealed record StoredSite(string Blob, long Batches, Dictionary<string, double[]>? Trust, int Format = 0);
+/// <param name="AheadAt">The byte of the file at which the help that was borrowed ahead begins; null without such help.</param>
+internal sealed record StoredSite(string Blob, long Batches, Dictionary<string, double[]>? Trust, int Format = 0, int? AheadAt = null);
 
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(StoredSite))]

@@ -93,7 +93,14 @@ internal sealed class SiteMessages : IAsyncDisposable
     /// <summary>True if the job is over: the directory has ended it or is gone for good, or all sites are done.</summary>
     public bool IsOver => _isEnded || (_announcements.IsDone && _expectedWorkers.IsOver);
 
-    private long Batch => _site.Batches - WarmUp;
+    /// <summary>True if the directory has ended the job, or has been away for longer than the patience.</summary>
+    public bool IsDirectoryGone => Own is null && (_isEnded || _expectedWorkers.IsOver);
+
+    /// <summary>Sends the site's requests, and holds their answers.</summary>
+    public KnowledgeRequester Requester => _target;
+
+    /// <summary>The number of batches since the warm-up.</summary>
+    public long Batch => _site.Batches - WarmUp;
 
     private IEnumerable<IChannel> Channels => new[] { _metadata, _requests, _packets }.OfType<IChannel>();
 
@@ -212,7 +219,14 @@ internal sealed class SiteMessages : IAsyncDisposable
         }
     }
 
-    /// <summary>Announces the end of the stream. The site continues to help until all sites are done.</summary>
+    /// <summary>Sends the record of the last batch, for the sites that borrow ahead.</summary>
+    public void AnnounceFinal()
+    {
+        Own?.Close(_site.Name);
+        _announcements.AnnounceFinal();
+    }
+
+    /// <summary>Announces that the site needs no more help. It continues to help until all sites are done.</summary>
     public void Done(long batch)
     {
         _events.Done(batch);
@@ -378,6 +392,7 @@ internal sealed class SiteMessages : IAsyncDisposable
                     break;
                 case MessageKind.Done when Own is not null:
                     _expectedWorkers.Done(sender);
+                    Own.Close(sender.Value);
                     break;
                 case MessageKind.End when from == _metadata && Own is null:
                     _isEnded = true;

@@ -130,12 +130,20 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         _site!.IsAsking = _source!.MayAsk(index);
         var batch = _source.At(index);
         _step = await context.Compute.RunAsync(1, () => _site.Learn(batch), cancellationToken);
-        if (Index == _source.Length && _source is DatasetBatches && _site is Site site)
+        if (IsStreamOver && _site is Site site)
         {
-            _events!.Practised(await context.Compute.RunAsync(1, () => site.Practise(batch.Labels.Length), cancellationToken));
+            _events!.Practised(await context.Compute.RunAsync(1, () => Finish(site, batch.Labels.Length), cancellationToken));
         }
 
         await context.LearnedAsync(cancellationToken);
+    }
+
+    // Returns the steps of practice. A further batch that tests late help changes the mix, so the final steps follow it again.
+    private int Finish(Site site, int batchRows)
+    {
+        var practised = _source is DatasetBatches && Index == _source.Length ? site.Practise(batchRows) : 0;
+        site.Finish(batchRows);
+        return practised;
     }
 
     // A decision is saved before it is reported, so other workers can rely on a report that a specialist is in use.
@@ -183,9 +191,36 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         }
     }
 
+    private async Task BorrowAheadAsync(Site site, CancellationToken cancellationToken)
+    {
+        var borrows = CanoeTerms.BorrowsAhead(_spec);
+        site.RemoveRevoked();
+        site.Ahead.Remove(origin => !borrows || _spec.Denied.Contains(origin.Helper));
+
+        // The final steps of an own network weaken the help for a class with few rows.
+        if (borrows || _model is OwnNetwork)
+        {
+            site.Ahead.Lift();
+        }
+
+        if (!borrows || _messages!.IsOver) // The first step has set all fields.
+        {
+            return;
+        }
+
+        _messages.AnnounceFinal();
+        if (site.Ahead.Wanted.Any())
+        {
+            // Other sites may learn for much longer, and the job may be stopped meanwhile.
+            await _end!.StoreAsync(cancellationToken);
+            await new AheadBorrowing(context, site, _messages, _events!, KeepAsync).RunAsync(cancellationToken);
+        }
+    }
+
     private async Task ServeAsync(CancellationToken cancellationToken)
     {
         await KeepAsync(cancellationToken);
+        await (_site is Site site && _spec.Stream is null ? BorrowAheadAsync(site, cancellationToken) : Task.CompletedTask);
         await (IsFollower ? Task.CompletedTask : _end!.ReportAsync(cancellationToken)); // A follower still learns.
         _messages!.Done(Batch);
         while (!_messages.IsOver)

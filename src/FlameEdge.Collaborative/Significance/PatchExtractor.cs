@@ -9,7 +9,7 @@ namespace FlameEdge.Collaborative.Significance;
 
 /// <summary>Extracts the knowledge of a network of any layers: one patch of its front, and a linear head for each class.</summary>
 /// <remarks>A parameter's significance is the sum over the classes of |gradient of the margin × change since the start|.</remarks>
-internal sealed class PatchExtractor(OwnNetwork network, NetworkFront front, ExampleStore examples, PortableRandom random)
+internal sealed class PatchExtractor(OwnNetwork network, NetworkFront front, ExampleStore examples)
 {
     private const int RankedRows = 48;
 
@@ -18,7 +18,11 @@ internal sealed class PatchExtractor(OwnNetwork network, NetworkFront front, Exa
     private bool[]? _isInFront;
 
     /// <summary>Extracts the classes of which the helper has enough rows; null if there is none.</summary>
-    public (Patch Patch, ClassKnowledge[] Classes)? Extract(IEnumerable<(ulong Id, int Label)> wanted, ExtractionSettings settings)
+    public (Patch Patch, ClassKnowledge[] Classes)? Extract(
+        IEnumerable<(ulong Id, int Label)> wanted,
+        ExtractionSettings settings,
+        PortableRandom random
+    )
     {
         List<(ulong Id, int Label, HeldOutRows Rows)> classes = [];
         foreach (var (id, label) in wanted)
@@ -36,7 +40,7 @@ internal sealed class PatchExtractor(OwnNetwork network, NetworkFront front, Exa
 
         var first = classes[0].Rows;
         _isInFront ??= front.FindTensors(BinaryTraining.Stack([first.Positives[0], first.Negatives[0]]));
-        var significance = settings.Significance is RandomSignificance ? Drawn() : Significance(classes);
+        var significance = settings.Significance is RandomSignificance ? Drawn(random) : Significance(classes);
         var changed = PatchOf(significance, CountFor(settings, classes.Count), _isInFront);
         if (
             Centred(changed, BinaryTraining.Stack([.. first.Positives.Take(RankedRows), .. first.Negatives.Take(RankedRows)]))
@@ -83,7 +87,7 @@ internal sealed class PatchExtractor(OwnNetwork network, NetworkFront front, Exa
         return (int)Math.Clamp(left / BytesOfChange, 0, settings.Share * network.Layout.Length);
     }
 
-    private float[] Drawn() => [.. Enumerable.Range(0, network.Layout.Length).Select(_ => (float)random.NextDouble())];
+    private float[] Drawn(PortableRandom random) => [.. Enumerable.Range(0, network.Layout.Length).Select(_ => (float)random.NextDouble())];
 
     private float[] Significance(List<(ulong Id, int Label, HeldOutRows Rows)> classes)
     {

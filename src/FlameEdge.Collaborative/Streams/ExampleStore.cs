@@ -43,6 +43,13 @@ public sealed class ExampleStore : IRemembered
     /// <summary>The rows kept of a class.</summary>
     public IReadOnlyList<float[]> Rows(int label) => _rows[label];
 
+    /// <summary>At most so many of the rows of a class, at even steps.</summary>
+    internal float[][] Spaced(int label, int count)
+    {
+        var step = Math.Max(1, _rows[label].Count / count);
+        return [.. _rows[label].Where((_, row) => row % step == 0).Take(count)];
+    }
+
     /// <summary>How many rows of a class have been offered.</summary>
     public long Seen(int label) => _seen[label];
 

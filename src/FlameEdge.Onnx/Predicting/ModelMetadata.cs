@@ -39,6 +39,9 @@ internal static class ModelMetadata
     /// <summary>The error above which a row is unusual, if the model is an autoencoder.</summary>
     public const string Limit = "flameedge.limit";
 
+    /// <summary>A JSON list with the classes that a Canoe site has borrowed ahead.</summary>
+    public const string NotTested = "flameedge.notTested";
+
     /// <summary>JSON: the job's data description, with all preprocessing.</summary>
     public const string Data = "flameedge.data";
 
@@ -116,6 +119,11 @@ internal static class ModelMetadata
         if (origin.Limit is { } limit)
         {
             Set(model, Limit, limit.ToString("R", CultureInfo.InvariantCulture));
+        }
+
+        if (origin.NotTested is { } borrowed)
+        {
+            Set(model, NotTested, JsonOf(borrowed));
         }
 
         Set(model, Data, Encoding.UTF8.GetString(DescriptionText.Write(description with { Doubts = null })));

@@ -8,4 +8,7 @@ public sealed record ModelOrigin(string Job, int Round, string Model)
 {
     /// <summary>For an autoencoder: the error that 99 % of the run's scored rows did not exceed. Null if no rows were scored.</summary>
     public double? Limit { get; init; }
+
+    /// <summary>The classes that a Canoe site has borrowed ahead, and has not tested on rows of its own. Null if there are none.</summary>
+    public IReadOnlyList<string>? NotTested { get; init; }
 }

@@ -59,6 +59,7 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
                     properties[ModelMetadata.Model].First()
                 )
                 {
+                    NotTested = properties[ModelMetadata.NotTested].Select(ModelMetadata.ListOf).FirstOrDefault(),
                     Limit = properties[ModelMetadata.Limit].FirstOrDefault() is { } limit
                         ? double.Parse(limit, CultureInfo.InvariantCulture)
                         : null,

@@ -65,6 +65,12 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
     /// <summary>True if each row is judged by an autoencoder's limit.</summary>
     public bool HasLimit => predictor.Origin.Limit is not null;
 
+    /// <summary>A note on the classes that a Canoe site has borrowed ahead; null if there are none.</summary>
+    public string? NotTested =>
+        predictor.Origin.NotTested is { } classes
+            ? $"note: borrowed, and not tested at this model's site: {string.Join(", ", classes)}"
+            : null;
+
     /// <summary>The confusion matrix; null if the file has no labels that the model knows.</summary>
     public ConfusionMatrix? Matrix => _scored == 0 || IsOfNumbers ? null : _score.ToMatrix().Named(predictor.Classes);
 

@@ -33,7 +33,14 @@ internal sealed record SiteFile(string? Name, byte[]? Content, string? Lack)
             }
 
             var batches = (int)Math.Min(result.Summary.Batches, int.MaxValue);
-            var origin = new ModelOrigin(job.Name.Value, batches, Convert.ToHexStringLower(SHA256.HashData(network)));
+            string[] ahead =
+            [
+                .. result.Summary.Borrowed.Where(static loan => loan.NotTested == true).SelectMany(static loan => loan.InUse),
+            ];
+            var origin = new ModelOrigin(job.Name.Value, batches, Convert.ToHexStringLower(SHA256.HashData(network)))
+            {
+                NotTested = ahead is [] ? null : ahead,
+            };
             return new(Predictor, PredictorModel.Of(network, description, LossKind.CrossEntropy, origin), null);
         }
         catch (ModelMismatchException error)

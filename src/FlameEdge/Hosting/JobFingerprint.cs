@@ -210,10 +210,13 @@ public static class JobFingerprint
                 $"{job.Canoe.Preset}|{job.Canoe.Inputs}|{string.Join(',', job.Canoe.Classes)}|{Path.GetFileName(job.Canoe.Stream)}|"
                     + $"{string.Join(',', job.Canoe.Units ?? [])}|{job.Canoe.WarmUp}"
             );
+
+            // Borrowing ahead changes nothing that a site has learned.
             add(
                 string.Join(
                     ',',
-                    job.Canoe.Numbers.OrderBy(number => number.Key, StringComparer.Ordinal)
+                    job.Canoe.Numbers.Where(static number => number.Key != "borrowsAhead")
+                        .OrderBy(number => number.Key, StringComparer.Ordinal)
                         .Select(number => $"{number.Key}={number.Value:R}")
                 )
             );

@@ -67,6 +67,27 @@ public sealed class SiteResultTests : Tool
         Assert.True(await AccuracyAsync(0, "test.csv") < helped);
     }
 
+    [Fact]
+    public async Task A_fault_that_only_the_neighbour_has_had_is_known_and_marked_until_the_key_switches_it_off()
+    {
+        Write("press.csv", Csv((2, 1056)));
+
+        var output = await RunJobAsync(Job(WithTest, "evaluation: test"));
+
+        Assert.Matches(@"site_0: has borrowed bearing from site_1 in \d+ bytes; not tested at this site\n", output);
+        Assert.DoesNotContain("site_0: has borrowed nothing", output, StringComparison.Ordinal);
+        Assert.True(Summary(0).GetProperty("borrowed")[0].GetProperty("notTested").GetBoolean());
+        Assert.Equal(["bearing"], NotTestedAt(0));
+        Assert.InRange(await AccuracyAsync(0, "test.csv"), 0.9, 1);
+
+        output = await RunJobAsync(Job(WithTest, "evaluation: test", "borrowsAhead: false,"), "--resume");
+
+        Assert.Matches("site_0: its model lacks bearing: .* off", output);
+        Assert.Equal("bearing", Summary(0).GetProperty("lacks")[0].GetString());
+        Assert.Null(NotTestedAt(0));
+        Assert.InRange(await AccuracyAsync(0, "test.csv"), 0.6, 0.67);
+    }
+
     [Theory]
     [InlineData("", "", "on 1056 of its own training rows; for a score on new rows, write holdOut")]
     [InlineData(", holdOut: 10%", "", @"on 10\d rows that it holds out\n")]
@@ -144,6 +165,12 @@ public sealed class SiteResultTests : Tool
     }
 
     private string PredictorOf(int site) => Path.Combine(Out, $"site_{site}", "predictor.onnx");
+
+    private IReadOnlyList<string>? NotTestedAt(int site)
+    {
+        using var predictor = Predictor.Open(PredictorOf(site));
+        return predictor.Origin.NotTested;
+    }
 
     private JsonElement Summary(int site) => JsonElement.Parse(File.ReadAllBytes(Path.Combine(Out, $"site_{site}", "site.json")));
 

@@ -68,6 +68,18 @@ internal sealed class HelpedSites(params int[] shape) : IDisposable
         return Enumerable.Range(0, batches).Select(_ => site.Learn(Rows(labels, noise: 0.2), labels)).ToList()[^1];
     }
 
+    /// <summary>The recall of each class on new rows.</summary>
+    public double[] Recalls(Site site) =>
+        [
+            .. Enumerable
+                .Range(0, Classes)
+                .Select(label =>
+                    site.Predict(Rows([.. Enumerable.Repeat(label, 50)], noise: 0.2))
+                        .Chunk(Classes)
+                        .Average(logits => Scoring.ArgMax(logits) == label ? 1.0 : 0)
+                ),
+        ];
+
     public OwnNetwork Own(IEngine engine, ModelSpec spec)
     {
         return new(OpenTrainer(), OpenTrainer, shape, Classes);

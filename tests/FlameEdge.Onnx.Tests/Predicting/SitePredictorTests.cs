@@ -55,6 +55,43 @@ public sealed class SitePredictorTests
         AssertAnswersAlike(sites, site);
     }
 
+    [Theory]
+    [InlineData("mlp")]
+    [InlineData("cnn")]
+    [Trait("group", "all")]
+    public void The_file_has_the_classes_that_are_borrowed_ahead(string kind)
+    {
+        using var sites = new HelpedSites(1, 32) { Settings = kind == "mlp" ? new() : s_patches };
+        ISiteModel Model() => kind == "mlp" ? DenseNetwork.Drawn(1, [32, 24, 12, 4]) : sites.Own(new OnnxEngine(), new() { Kind = kind });
+        var helper = sites.Open("helper", Model);
+        var site = sites.Open("target", Model);
+        sites.Learn(helper, classes: 4, batches: 60);
+        sites.Learn(site, classes: 2, batches: 20);
+        var request = Assert.Single(site.RequestsAhead(maxClasses: 64));
+
+        site.Ahead.Take(helper.Help(request), "helper", site.Setup.LabelIds);
+
+        Assert.All(sites.Recalls(site), static recall => Assert.InRange(recall, 0.8, 1));
+        AssertAnswersAlike(sites, site);
+    }
+
+    [Fact]
+    [Trait("group", "all")]
+    public void The_final_steps_teach_an_own_network_what_a_short_recording_has_left_unlearned()
+    {
+        using var sites = new HelpedSites(1, 32) { Settings = s_patches };
+        var site = sites.Open("target", () => sites.Own(new OnnxEngine(), new() { Kind = "cnn" }));
+        sites.Learn(site, classes: 2, batches: 20);
+        sites.Learn(site, classes: 4, batches: 2);
+        var before = sites.Recalls(site);
+
+        site.Finish(batchRows: 16);
+
+        Assert.InRange(before.Min(), 0, 0.5);
+        Assert.InRange(sites.Recalls(site).Min(), 0.9, 1);
+        AssertAnswersAlike(sites, site);
+    }
+
     [Fact]
     public void A_site_may_have_specialists_for_every_class_and_several_for_one()
     {

@@ -37,7 +37,7 @@ internal static class CanoeReader
     // A live site sends its record only after new labels, which may take months. So its record stays valid while the site is present.
     private static readonly TimeSpan s_liveOldestRecord = TimeSpan.FromDays(3650);
 
-    private static readonly string[] s_flags = ["keepsTwin", "asksForDipped", "asksToRefresh", "collaborates", "relative"];
+    private static readonly string[] s_flags = ["keepsTwin", "asksForDipped", "asksToRefresh", "collaborates", "borrowsAhead", "relative"];
 
     /// <summary>Reads the section; returns the defaults if it is absent.</summary>
     public static CanoeSpec Canoe(SpecMapping? node, string folder, SpecProblems problems)
@@ -63,6 +63,11 @@ internal static class CanoeReader
         if (!isLive && fields["relative"] is { } relative)
         {
             problems.Add(relative, "canoe: relative needs the usual windows of live devices; add live: true, or remove it");
+        }
+
+        if (isLive && fields["borrowsAhead"] is { } ahead)
+        {
+            problems.Add(ahead, "canoe: borrowsAhead is for sites that end; in a live job, write relative in its place");
         }
 
         return new CanoeSpec

@@ -36,7 +36,7 @@ internal sealed class SiteGraph
     /// <exception cref="Diagnostics.ModelMismatchException">A network of the site has no ONNX form.</exception>
     public static byte[] Of(ISite site, IReadOnlyList<int> sampleShape, Func<OnnxTrainer>? reopen)
     {
-        var isMixed = site.Specialists.Any() || site is Site { HelpedShare: < 1 };
+        var isMixed = site.Specialists.Any() || site is Site { HelpedShare: < 1 } or Site { Ahead.Answering.Count: > 0 };
         var model = new ModelProto
         {
             IrVersion = IrVersion,
@@ -59,6 +59,32 @@ internal sealed class SiteGraph
     private Value LogitsOf(Site site, Value samples)
     {
         var rows = site.Setup.Backbone is { } backbone ? _networks.Features(backbone, samples) : samples;
+        var logits = WithTwin(site, rows);
+        return site.Ahead.Answering.Count == 0 ? logits : WithAhead(site, rows, logits);
+    }
+
+    // The formula of AheadSpecialist. ReduceMax takes its axes in two ways, by operator set.
+    private Value WithAhead(Site site, Value rows, Value logits)
+    {
+        var model = site.Ensemble.Model;
+        var largest = _writer.Op(
+            "GatherElements",
+            [logits, _writer.Op("ArgMax", [logits], Attributes.Of("axis", 1))],
+            Attributes.Of("axis", 1)
+        );
+        foreach (var (stage, limit) in site.Ahead.Answering)
+        {
+            var column = new float[model.ClassCount];
+            column[stage.Label] = 1;
+            var lead = _networks.Scores(stage, model, rows) - limit;
+            logits = (lead * _writer.Tensor([column.Length], column)).Above(0).Choose(largest + lead, logits);
+        }
+
+        return logits;
+    }
+
+    private Value WithTwin(Site site, Value rows)
+    {
         var helped = Combined(site.Ensemble, rows);
         if (site is not { HelpedShare: < 1, Twin: { } twin })
         {

@@ -1,12 +1,9 @@
 using FlameEdge.Channels;
 using FlameEdge.Channels.InMemory;
-using FlameEdge.Collaborative;
-using FlameEdge.Collaborative.Directory;
-using FlameEdge.Collaborative.Messages;
 using FlameEdge.Collaborative.Roles;
 using FlameEdge.Models;
-using FlameEdge.Testing;
 using FlameEdge.Topology;
+using static FlameEdge.Tests.Collaborative.Roles.PatientSites;
 
 namespace FlameEdge.Tests.Collaborative.Roles;
 
@@ -81,55 +78,10 @@ public class WaitingSiteTests
         Assert.Single(sites.Lines, static line => line.Contains("goes on without", StringComparison.Ordinal));
     }
 
-    private static string Job(int sites, bool hasDirectory)
-    {
-        var datasets = string.Join(", ", Enumerable.Range(0, sites).Select(static site => $"\"rows-{site}\""));
-        return CanoeJobs
-            .OfCorners("corners", "memory", datasets, hasDirectory: hasDirectory)
-            .Replace("20s", "24h", StringComparison.Ordinal);
-    }
-
     private static bool IsTarget(DatasetSpec spec) => spec.Id.Value == "rows-0";
 
     private static Dataset TargetOrHelper(DatasetSpec spec) =>
         IsTarget(spec) ? Stretches((0, 80), (1, 80), (2, 20)) : Stretches((0, 60), (2, 20), (1, 80));
 
-    private static Dataset Stretches(params (int Label, int Batches)[] stretches)
-    {
-        var random = new PortableRandom((ulong)stretches.Length);
-        int[] labels = [.. stretches.SelectMany(static stretch => Enumerable.Repeat(stretch.Label, 16 * stretch.Batches))];
-        return new("rows", [2], 3, labels.SelectMany(label => Corners.Row(label, random)).ToArray(), labels);
-    }
-
     private static CanoeEvent First(RunningSites sites, string kind) => sites.Told("site_0").First(happened => happened.Event == kind);
-
-    // Announces perfect knowledge of the fault, and returns the channel on which the request arrives.
-    private static async Task<IChannel> OfferHelpAsync(ScriptedSite helper, bool hasDirectory)
-    {
-        var setup = new SiteSetup
-        {
-            Name = "site_2",
-            Classes = ["c2"],
-            SampleShape = [2],
-            Inputs = "corners",
-        };
-        var record = new SiteRecord
-        {
-            Site = setup.Name,
-            ModelHash = 1,
-            Lineage = 1,
-            InputContract = setup.InputContract,
-            Batches = 200,
-            Classes = [ClassRecord.Of(SiteSetup.LabelId("c2"), 500, 1)],
-        };
-        var packets = await helper.JoinAsync("packet", "site");
-        var metadata = await helper.JoinAsync("metadata", hasDirectory ? "directory" : "site");
-        await ScriptedSite.SendAsync(
-            metadata,
-            hasDirectory ? "directory_0" : "site_0",
-            MessageKind.Record,
-            RecordMessage.Write(record).ToArray()
-        );
-        return packets;
-    }
 }
