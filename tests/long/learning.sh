@@ -142,6 +142,17 @@ canoe_paper() {
   write_report canoe-paper arguments="$*"
 }
 
+# ./test long canoe-ahead [LABELS]
+# Runs three jobs on each hard case of canoe-paper, with the seeds 301 to 303. The target has LABELS rows of its fault, by default none.
+# Prints a table of docs/reports/canoe.md. Needs a python3 with torch, onnx, onnxruntime and keras. PYTHON names another one.
+canoe_ahead() {
+  require "${PYTHON:-python3}"
+  build src/FlameEdge.Cli
+  "${PYTHON:-python3}" -B tests/tools/canoe_stretches.py "$shared/data" "$work/streams" {301..303} || exit 1
+  rm -r "$work"/streams/*-shuffled-*
+  "${PYTHON:-python3}" tests/tools/canoe_ahead.py "$root/${tool_dll%.dll}" "${1:-0}" "$work"/streams/*
+}
+
 # ./test long canoe-regression [DATASET]
 # Runs W1 of beijing-air-bands by default, with PM2.5 itself in place of its bands. Writes artifacts/reports/canoe-regression.md.
 canoe_regression() {

@@ -55,6 +55,7 @@ takeovers           kills      weekly       Kills the active controller and the 
 agent-figures       fleet      measurement  Size, start time and memory of the native agent
 algorithm-figures   learning   measurement  Accuracy by round of every optimizer, mode, robust rule, selector, sampler and kind of privacy
 attack-figures      learning   measurement  Hostile trainers against every robust rule
+canoe-ahead         learning   measurement  The model that a site leaves with few or no labels of a fault: alone, with Canoe, federated
 canoe-bands         learning   measurement  Canoe on the stored streams, compared with the bands of the reference
 canoe-figures       learning   measurement  Canoe and other methods on fresh streams of each dataset
 canoe-machines      learning   measurement  How well a live site names a fault that only a neighbour knows, on real recordings
