@@ -67,6 +67,11 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
 
             var inputs = predictor.InputNames();
             var places = ColumnPlaces.Of(inputs, values);
+            if (predictor.Description.Window is null)
+            {
+                places = [.. places.Zip(inputs, (place, column) => place >= 0 ? place : LiveNumbers.PlaceOf(column, values))];
+            }
+
             string[] missing = [.. inputs.Where((_, index) => places[index] < 0), .. predictor.Columns.Texts];
             return missing.Length == 0
                 ? new LiveClassifier(

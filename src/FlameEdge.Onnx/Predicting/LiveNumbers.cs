@@ -71,7 +71,7 @@ internal sealed class LiveNumbers : INumberModel, IWindowedModel
     private MeasuredRows RowsOf(IReadOnlyList<float[]> windows) =>
         new(windows.Count, [.. windows.SelectMany(window => _places.Select(place => window[place]))], []);
 
-    // A column in a file corresponds to the mean of that value in a window.
-    private static int PlaceOf(string column, IReadOnlyList<string> values) =>
+    /// <summary>The place of a file's column among a window's values: its own name, or else its mean. -1 if there is neither.</summary>
+    internal static int PlaceOf(string column, IReadOnlyList<string> values) =>
         ColumnPlaces.Of([column, $"{column} mean"], values).FirstOrDefault(static place => place >= 0, -1);
 }

@@ -103,6 +103,19 @@ public class LiveClassifierTests
     }
 
     [Fact]
+    public void A_column_of_a_table_gets_the_mean_of_the_field_with_its_name()
+    {
+        using var model = new LearnedModel(s_rows with { Features = [s_rows.Features[0], s_rows.Features[1] with { Column = "heat" }] });
+        using var predictor = model.Open();
+        var file = File.ReadAllBytes(model.PathOf("predictor.onnx"));
+        using var live = LiveClassifier.Open(file, "predictor.onnx", ["heat max", "heat mean", "x std"], []);
+
+        var expected = predictor.Predict(new(1, [2.5f, 66], []))[0];
+
+        Assert.Equal((expected.Class, (double)expected.Confidence), live.Classify([90, 66, 2.5f]));
+    }
+
+    [Fact]
     public void What_does_not_fit_is_refused_with_what_would()
     {
         using var model = new LearnedModel(s_rows);
