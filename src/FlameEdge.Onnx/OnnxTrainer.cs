@@ -4,6 +4,7 @@ using FlameEdge.Models;
 using FlameEdge.Onnx.Declared;
 using FlameEdge.Onnx.Evaluation;
 using FlameEdge.Onnx.Format;
+using FlameEdge.Onnx.Frozen;
 using FlameEdge.Onnx.Graphs;
 using FlameEdge.Onnx.Losses;
 using FlameEdge.Onnx.Optimizers;
@@ -28,9 +29,12 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     private readonly int _featureCount;
     private readonly TrainingSpec _training;
     private readonly StateBuffers _state;
+    private readonly FrozenFront? _front;
+
+    // The sessions for the whole model, and for the head behind its frozen layers.
+    private readonly Dictionary<ClassifierModel, LocalTraining> _trainings = [];
+    private readonly Dictionary<ClassifierModel, Scorer> _scorers = [];
     private StepRule _rule;
-    private LocalTraining _local;
-    private Scorer? _scorer;
 
     internal OnnxTrainer(ClassifierModel model, int classCount, TrainingSpec training)
     {
@@ -40,10 +44,12 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         _training = training;
         _rule = StepRule.Of(training);
 
-        var graph = Graph();
+        _front = FrozenFront.Of(model, training.Threads);
+        var trained = _front?.Head ?? model;
+        var graph = GraphOf(trained);
         Layout = graph.ToLayout();
         _state = new StateBuffers(Layout, _rule);
-        _local = new LocalTraining(model, training, graph, _state);
+        _trainings[trained] = new LocalTraining(trained, training, graph, _state);
     }
 
     /// <inheritdoc/>
@@ -106,8 +112,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         if (_rule.IsCorrected == correction.IsEmpty)
         {
             _rule = _rule with { IsCorrected = !correction.IsEmpty };
-            _local.Dispose();
-            _local = new LocalTraining(_model, _training, Graph(), _state);
+            Close(_trainings);
         }
     }
 
@@ -117,7 +122,14 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken)
     {
         RequireFit(data);
-        return data.Count == 0 ? new TrainingResult(0, 0, 0) : _local.Run(data, seed, cancellationToken);
+        var (model, rows) = Shortened(data);
+        if (!_trainings.TryGetValue(model, out var local))
+        {
+            local = new LocalTraining(model, _training, GraphOf(model), _state);
+            _trainings.Add(model, local);
+        }
+
+        return rows.Count == 0 ? new TrainingResult(0, 0, 0) : local.Run(rows, seed, cancellationToken);
     }
 
     /// <inheritdoc/>
@@ -126,8 +138,14 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken)
     {
         RequireFit(data);
-        _scorer ??= new Scorer(_model, _state, _classCount, _training);
-        return _scorer.Score(data, cancellationToken);
+        var (model, rows) = Shortened(data);
+        if (!_scorers.TryGetValue(model, out var scorer))
+        {
+            scorer = new Scorer(model, _state, _classCount, _training);
+            _scorers.Add(model, scorer);
+        }
+
+        return scorer.Score(rows, cancellationToken);
     }
 
     /// <inheritdoc/>
@@ -181,8 +199,9 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <inheritdoc/>
     public void Dispose()
     {
-        _scorer?.Dispose();
-        _local.Dispose();
+        Close(_scorers);
+        Close(_trainings);
+        _front?.Dispose();
         _state.Dispose();
     }
 
@@ -192,5 +211,20 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
         _model.Codes?.Require(data);
     }
 
-    private TrainingGraph Graph() => new(_model.Graph, _model.Trainables, JobLoss.Of(_training, _model.Logits, LabelsName), _rule);
+    private static void Close<T>(Dictionary<ClassifierModel, T> sessions)
+        where T : IDisposable
+    {
+        foreach (var session in sessions.Values)
+        {
+            session.Dispose();
+        }
+
+        sessions.Clear();
+    }
+
+    private (ClassifierModel Model, Dataset Rows) Shortened(Dataset data) =>
+        _front?.OutputsOf(data) is { } outputs ? (_front.Head, outputs) : (_model, data);
+
+    private TrainingGraph GraphOf(ClassifierModel model) =>
+        new(model.Graph, model.Trainables, JobLoss.Of(_training, model.Logits, LabelsName), _rule);
 }

@@ -102,6 +102,15 @@ uneven_figures() {
   write_report uneven repeats="$repeats"
 }
 
+# ./test long frozen-figures
+# Prints the processor times of docs/reports/models.md. Needs a python3 with torch, torchvision and onnx. PYTHON names another one.
+frozen_figures() {
+  require "${PYTHON:-python3}"
+  build src/FlameEdge.Cli
+  use_release 3bb77835
+  "${PYTHON:-python3}" tests/tools/frozen_network.py "$work" "$root/${tool_dll%.dll}" "$builds/3bb77835/${tool_dll%.dll}"
+}
+
 # ./test long canoe-bands [DATASET…]
 # Runs every stored stream of golden/canoe with every method, and writes artifacts/reports/canoe-bands.md.
 # All datasets take half an hour on two free cores, most of it for MNIST.

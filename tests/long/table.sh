@@ -66,6 +66,7 @@ codec-curves        learning   measurement  Accuracy against uploaded bytes for 
 detector-figures    live       measurement  Faults found and false alarms on recordings of machines
 engine-figures      learning   measurement  Speed and memory of both engines, side by side
 fleet-figures       fleet      measurement  An idle agent, ten agents at once, and 500 under one controller
+frozen-figures      learning   measurement  A new last layer on a frozen ResNet-18, beside 3bb77835 and PyTorch
 journal-figures     live       measurement  Time of flame-edge alarms and memory of the agent, with up to 200 000 entries
 kernel-figures      learning   measurement  The parameter kernels, compared with the speed of the memory
 line-figures        transport  measurement  A model over a slow, lossy line, and 1,000 connections after a restart of the broker
