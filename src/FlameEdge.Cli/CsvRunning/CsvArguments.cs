@@ -87,6 +87,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         var format = SampleJobMaker.FormatOf(paths[0], hasLabel: label is not null);
         if (label is null && format is null && !FileSearch.NamesData(paths[0]))
         {
+            TableFolders.Refuse(paths[0]);
             RequireJobAlone(parsed, paths);
             return null;
         }

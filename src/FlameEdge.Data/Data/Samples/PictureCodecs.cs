@@ -33,7 +33,7 @@ internal static class PictureCodecs
         : JpegImageDecoder.CanDecode(content) ? DecodeJpeg(JpegRepair.Of(content), options)
         : BmpImageDecoder.CanDecode(content) && BmpImageDecoder.TryDecode(content, out var bmp, options) ? bmp
         : TiffImageDecoder.CanDecode(content) && TiffImageDecoder.TryDecode(content, out var tiff, options) ? tiff
-        : throw new InvalidDataException("it is damaged, or its compression or colours are not read");
+        : throw new InvalidDataException(PackedTiff.RemedyOf(content) ?? "it is damaged, or its compression or colours are not read");
 
     // After stray bytes, the decoder leaves the rest of the picture blank. Only such pictures are examined, because that takes time.
     private static IDecodedImage DecodeJpeg(ReadOnlySpan<byte> jpeg, DecodeOptions options)

@@ -145,7 +145,9 @@ internal static class PictureFile
 
     private static ImageInfo InfoOf(ReadOnlySpan<byte> content) =>
         PictureCodecs.InfoOf(content)
-        ?? throw new InvalidDataException("it is no PNG, JPEG, BMP or TIFF picture, or its header is damaged");
+        ?? throw new InvalidDataException(
+            PackedTiff.RemedyOf(content) ?? "it is no PNG, JPEG, BMP or TIFF picture, or its header is damaged"
+        );
 
     private static int BytesOfPixel(ImageInfo info) => info.Channels * (info.SampleFormat == SampleFormat.UInt8 ? 1 : 2);
 
