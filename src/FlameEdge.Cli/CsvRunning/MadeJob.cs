@@ -42,6 +42,9 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <summary>Texts of this job that <see cref="Former"/> lacks. A saved job without any of them is the former one.</summary>
     public IReadOnlyList<string> Marks { get; init; } = [];
 
+    /// <summary>Tries the predictor at this path after the run, and writes the result; null if the run's score is enough.</summary>
+    public Action<TextWriter, string>? Trial { get; init; }
+
     /// <summary>The name of new data in the next steps.</summary>
     public string NewData { get; init; } = "NEW.csv";
 
@@ -53,7 +56,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
         SavedJob.Read(Folder) switch
         {
             { } saved when Undescribed is { } make && s_ofModelFile.Any(key => Has(saved, key) != Has(_text, key)) => make().ForResume(),
-            { } saved when !Marks.Any(mark => Has(saved, mark)) => Former ?? this,
+            { } saved when !Marks.Any(mark => Has(saved, mark)) => Former?.ForResume() ?? this,
             _ => this,
         };
 
@@ -118,6 +121,11 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     /// <inheritdoc/>
     public void ShowNextSteps(TextWriter output, IReadOnlyList<string> files)
     {
+        if (files.Contains(Predictor))
+        {
+            Trial?.Invoke(output, Path.Combine(Folder, Predictor));
+        }
+
         output.WriteLine();
         output.WriteLine($"To change the job, edit it and run it: flame-edge run {ShellWord.Of(_file)}");
         if (files.Contains(Predictor))

@@ -14,6 +14,27 @@ internal static class PictureModel
     // Trees would ignore these settings, or give them another meaning.
     private static readonly string[] s_ofNetworks = ["model", "training", "optimizer", "rounds.count", "standardize", "scale"];
 
+    // These settings describe pixels, or may give each site a scale of its own.
+    private static readonly string[] s_ofPixels = ["features", "input", "standardize", "scale"];
+
+    /// <summary>The job of an autoencoder. The built-in one takes the texture, because it does not learn thousands of pixels.</summary>
+    /// <param name="decisions">Gets a line about the choice.</param>
+    public static CsvJob ChooseAutoencoder(CsvJob job, GivenSettings settings, List<string> decisions)
+    {
+        if (job.Model.Kind != "mlp")
+        {
+            return job;
+        }
+
+        var key = settings.Keys.FirstOrDefault(static key => key.Split('.').Any(s_ofPixels.Contains));
+        decisions.Add(
+            key is null
+                ? "The model learns the texture of the pictures. It finds few defects if good parts differ much, or if the light changes."
+                : $"With --set {key}, the model takes pixels unless the job has features: texture. Pixels show far fewer defects."
+        );
+        return job with { IsTexture = key is null };
+    }
+
     /// <summary>The job with the model that suits the pictures and the settings.</summary>
     /// <param name="job">The job with the built-in network, or with the kind that a setting names.</param>
     /// <param name="decisions">Gets a line with the reason for a network.</param>

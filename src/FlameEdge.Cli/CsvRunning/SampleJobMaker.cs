@@ -1,3 +1,4 @@
+using FlameEdge.Cli.CsvRunning.GoodParts;
 using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
 using FlameEdge.Files;
@@ -40,7 +41,8 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
         List<string> decisions = [];
         List<string> marks = ["bits:", $"features: {SourceSpec.Texture}", "newLastLayer:", "deadline: 1h"];
         var job = former;
-        if (format != SampleFormats.Arrays && SiteFolders.Of(job.Paths, format, hasClasses: !job.PredictsInput) is { } sites)
+        var sites = format == SampleFormats.Arrays ? null : SiteFolders.Of(job.Paths, format, hasClasses: !job.PredictsInput);
+        if (sites is not null)
         {
             job = job with { Paths = sites.Paths };
             if (Path.GetRelativePath(former.Paths[0], job.Paths[0]) is not "." and var below)
@@ -54,7 +56,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
 
         job = PretrainedNetwork.Fit(job, request.Model?.Described, settings, kinds, decisions);
         var newData = format == SampleFormats.Arrays ? "NEW.npz" : "FOLDER";
-        return new(settings.TreeOf(job), kinds, folder, decisions)
+        var made = new MadeJob(settings.TreeOf(job), kinds, folder, decisions)
         {
             NewData = newData,
             Marks = marks,
@@ -62,6 +64,24 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
                 ? () => new SampleJobMaker(format, plain, settings, TextWriter.Null).Make(kinds, folder)
                 : null,
             Former = new(settings.TreeOf(former), kinds, folder, []) { NewData = newData },
+        };
+        return job.PredictsInput && sites is not null ? OfGoodParts(job, sites, made, kinds, [.. decisions]) : made;
+    }
+
+    // Releases up to 3bb77835 made the job 'whole', which learns the pixels of all folders.
+    private MadeJob OfGoodParts(CsvJob job, SiteFolders sites, MadeJob whole, KindCatalog kinds, List<string> decisions)
+    {
+        List<PartFolders> parts = [.. sites.Folders.Select(static site => new PartFolders(site))];
+        decisions.AddRange(parts.SelectMany(static site => site.Decisions()));
+        job = job with { Paths = [.. parts.Select(static site => site.Learned)] };
+        job = format == SampleFormats.Pictures ? PictureModel.ChooseAutoencoder(job, settings, decisions) : job;
+        var divided = DeviceFiles.Of(job.Paths).Devices.Where((_, site) => parts[site].IsDivided);
+        return new(settings.TreeOf(job), kinds, whole.Folder, decisions)
+        {
+            NewData = whole.NewData,
+            Trial = new PartTrial(parts).Show,
+            Marks = [$"features: {SourceSpec.Texture}", .. divided.Select(device => parts.Count == 1 ? $"[{device}]" : device)],
+            Former = whole,
         };
     }
 

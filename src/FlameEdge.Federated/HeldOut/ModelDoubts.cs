@@ -73,7 +73,8 @@ internal static class ModelDoubts
         bool mayBeSamples = false
     )
     {
-        List<string?> doubts = [.. NumberSummary.Doubts(numbers ?? [])];
+        // Good parts differ only by noise, so even an autoencoder that finds every defect is no better than their mean.
+        List<string?> doubts = [.. NumberSummary.Doubts(numbers is null or [{ Limit: not null }] ? [] : numbers)];
         if (rows < MinRows)
         {
             doubts.Add($"the score rests on only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {MinRows}");

@@ -88,8 +88,11 @@ internal sealed class PredictorGraph
 
     private void AppendError(Value rows, double? limit)
     {
-        var difference = _writer.Existing(Logits) - _writer.Op("Flatten", [rows], Attributes.Of("axis", 1));
-        _ = (difference * difference).Sum([1], keep: true) / _writer.Scalar(_description.Width);
+        var (target, width) = _names.TryGetValue(TextureGraph.Target, out var texture)
+            ? (_writer.Existing(texture), Texture.Count)
+            : (rows, _description.Width);
+        var difference = _writer.Existing(Logits) - _writer.Op("Flatten", [target], Attributes.Of("axis", 1));
+        _ = (difference * difference).Sum([1], keep: true) / _writer.Scalar(width);
         Name(Error, DataType.Float, 1);
         if (limit is { } largest)
         {

@@ -12,6 +12,9 @@ internal sealed class TextureGraph(GraphWriter writer)
     /// <summary>The name of the unscaled features in the graph.</summary>
     public const string Features = "flameedge.texture";
 
+    /// <summary>The name of the standardized features that an autoencoder should reproduce.</summary>
+    public const string Target = "flameedge.target";
+
     private const int Cells = Texture.Grid * Texture.Grid;
 
     /// <summary>The model with an input of pixels from 0 to 1, and the description of that input. Other models stay as they are.</summary>
@@ -31,7 +34,7 @@ internal sealed class TextureGraph(GraphWriter writer)
         var graph = network.Graph;
         var input = graph.Input.Single(input => graph.Initializer.All(tensor => tensor.Name != input.Name));
         var writer = new GraphWriter(graph);
-        var rows = writer.Fresh("texture");
+        var rows = writer.Fresh(description.PredictsInput ? Target : "texture");
         List<NodeProto> learned = [.. graph.Node];
         learned.ForEach(node => Rename(node, input.Name, rows));
         graph.Node.Clear();

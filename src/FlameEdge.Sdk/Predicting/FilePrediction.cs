@@ -1,5 +1,6 @@
 using FlameEdge.Data;
 using FlameEdge.Data.Loading;
+using FlameEdge.Data.Samples;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 using FlameEdge.Models.Description;
@@ -24,6 +25,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
 
     private readonly ClassCounter _score = new(Math.Max(1, predictor.Classes.Count));
     private readonly NumberCounter? _errors = file.Measured is { } measured ? new(measured) : null;
+    private readonly MarkedFiles _marked = new();
     private int _scored;
     private int _gaps;
     private int _unusual;
@@ -55,11 +57,15 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
                 );
 
     /// <summary>How many rows are above an autoencoder's limit, after all rows are read. Null for other models.</summary>
-    public string? Unusual =>
+    public string? UnusualRows =>
         predictor.Origin.Limit is { } limit
-            ? FormattableString.Invariant(
-                $"{_unusual} of {file.Count - _gaps} rows are unusual: their error is above {limit:G4}. Of the held-out rows, 1 % are."
-            )
+            ? FormattableString.Invariant($"{_unusual} of {file.Count - _gaps} rows are unusual: their error is above {limit:G4}.")
+            : null;
+
+    /// <summary><see cref="UnusualRows"/>, followed by the lines of <see cref="MarkedFiles"/>.</summary>
+    public string? Unusual =>
+        UnusualRows is { } rows
+            ? string.Join(Environment.NewLine, _marked.Lines([]).Prepend($"{rows} Of the held-out rows, at most 1 % are."))
             : null;
 
     /// <summary>True if each row is judged by an autoencoder's limit.</summary>
@@ -110,6 +116,9 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
     /// <summary>Each row with its cells and its prediction. Enumerate it only once.</summary>
     public IEnumerable<PredictedRow> Rows() => IsOfNumbers ? WithNumbers() : _votes?.AddTo(WithClasses()) ?? WithClasses();
 
+    /// <summary>The picture or recording of a row; null for tables and arrays.</summary>
+    public ClassFile? FileOf(int row) => (file as MeasuredSamples)?.FileOf(row);
+
     private IEnumerable<PredictedRow> WithNumbers()
     {
         using var cells = file.Cells().GetEnumerator();
@@ -147,6 +156,11 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
 
                 var isUnusual = predictor.IsUnusual(own[0]);
                 _unusual += isUnusual == true ? 1 : 0;
+                if (isUnusual is { } isMarked && FileOf(first + at) is { } source)
+                {
+                    _marked.Add(source, isMarked);
+                }
+
                 yield return new PredictedRow(first + at, cells.Current, default, default, own) { IsUnusual = isUnusual };
             }
         }

@@ -9,6 +9,13 @@ internal static class PictureJobs
     /// <summary>An agent lists this under <c>supports</c> if it can run these jobs.</summary>
     public const string Support = "textures";
 
+    /// <summary>An agent lists this if it can learn an autoencoder from the texture of files. Agents up to 3bb77835 refuse that.</summary>
+    public const string AutoencoderSupport = "texture-autoencoders";
+
+    /// <summary>True if the job needs <see cref="AutoencoderSupport"/>.</summary>
+    public static bool HasAutoencoder(JobSpec job) =>
+        job.Datasets.Values.Any(static dataset => dataset.Source is { IsTexture: true, Predicts: PredictionKind.Input });
+
     /// <summary>True if the job's text has such a key.</summary>
     public static bool Has(JobSpec job) =>
         job.Model?.NewLastLayer is not null

@@ -70,6 +70,11 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
             yield return PictureJobs.Support;
         }
 
+        if (PictureJobs.HasAutoencoder(job))
+        {
+            yield return PictureJobs.AutoencoderSupport;
+        }
+
         if (PatchJobs.Has(job, Role))
         {
             yield return PatchJobs.Support;

@@ -60,7 +60,10 @@ internal sealed class MeasuredSamples : IMeasuredRows
     /// <exception cref="DatasetException">The path is missing or broken, or holds other data than the model takes.</exception>
     public static IMeasuredRows Read(string path, DataDescription description, char? decimalMark = null) =>
         AreIn(path)
-            ? new MeasuredSamples(SampleSources.Open(SourceOf(path, description), new SharedCache(0), UseFor(description)), description)
+            ? new MeasuredSamples(
+                SampleSources.Open(SourceOf(path, description), new SharedCache(0), UseFor(path, description)),
+                description
+            )
             : MeasuredFile.Read(path, description, decimalMark);
 
     /// <inheritdoc/>
@@ -93,7 +96,11 @@ internal sealed class MeasuredSamples : IMeasuredRows
     /// <inheritdoc/>
     public IEnumerable<IReadOnlyList<string>> Cells() => Enumerable.Range(0, Count).Select(_samples.CellsOf);
 
-    private static SampleUse UseFor(DataDescription description) => description.PredictsInput ? SampleUse.Unlabelled : SampleUse.Predicted;
+    /// <inheritdoc cref="SampleSet.FileOf"/>
+    public ClassFile? FileOf(int row) => _samples.FileOf(row);
+
+    private static SampleUse UseFor(string path, DataDescription description) =>
+        description.PredictsInput && !Directory.Exists(path) ? SampleUse.Unlabelled : SampleUse.Predicted;
 
     private static SourceSpec SourceOf(string path, DataDescription description)
     {

@@ -18,7 +18,9 @@ internal static class SampleSources
     /// <exception cref="DatasetException">The source is missing, broken or does not match its settings.</exception>
     public static SampleTable Open(SourceSpec source, SharedCache cache, SampleUse? given = null)
     {
-        var use = given ?? (source.Predicts == PredictionKind.Input ? SampleUse.Unlabelled : SampleUse.Labelled);
+        // Saved jobs on pixels and sound keep their results, so they read all files.
+        var unlabelled = source.IsTexture ? SampleUse.Usual : SampleUse.Unlabelled;
+        var use = given ?? (source.Predicts == PredictionKind.Input ? unlabelled : SampleUse.Labelled);
         Check(source);
         var (key, read) = source.Format == SampleFormats.Arrays ? OfArrays(source, use) : OfFolder(source, cache, use);
         var samples = cache.GetShared($"{source.Format} {use} {key}", read, static samples => samples.Bytes);
@@ -87,7 +89,6 @@ internal static class SampleSources
                 "takes one file, with one array under 'features' and one under 'label'",
             { Format: SampleFormats.Pictures, Features.Count: > 0, IsTexture: false } =>
                 "has no columns; remove 'features', or write features: texture",
-            { IsTexture: true, Predicts: PredictionKind.Input } => "needs its pixels for predict: input; remove 'features'",
             { PredictsNumbers: true } when !isArrays => "has one class for each file; remove 'predict', or write predict: input",
             { Ahead: not null } or { Lags.Count: > 0 } => "has no times; remove 'ahead' and 'lags'",
             { Window: null } when isSound => "needs a window, such as window: { samples: 1024 }",

@@ -63,9 +63,8 @@ internal sealed class ClassFolder
     }
 
     /// <summary>Returns the files to read, and notes the others as left out.</summary>
-    /// <param name="needsClasses">True if a file without a class is of no use.</param>
     /// <exception cref="DatasetException">No such file is left.</exception>
-    public IReadOnlyList<ClassFile> Usable(bool needsClasses, LeftFiles left)
+    public IReadOnlyList<ClassFile> Usable(SampleUse use, LeftFiles left)
     {
         _others.ForEach(file => left.Add(file.Path, $"{RemedyOf(file) ?? $"only {Noun} are read":shown}"));
         if (_files.Count == 0)
@@ -74,9 +73,9 @@ internal sealed class ClassFolder
             throw SourceFile.Fault(Name, $"it has no {Noun:shown}; {remedy:shown}");
         }
 
-        if (!needsClasses)
+        if (use != SampleUse.Labelled)
         {
-            return _files;
+            return use == SampleUse.Predicted ? _files : UsualFiles(use, left);
         }
 
         var classes = _files.FindAll(static file => file.Class is not null);
@@ -93,7 +92,7 @@ internal sealed class ClassFolder
 
     /// <summary>The classes of the files, if all have one.</summary>
     public static SampleLabels LabelsOf(IReadOnlyList<ClassFile> files, SampleUse use) =>
-        use != SampleUse.Unlabelled
+        use is SampleUse.Labelled or SampleUse.Predicted
         && files.Select(static file => file.Class).OfType<string>().ToList() is var names
         && names.Count == files.Count
             ? SampleLabels.Named(names)
@@ -112,6 +111,24 @@ internal sealed class ClassFolder
                 .Take(DescriptionText.MaxItems),
         ];
         return new() { LostClasses = lost.Length > 0 ? lost : null, RepeatsFolders = FolderLevels.Repeat(_files) };
+    }
+
+    // A class that only the test folder has is a defect, and the files beside that folder are often the masks of defects.
+    private List<ClassFile> UsualFiles(SampleUse use, LeftFiles left)
+    {
+        var learned = _files
+            .Where(static file => file is { IsForScoring: false, IsBeside: false })
+            .Select(static file => file.Class)
+            .ToHashSet(StringComparer.Ordinal);
+        var usual = _files.FindAll(file => !file.IsBeside && learned.Contains(file.Class));
+        if (usual.Count == 0 || usual.Count == _files.Count)
+        {
+            return _files;
+        }
+
+        var fate = use == SampleUse.Usual ? "are left out" : "count as usual too; if they show defects, name only that folder under 'path'";
+        left.Note($"{left.Top:shown}: {_files.Count - usual.Count} files are in no class of the folder for training, and {fate:shown}.");
+        return use == SampleUse.Usual ? usual : _files;
     }
 
     private string? RemedyOf(ClassFile file) =>
@@ -213,6 +230,9 @@ internal sealed record ClassFile(string Path, string? Class)
 
     /// <summary>True in a folder such as <c>test</c>.</summary>
     public bool IsForScoring { get; init; }
+
+    /// <summary>True beside folders such as <c>train</c> and <c>test</c>.</summary>
+    public bool IsBeside { get; init; }
 
     /// <summary>True for a file without any byte.</summary>
     public bool IsEmpty { get; init; }

@@ -23,7 +23,7 @@ internal sealed record DecodedPictures<T>(List<ClassFile> Files, List<T> Kept, l
     )
     {
         var left = new LeftFiles(folder.Name);
-        var usable = folder.Usable(use == SampleUse.Labelled, left);
+        var usable = folder.Usable(use, left);
         var bytes = usable.Count * (bytesEach + BytesBesideValues);
         ReadingBudget.Current.Hold(folder.Name, "samples", bytes);
         List<ClassFile> files = [];

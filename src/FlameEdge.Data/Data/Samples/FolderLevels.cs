@@ -35,7 +35,13 @@ internal static class FolderLevels
     public static ClassFile Split(ClassFile file, int? level) =>
         level switch
         {
-            0 => file with { Class = IsSplit(file.Class) ? file.Below : null, Below = null, IsForScoring = IsScored(file.Class) },
+            0 => file with
+            {
+                Class = IsSplit(file.Class) ? file.Below : null,
+                Below = null,
+                IsForScoring = IsScored(file.Class),
+                IsBeside = !IsSplit(file.Class),
+            },
             1 => file with { Below = null, IsForScoring = IsScored(file.Below) },
             _ => file,
         };
@@ -50,9 +56,11 @@ internal static class FolderLevels
         return below is [{ Count: > 1 } first, _, ..] && !first.Contains(null) && below.TrueForAll(first.SetEquals);
     }
 
+    /// <summary>True for a name such as <c>train</c>.</summary>
+    public static bool IsLearned(string? name) => s_learned.Contains(name, StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>True for a name such as <c>test</c>.</summary>
+    public static bool IsScored(string? name) => s_scored.Contains(name, StringComparer.OrdinalIgnoreCase);
+
     private static bool IsSplit(string? name) => IsLearned(name) || IsScored(name);
-
-    private static bool IsLearned(string? name) => s_learned.Contains(name, StringComparer.OrdinalIgnoreCase);
-
-    private static bool IsScored(string? name) => s_scored.Contains(name, StringComparer.OrdinalIgnoreCase);
 }

@@ -26,6 +26,9 @@ internal sealed class LeftFiles(string folder)
     /// <summary>Notes a file that the source does not need.</summary>
     public void Add(string path, DataText why) => _others.Add(LineOf(path, why));
 
+    /// <summary>Notes something about many files. It comes before the files that the source does not need.</summary>
+    public void Note(DataText line) => _others.Insert(0, line);
+
     /// <summary>Reads a file, or notes it as damaged and returns null.</summary>
     /// <param name="read">It throws <see cref="InvalidDataException"/> for a damaged file.</param>
     /// <exception cref="DatasetException">The file is beyond a limit, or may not be read.</exception>

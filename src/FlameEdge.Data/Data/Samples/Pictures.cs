@@ -26,7 +26,7 @@ internal sealed class Pictures(List<ClassFile> files, List<byte[]> pixels) : Sam
         // Read reports the files that are left out.
         var left = new LeftFiles(folder.Name);
         return folder
-            .Usable(use == SampleUse.Labelled, left)
+            .Usable(use, left)
             .Select(file => left.Read(within, file, stream => PictureFile.ShapeOf(stream) ?? []))
             .OfType<int[]>()
             .Where(static shape => shape.Length > 0);

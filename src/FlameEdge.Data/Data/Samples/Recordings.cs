@@ -34,7 +34,7 @@ internal sealed class Recordings(List<Recordings.Cut> windows, WindowValues own,
         List<Cut> windows = [];
         (ClassFile File, int Channels, int RateHz)? first = null;
         var bytes = 0L;
-        foreach (var file in folder.Usable(use == SampleUse.Labelled, left))
+        foreach (var file in folder.Usable(use, left))
         {
             var cuts = left.Read(source.Folder, file, stream =>
             {

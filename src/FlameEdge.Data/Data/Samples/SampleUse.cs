@@ -9,6 +9,9 @@ internal enum SampleUse
     /// <summary>An autoencoder reads no labels.</summary>
     Unlabelled,
 
+    /// <summary>An autoencoder of textures reads no labels, and only the classes of a folder such as <c>train</c>.</summary>
+    Usual,
+
     /// <summary>A prediction is scored if the samples have labels.</summary>
     Predicted,
 }

@@ -103,6 +103,7 @@ public sealed partial class FleetAgent : IDisposable
                 PatchJobs.Support,
                 OwnModel.Support,
                 PictureJobs.Support,
+                PictureJobs.AutoencoderSupport,
                 DescribedFile.Support,
                 .. SliceSupport,
                 .. _setup.Supports,
