@@ -64,6 +64,7 @@ public sealed class FlameEdgeModel : IDisposable
     /// <summary>Predicts the class or the measured values of a row.</summary>
     /// <param name="row">
     /// A value for each of <see cref="Features"/>: a number, a text, or null if the value is missing. Other columns are ignored.
+    /// In place of <c>calendar hour</c> and <c>calendar weekday</c>, give the time column as a <see cref="DateTime"/>.
     /// </param>
     /// <exception cref="ArgumentException">A column is missing, or holds another kind of value than the model learned from.</exception>
     /// <exception cref="InvalidOperationException">

@@ -196,6 +196,15 @@ public sealed record SourceSpec
     /// <summary>Settings of a generator: site index, machines, samples, drift and so on, as numbers by name.</summary>
     public IReadOnlyDictionary<string, double> Generator { get; init; } = new Dictionary<string, double>(StringComparer.Ordinal);
 
+    /// <summary>The words that <see cref="Calendar"/> may hold.</summary>
+    internal static IReadOnlyList<string> CalendarParts { get; } = ["hour", "weekday"];
+
+    /// <summary>The parts of a row's time that are features.</summary>
+    internal IReadOnlyList<string> Calendar { get; init; } = [];
+
+    /// <summary>True if the job has the key <c>calendar</c>, even as <c>none</c>. Releases up to 3bb77835 cannot read it.</summary>
+    internal bool NamesCalendar { get; init; }
+
     /// <summary>True if labels are measured values, not classes.</summary>
     internal bool PredictsNumbers { get; init; }
 

@@ -139,6 +139,7 @@ public static class JobKeys
         "lags",
         "time",
         "hold",
+        "calendar",
         "ignore",
         "window",
         "size",

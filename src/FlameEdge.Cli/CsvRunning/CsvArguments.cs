@@ -6,6 +6,7 @@ using FlameEdge.Agent.Verbs;
 using FlameEdge.Data.Csv.Times;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
+using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning;
 
@@ -30,6 +31,12 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
     {
         Description = "with --label or recordings: the rows are samples of a signal; learn from windows of N rows",
         HelpName = "N",
+    };
+
+    private readonly Option<string?> _ahead = new("--ahead")
+    {
+        Description = "with --label: forecast its value this much later, such as 24h; the model also gets each row's hour and weekday",
+        HelpName = "TIME",
     };
 
     private readonly Option<string?> _model = new("--model")
@@ -73,7 +80,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         _predict.AcceptOnlyFromAmong("class", "number", "input");
         _more.Validators.Add(RefuseOptions);
         verb.Add(_more);
-        foreach (var option in new Option[] { _label, _ignore, _window, _model, _mean, _deviation, _predict, _timeFormat })
+        foreach (var option in new Option[] { _label, _ignore, _window, _ahead, _model, _mean, _deviation, _predict, _timeFormat })
         {
             verb.Add(option);
         }
@@ -94,6 +101,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
 
         var request = new CsvRequest(paths, label, parsed.GetValue(_ignore) ?? [], parsed.GetValue(_window), parsed.GetValue(_predict))
         {
+            Ahead = AheadOf(parsed),
             TimeFormat = TimeFormat.Of(parsed.GetValue(_timeFormat)),
             Model = parsed.GetValue(_model) is { } network ? GivenModel.Of(network) : null,
             Mean = parsed.GetValue(_mean)?.Split(',', StringSplitOptions.TrimEntries) ?? [],
@@ -132,10 +140,28 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         }
     }
 
+    private TimeSpan? AheadOf(ParseResult parsed)
+    {
+        if (parsed.GetValue(_ahead) is not { } text)
+        {
+            return null;
+        }
+
+        if (parsed.GetValue(_window) is not null || parsed.GetValue(_predict) is not (null or "number"))
+        {
+            throw new TopologyException("--ahead forecasts a number from single rows; leave out --window and --predict");
+        }
+
+        return Durations.TryParse(text.Replace(" ", "", StringComparison.Ordinal), out var ahead)
+            ? ahead
+            : throw new TopologyException($"--ahead {text}: give a time above 0 and up to 366d with its unit, such as 15m, 24h or 7d");
+    }
+
     private void RequireJobAlone(ParseResult parsed, string[] paths)
     {
         if (
-            Array.Find<Option>([_ignore, _window, _model, _predict], option => parsed.GetResult(option) is { Implicit: false }) is { } given
+            Array.Find<Option>([_ignore, _window, _ahead, _model, _predict], option => parsed.GetResult(option) is { Implicit: false }) is
+            { } given
         )
         {
             throw new TopologyException(

@@ -31,9 +31,15 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         model = request.Model?.Spec ?? model;
         using var exports = new ExportTables(request, csv, error);
         paths = exports.Save(paths, folder, cancellationToken);
-        predict ??= request.Predict;
+        var forecast = new Forecast(request, settings, kinds);
+        predict ??= request.Predict ?? (forecast.Ahead is null ? null : "number");
         var survey = FileSurvey.Of(UsableFiles.Among(paths, label, csv, error), label, predict == "class", csv, error, cancellationToken);
         var column = survey.Column(label)!; // Each usable file has the label column, so it is found.
+        if (request.Ahead is not null && !column.IsNumeric)
+        {
+            throw new DatasetException($"--ahead forecasts a number, but the column '{column.Name}' has too few. Name another column");
+        }
+
         var isKnownNumber = request.Model?.Described?.Description.Measured is [{ IsClass: false } known] && known.Column == column.Name;
 
         // Nothing can be learned from a month without faults, but it can score a model.
@@ -58,6 +64,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
             Deviation = request.Deviation,
         };
         List<string> lines = [.. choice.Lines];
+        job = forecast.Fit(job, lines, cancellationToken);
         job = PretrainedNetwork.Fit(job, request.Model?.Described, settings, kinds, lines);
         var tree = settings.TreeOf(job);
         lines.AddRange([.. Merged(job, tree), .. Identifiers(survey, job)]);

@@ -13,6 +13,9 @@ internal sealed record CsvRequest(IReadOnlyList<string> Paths, string? Label, IR
     /// <summary>The format of the times in long exports; null to find it.</summary>
     public TimeFormat? TimeFormat { get; init; }
 
+    /// <summary>How much later the predicted value lies; null for the row's own.</summary>
+    public TimeSpan? Ahead { get; init; }
+
     /// <summary>The user's own network; null for a built-in model.</summary>
     public GivenModel? Model { get; init; }
 

@@ -188,6 +188,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             { Predict: "number" } when format != SampleFormats.Arrays => "--predict number",
             { Window: not null } when format != SampleFormats.Sound => "--window",
             { Ignore.Count: > 0 } => "--ignore",
+            { Ahead: not null } => "--ahead",
             { TimeFormat: not null } => "--time-format",
             _ => null,
         };

@@ -97,7 +97,11 @@ internal static class ModelPredictVerb
     private static RecordingOptions OptionsOf(DataDescription model, char? decimalMark, string? timeFormat) =>
         new([])
         {
-            Fields = [.. model.Features.Select(static feature => feature.Column), .. model.Window?.Columns ?? []],
+            Fields =
+            [
+                .. model.Features.Where(static one => !one.IsCalendar).Select(static one => one.Column),
+                .. model.Window?.Columns ?? [],
+            ],
             Label = model.Label ?? (model.Measured is [var first, ..] ? first.Column : null),
             Csv = new() { DecimalMark = decimalMark, Missing = model.Missing ?? [] },
             TimeFormat = TimeFormat.Of(timeFormat),

@@ -104,6 +104,8 @@ internal sealed class ExportedModel
             { Scale: <= 0 } => "its 'scale' is not above 0. Learn it with a positive scale",
             { Window: not null } when Window is null => "its features do not come from one window with a fixed number of samples. "
                 + "Learn it with 'window.samples', and without 'ahead' and 'lags'",
+            _ when CalendarFeatures.TextOf(Description) is { } calendar =>
+                $"it needs the {calendar} of each row, and a header has no clock. {CalendarFeatures.WayWithout}",
             _ when MeasuredColumns.Of(Description).Texts is [var column, ..] =>
                 $"column '{Excerpt.Of(column)}' holds text. Learn without it (--ignore), or replace its texts with numbers",
             _ => null,

@@ -48,7 +48,7 @@ internal sealed class ColumnFeatures
             .Features.Zip(PlacesOf(_description.Features))
             .Where(feature => feature.First.Width > 0)
             .ToLookup(feature => feature.First.Kind);
-        AppendNumbers([.. features["value"], .. features["lag"]], Values);
+        AppendNumbers([.. features["value"], .. features["lag"], .. features[CalendarFeatures.Kind]], Values);
         AppendNumbers([.. features["cycle"]], Cycles);
         foreach (var (feature, place) in features["compass"].Concat(features["category"]))
         {

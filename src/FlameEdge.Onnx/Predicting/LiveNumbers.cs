@@ -19,6 +19,13 @@ internal sealed class LiveNumbers : INumberModel, IWindowedModel
     public LiveNumbers(Predictor predictor, string name, IReadOnlyList<string> values)
     {
         var description = predictor.Description;
+        if (CalendarFeatures.TextOf(description) is { } calendar)
+        {
+            throw new ModelMismatchException(
+                $"{name} needs the {calendar} on the clock of its files, which a monitor does not know. {CalendarFeatures.WayWithout}"
+            );
+        }
+
         var inputs = predictor.InputNames();
         DescribedFeature[] older = [.. description.Features.Where(static feature => feature.Kind == "lag")];
         _places = description.Window is { IsRaw: true } ? ColumnPlaces.Of(inputs, values) : [.. inputs.Select(PlaceOfInput)];

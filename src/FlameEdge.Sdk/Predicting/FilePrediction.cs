@@ -30,7 +30,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
     private int _gaps;
     private int _unusual;
     private string? _firstGap;
-    private bool _lacksOlder;
+    private string? _remedy;
 
     private readonly OlderValues _older = new(predictor);
 
@@ -50,11 +50,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
         _firstGap is null
             ? null
             : $"{_firstGap}; rows without {(IsOfNumbers ? "a value" : "a class")}: {_gaps}. "
-                + (
-                    _lacksOlder
-                        ? "Begin the file that much earlier."
-                        : "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean."
-                );
+                + (_remedy ?? "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean.");
 
     /// <summary>How many rows are above an autoencoder's limit, after all rows are read. Null for other models.</summary>
     public string? UnusualRows =>
@@ -139,7 +135,7 @@ internal sealed class FilePrediction(Predictor predictor, IMeasuredRows file)
                     // Training skips such rows too.
                     Array.Fill(own, float.NaN);
                     _gaps++;
-                    _lacksOlder |= _firstGap is null;
+                    _remedy ??= _firstGap is null ? OlderValues.RemedyFor(lacking) : null;
                     _firstGap ??= $"{file.Place(first + at)}: the file has no value for '{Excerpt.Of(lacking)}'";
                 }
                 else if (Array.Exists(own, float.IsNaN))

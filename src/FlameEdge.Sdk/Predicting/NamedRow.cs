@@ -14,23 +14,61 @@ internal static class NamedRow
         var columns = MeasuredColumns.Of(description);
         return new(
             1,
-            [.. columns.Numbers.Select(column => Number(column, Find(column, row)))],
+            [.. columns.Numbers.Select(column => Calendar(description, column, row) ?? Number(column, Find(column, row)))],
             [.. columns.Texts.Select(column => (string[])[Text(description, column, Find(column, row))])]
         );
     }
 
-    private static object? Find(string column, IReadOnlyDictionary<string, object?> row)
+    // Null if the input is no part of the calendar, or the row gives it as a number.
+    private static float? Calendar(DataDescription description, string input, IReadOnlyDictionary<string, object?> row)
     {
-        if (row.TryGetValue(column, out var value))
+        if (
+            input is not (CalendarFeatures.Hour or CalendarFeatures.Weekday)
+            || !description.Features.Any(feature => feature.IsCalendar && feature.Input == input)
+        )
         {
-            return value;
+            return null;
+        }
+
+        if (KeyOf(input, row) is { } own)
+        {
+            // .NET counts the days from Sunday.
+            return row[own] is DayOfWeek day ? ((int)day + 6) % 7 : null;
+        }
+
+        var column = description.Time is [var only] ? only : "time";
+        var time = (KeyOf(column, row) is { } key ? row[key] : null) switch
+        {
+            DateTime written => written,
+            DateTimeOffset written => written.DateTime,
+            string
+            and [_, _, _, _, '-', _, _, '-', ..]
+            and var text
+                when DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var written) =>
+                written.DateTime,
+            _ => throw new ArgumentException(
+                $"The model needs '{input}'. Give '{column}' as a DateTime, a DateTimeOffset or a text like 2025-01-31 14:05",
+                nameof(row)
+            ),
+        };
+        return (float)CalendarFeatures.ValueOf(input, (time - DateTime.UnixEpoch).TotalSeconds);
+    }
+
+    private static object? Find(string column, IReadOnlyDictionary<string, object?> row) =>
+        KeyOf(column, row) is { } key
+            ? row[key]
+            : throw new ArgumentException($"The row has no '{column}'. Give null where the value is not known", nameof(row));
+
+    private static string? KeyOf(string column, IReadOnlyDictionary<string, object?> row)
+    {
+        if (row.ContainsKey(column))
+        {
+            return column;
         }
 
         // As in files, a name may differ in case or Unicode form if only one column matches.
         string[] names = [.. row.Keys];
-        return ColumnPlaces.Of([column], Array.ConvertAll(names, static name => name.Trim())) is [>= 0 and var place]
-            ? row[names[place]]
-            : throw new ArgumentException($"The row has no '{column}'. Give null where the value is not known", nameof(row));
+        return ColumnPlaces.Of([column], Array.ConvertAll(names, static name => name.Trim())) is [>= 0 and var place] ? names[place] : null;
     }
 
     private static float Number(string column, object? value)

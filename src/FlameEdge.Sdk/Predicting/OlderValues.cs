@@ -4,8 +4,8 @@ using FlameEdge.Onnx.Predicting;
 namespace FlameEdge.Predicting;
 
 /// <summary>
-/// Finds the inputs that hold earlier values of the predicted column. A row without them gets no prediction, because training skips such
-/// rows too.
+/// Finds the inputs that hold earlier values of the predicted column, or parts of the time. A row without them gets no prediction,
+/// because training skips such rows too.
 /// </summary>
 internal sealed class OlderValues(Predictor predictor)
 {
@@ -17,12 +17,16 @@ internal sealed class OlderValues(Predictor predictor)
         .. predictor
             .Columns.Numbers.Index()
             .IntersectBy(
-                predictor.Description.Features.Where(static feature => feature.Kind == "lag").Select(static feature => feature.Input),
+                predictor.Description.Features.Where(static feature => feature.NeedsTime).Select(static feature => feature.Input),
                 static input => input.Item,
                 StringComparer.Ordinal
             )
             .Select(static input => input.Index),
     ];
+
+    /// <summary>What to do about a file that lacks such an input.</summary>
+    public static string RemedyFor(string input) =>
+        input is CalendarFeatures.Hour or CalendarFeatures.Weekday ? "Give each row its time." : "Begin the file that much earlier.";
 
     /// <summary>The name of the first such input that a row lacks; null if it has all.</summary>
     public string? Lacking(MeasuredRows rows, int row)

@@ -39,6 +39,12 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>True to learn the label's value, false to learn classes.</summary>
     public bool PredictsNumbers { get; init; }
 
+    /// <inheritdoc cref="SourceSpec.Ahead"/>
+    public TimeSpan? Ahead { get; init; }
+
+    /// <inheritdoc cref="SourceSpec.Calendar"/>
+    public IReadOnlyList<string> Calendar { get; init; } = [];
+
     /// <summary>Names of the classes; empty to take them from the files.</summary>
     public IReadOnlyList<string> Classes { get; init; } = [];
 
@@ -151,6 +157,8 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("bits", Number(Bits)),
             ("merge", IsMerged ? Text("true") : null),
             ("label", Format is not null && Label.Length == 0 ? null : Text(Label)),
+            ("ahead", Ahead is { } ahead ? Text(Durations.Text(ahead)) : null),
+            ("calendar", List(Calendar.Select(Text))),
             ("classes", List(Classes.Select(Text))),
             ("require", RequiresLabel ? List([Text(Label)]) : null),
             ("ignore", List(Ignore.Select(Text))),

@@ -119,6 +119,11 @@ public static class JobFingerprint
                 {
                     add($"{id}|hold={hold}");
                 }
+
+                if (source is { Calendar.Count: > 0 })
+                {
+                    add($"{id}|calendar={string.Join(',', source.Calendar)}");
+                }
             }
         }
     }

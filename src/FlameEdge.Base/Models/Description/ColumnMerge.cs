@@ -16,16 +16,16 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
             return new([.. named.Report.Columns.Select(column => WithAllValues(column, reports))], []);
         }
 
-        // The job defines the older values of the label, independently of the files' columns.
-        DescribedFeature[] lags = [.. reports[0].Report.Columns.Where(static column => column.Kind == "lag")];
-        if (lags.Length != 0)
+        // The job defines the older values of the label and the calendar, independently of the files' columns.
+        DescribedFeature[] timed = [.. reports[0].Report.Columns.Where(static column => column.NeedsTime)];
+        if (timed.Length != 0)
         {
             reports =
             [
                 .. reports.Select(static report =>
                     report with
                     {
-                        Report = report.Report with { Columns = [.. report.Report.Columns.Where(static column => column.Kind != "lag")] },
+                        Report = report.Report with { Columns = [.. report.Report.Columns.Where(static column => !column.NeedsTime)] },
                     }
                 ),
             ];
@@ -68,7 +68,7 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
             }
         }
 
-        return new([.. features, .. lags], warnings);
+        return new([.. features, .. timed], warnings);
     }
 
     private static IEnumerable<string> Lacking(string column, HashSet<string> having, IReadOnlyList<SourceReport> reports) =>

@@ -11,7 +11,8 @@ public sealed record DescribedFeature
 
     /// <summary>
     /// How the column becomes features. <c>value</c>, <c>cycle</c> and <c>compass</c> work as in a job. <c>category</c> gives 0 or 1 for
-    /// each of <see cref="Values"/>. <c>lag</c> gives the column's value <see cref="Offset"/> seconds earlier.
+    /// each of <see cref="Values"/>. <c>lag</c> gives the column's value <see cref="Offset"/> seconds earlier. <c>calendar</c> is made
+    /// from the row's time: <c>calendar hour</c> is 13.5 at 13:30, and <c>calendar weekday</c> is 0 on Monday.
     /// </summary>
     public string Kind { get; init; } = "value";
 
@@ -34,6 +35,21 @@ public sealed record DescribedFeature
     [JsonInclude]
     internal double? Fill { get; init; }
 
+    /// <summary>True if a feature of the calendar was made from times in UTC.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsUtc { get; init; }
+
+    /// <summary>The order in dates such as 3/4/2026 from which a feature of the calendar was made; null for other forms.</summary>
+    [JsonInclude]
+    internal string? DateOrder { get; init; }
+
+    /// <summary>True for one of <see cref="CalendarFeatures"/>.</summary>
+    internal bool IsCalendar => Kind == CalendarFeatures.Kind;
+
+    /// <summary>True if the feature is no column of a file, but is found by the time of a row.</summary>
+    internal bool NeedsTime => Kind == "lag" || IsCalendar;
+
     /// <summary>
     /// The count and exact sums of each feature, after scaling. Set only in a report, if <c>pooled</c> covers files that no single worker
     /// can read.
@@ -51,7 +67,7 @@ public sealed record DescribedFeature
     public int Width =>
         Kind switch
         {
-            "value" or "lag" => 1,
+            "value" or "lag" or CalendarFeatures.Kind => 1,
             "category" => Values?.Count ?? 0,
             _ => 2,
         };

@@ -16,7 +16,7 @@ internal static class DescriptionLimits
 
     private static readonly string[] s_standardizations = ["none", "local", "pooled", "given"];
 
-    private static readonly string[] s_kinds = ["value", "cycle", "compass", "category", "lag"];
+    private static readonly string[] s_kinds = ["value", "cycle", "compass", "category", "lag", CalendarFeatures.Kind];
 
     public static void Check(DataDescription description)
     {
@@ -149,6 +149,10 @@ internal static class DescriptionLimits
     {
         Name(feature.Column, "column");
         Require(s_kinds.Contains(feature.Kind), "a feature's kind is not known; update this program");
+        Require(
+            !feature.IsCalendar || feature.Column is CalendarFeatures.Hour or CalendarFeatures.Weekday,
+            "a part of its calendar is not known; update this program"
+        );
         Require(feature.Kind != "lag" || feature.Offset is > 0 and <= LongestAhead, "an older value lacks its age");
         Require(
             feature.Kind != "cycle" || (feature.Period is > 0 and < double.PositiveInfinity && double.IsFinite(feature.Offset ?? 0)),

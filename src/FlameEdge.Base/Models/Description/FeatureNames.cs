@@ -15,7 +15,7 @@ internal static class FeatureNames
     private static IEnumerable<string> Of(DescribedFeature feature) =>
         feature.Kind switch
         {
-            "value" or "lag" => [feature.Input],
+            "value" or "lag" or CalendarFeatures.Kind => [feature.Input],
             "category" => (feature.Values ?? []).Select(value => $"{feature.Column} = {value}"),
             _ => [$"{feature.Column} (sine)", $"{feature.Column} (cosine)"],
         };

@@ -18,6 +18,9 @@ internal sealed record ReadLabel(
 {
     /// <summary>How long a value stays valid if no other one follows.</summary>
     public TimeSpan? Hold { get; init; }
+
+    /// <inheritdoc cref="SourceSpec.Calendar"/>
+    public IReadOnlyList<string> Calendar { get; init; } = [];
 }
 
 /// <summary>Reads an entry's label: a column of classes, or one or more measured values at the present or a later time.</summary>
@@ -65,6 +68,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers, Func<Spe
         return new(labels is [var first, ..] ? first.Column : null, bands, labels, ahead, lags, time)
         {
             Hold = fields.Duration("hold", s_longest),
+            Calendar = Calendar(isTimed: fields["ahead"] is not null || lags.Count > 0),
         };
     }
 
@@ -147,6 +151,26 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers, Func<Spe
         }
 
         return [.. lags.Distinct().Order()];
+    }
+
+    private string[] Calendar(bool isTimed)
+    {
+        if (fields["calendar"] is not { } node || fields.Is("calendar", "none"))
+        {
+            return [];
+        }
+
+        string[] words = [.. fields.Scalars("calendar").Select(static word => word.Text.Trim())];
+        if (words.Except(SourceSpec.CalendarParts, StringComparer.OrdinalIgnoreCase).Any())
+        {
+            fields.Wrong(node, "calendar", "hour, weekday, [hour, weekday] or 'none'");
+        }
+        else if (!isTimed)
+        {
+            Add(node, "calendar is only used beside 'ahead' or 'lags'; add one of them, or remove it");
+        }
+
+        return [.. SourceSpec.CalendarParts.Intersect(words, StringComparer.OrdinalIgnoreCase)];
     }
 
     private void Check(LabelSpec[] labels, bool hasBands)

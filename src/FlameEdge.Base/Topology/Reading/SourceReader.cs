@@ -28,6 +28,7 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
         Require(format is "vibration" || own is not null || paths.Length > 0, "path is missing; name the file");
         Require(format is not "idx" || fields["labelsPath"] is not null, "labelsPath is missing; name the idx file of the labels");
         Require(format is "csv" || fields["csv"] is null, "csv belongs to files of format csv; remove it");
+        Require(format is "csv" || fields["calendar"] is null, "calendar belongs to files of format csv; remove it");
         Require(format is "csv" || fields["ignore"] is null, "ignore belongs to files of format csv; remove it");
         Require(
             format is "csv" or SampleFormats.Sound || fields["window"] is null,
@@ -56,6 +57,8 @@ internal sealed partial class SourceReader(Fields fields, string folder, Predict
             Ahead = label.Ahead,
             Lags = label.Lags,
             Hold = label.Hold,
+            Calendar = label.Calendar,
+            NamesCalendar = fields["calendar"] is not null,
             Time = label.Time,
             PredictsNumbers = predictsNumbers == true,
             Classes = fields["classes"] is SpecSequence ? null : fields.Whole("classes", 2, 1_000_000),

@@ -75,6 +75,11 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role, ModelFile file = def
             yield return PictureJobs.AutoencoderSupport;
         }
 
+        if (job.Datasets.Values.Any(static dataset => dataset.Source is { NamesCalendar: true }))
+        {
+            yield return CalendarFeatures.Support;
+        }
+
         if (PatchJobs.Has(job, Role))
         {
             yield return PatchJobs.Support;

@@ -87,6 +87,13 @@ internal sealed record CsvFeatures(
         bool IsLabel(DescribedFeature feature) => source.Numbers.Any(label => label.Column == feature.Column);
     }
 
+    /// <summary>Appends the features of the calendar. They replace columns of the same names.</summary>
+    public CsvFeatures With(DescribedFeature[] calendar) =>
+        this with
+        {
+            Features = [.. Features.Where(feature => !Array.Exists(calendar, made => made.Input == feature.Input)), .. calendar],
+        };
+
     /// <summary>True if the features are made of texts.</summary>
     /// <exception cref="DatasetException">There is no such kind of feature.</exception>
     public static bool IsText(FeatureSpec feature)
@@ -200,9 +207,13 @@ internal sealed record CsvFeatures(
             features.ForEach(column => leftOut.Remove(column));
         }
 
-        return features.Count > 0 || (source.PredictsNumbers && source.Lags.Count > 0)
+        var forecast =
+            source.Ahead is null && source.Label is { } value && tables[0].Numbers(value) is { IsNumeric: true }
+                ? ". For a forecast of the label, add --ahead 24h, or 'ahead: 24h' in a job file"
+                : string.Empty;
+        return features.Count > 0 || (source.PredictsNumbers && source.Lags.Count + source.Calendar.Count > 0)
             ? new([.. features.Select(column => new DescribedFeature { Column = column })], leftOut, [.. PartlyText(leftOut, tables)])
-            : throw SourceFile.Fault(name, $"no column contains only numbers; name the features{LeftOutText(leftOut)}");
+            : throw SourceFile.Fault(name, $"no column contains only numbers; name the features{LeftOutText(leftOut)}{forecast:shown}");
     }
 
     private static string LeftOutText(Dictionary<string, string> leftOut)

@@ -110,6 +110,7 @@ internal sealed class CsvRows : RowTable
         }
 
         TimeLine[] times = [.. files.Select(file => isTimeNew ? file.Line with { DependsOnRules = true } : file.Line)];
+        found = times is [{ Clock: { } clock }, ..] ? found.With([.. source.Calendar.Select(clock.Feature)]) : found;
         var numbers = CsvNumbers.Of(source, tables, rows, times);
         return Make(
             source,

@@ -38,6 +38,14 @@ internal abstract class FeatureColumn(int width)
                     )
                 ).Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))
             ),
+            CalendarFeatures.Kind => new CalendarColumn(
+                feature.Input,
+                times?.Clock
+                    ?? throw SourceFile.Fault(
+                        table.Path,
+                        $"the model learns from '{feature.Input:shown}'; give this dataset the same 'calendar', such as [hour, weekday]"
+                    )
+            ),
             "compass" => new CompassColumn(table.Texts(feature.Column), PointsOf(feature.Column, table)),
             _ => new CategoryColumn(table.Texts(feature.Column), feature.Values ?? []),
         };
@@ -45,7 +53,7 @@ internal abstract class FeatureColumn(int width)
     private static string[] Names(string column, string kind, IReadOnlyList<string> values) =>
         kind switch
         {
-            "value" or "lag" => [column],
+            "value" or "lag" or CalendarFeatures.Kind => [column],
             "category" => [.. values.Select(value => $"{column} = {value}")],
             _ => [$"{column} (sine)", $"{column} (cosine)"],
         };
@@ -99,6 +107,17 @@ internal abstract class FeatureColumn(int width)
             for (var i = 0; i < rows.Length; i++)
             {
                 into[i * stride] = values is null || places[rows[i]] < 0 ? double.NaN : values[places[rows[i]]];
+            }
+        }
+    }
+
+    private sealed class CalendarColumn(string input, WrittenClock clock) : FeatureColumn(1)
+    {
+        public override void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
+        {
+            for (var i = 0; i < rows.Length; i++)
+            {
+                into[i * stride] = CalendarFeatures.ValueOf(input, clock.Seconds[rows[i]]);
             }
         }
     }

@@ -28,6 +28,7 @@ public sealed class MeasuredFile : IMeasuredRows
     private readonly OtherSeries _others;
     private readonly FileLabels? _labels;
     private readonly Dictionary<string, (string Column, int[] Places)> _older;
+    private readonly Dictionary<string, WrittenClock> _calendar;
     private readonly List<string> _timeNotes = [];
     private readonly MeasuredWindows? _windows;
 
@@ -40,6 +41,10 @@ public sealed class MeasuredFile : IMeasuredRows
         _older = description
             .Features.Where(feature => feature.Kind == "lag" && !table.Has(feature.Input))
             .ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
+        _calendar = description
+            .Features.Where(feature => feature.IsCalendar && (times is not null || !table.Has(feature.Input)))
+            .DistinctBy(static feature => feature.Input, StringComparer.Ordinal)
+            .ToDictionary(static feature => feature.Input, feature => times?.Clock ?? throw Lack(feature), StringComparer.Ordinal);
         _labels = description.Label is { } label ? FileLabels.Of(table, table.NameLike(label), description) : null;
         _windows = window is null ? null : new(table, window, description, _labels);
         Measured =
@@ -88,7 +93,7 @@ public sealed class MeasuredFile : IMeasuredRows
                 .. _timeNotes,
                 .. _windows?.Warning is { } rest ? [rest.Whole] : Array.Empty<string>(),
                 .. _columns
-                    .Numbers.Where(column => Numbers(column) is null)
+                    .Numbers.Where(column => Numbers(column) is null && !_calendar.ContainsKey(column))
                     .Concat(_columns.Texts.Where(column => Texts(column) is null))
                     .Select(column =>
                         $"{Name}: there is no column '{FaultText.Short(column)}' with values; it counts as missing in each row."
@@ -121,7 +126,9 @@ public sealed class MeasuredFile : IMeasuredRows
         var window = WindowFor(description, present);
         description = window?.SamplesOf(description) ?? description;
         var columns = MeasuredColumns.Of(description);
-        var asked = description.Features.Select(feature => present.Has(feature.Input) ? feature.Input : feature.Column);
+        var asked = description
+            .Features.Where(static feature => !feature.IsCalendar)
+            .Select(feature => present.Has(feature.Input) ? feature.Input : feature.Column);
         RequireMostOf([.. asked.Distinct(StringComparer.Ordinal)], form.Names, present, path);
         List<string> numbers =
         [
@@ -158,13 +165,18 @@ public sealed class MeasuredFile : IMeasuredRows
         {
             var values = Numbers(name)?.Values;
             var places = _older.GetValueOrDefault(name).Places;
+            var clock = _calendar.GetValueOrDefault(name);
             for (var row = 0; row < count; row++)
             {
                 var place =
                     _others.Contains(first + row) ? -1
                     : places is null ? first + row
                     : places[first + row];
-                numbers[(row * width) + at] = (float)(place < 0 ? double.NaN : values?[place] ?? double.NaN);
+                numbers[(row * width) + at] = (float)(
+                    place < 0 ? double.NaN
+                    : clock is not null ? CalendarFeatures.ValueOf(name, clock.Seconds[place])
+                    : values?[place] ?? double.NaN
+                );
             }
         }
 
@@ -223,7 +235,7 @@ public sealed class MeasuredFile : IMeasuredRows
             notes.AddRange(times.Notes.Select(static note => note.Whole));
             return times;
         }
-        catch (DatasetException error) when (description.Features.All(feature => feature.Kind != "lag" || table.Has(feature.Input)))
+        catch (DatasetException error) when (description.Features.All(feature => !feature.NeedsTime || table.Has(feature.Input)))
         {
             // The model needs no other rows. Only the score does.
             notes.AddRange(description.Ahead is null ? [] : [$"{error.Message}. The predictions are not scored."]);
@@ -278,8 +290,10 @@ public sealed class MeasuredFile : IMeasuredRows
     }
 
     private int[] PlacesOf(DescribedFeature feature, TimeLine? times) =>
-        times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))
-        ?? throw SourceFile.Fault(_table.Path, $"the model needs {feature.Input:shown}: add a column of this name{TimeHint():shown}");
+        times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0)) ?? throw Lack(feature);
+
+    private DatasetException Lack(DescribedFeature feature) =>
+        SourceFile.Fault(_table.Path, $"the model needs {feature.Input:shown}: add a column of this name{TimeHint():shown}");
 
     private string TimeHint() => _description.Time is { } columns ? $", or the time columns ({string.Join(", ", columns)})" : string.Empty;
 

@@ -37,6 +37,11 @@ internal static class SourceKey
             Add(key, [.. source.Time]);
         }
 
+        if (source.Calendar.Count > 0)
+        {
+            Add(key, [.. source.Calendar]);
+        }
+
         if (source.Ignore.Count > 0 || source.Window is not null)
         {
             Add(key, Csv.CsvColumns.Joined(source.Ignore), source.Window?.Key);

@@ -141,6 +141,13 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             );
         }
 
+        if (CalendarFeatures.TextOf(description) is { } calendar)
+        {
+            throw new DatasetException(
+                $"telemetry '{settings.Name}': the job learns from the {calendar}, which only files supply; learn without 'calendar'"
+            );
+        }
+
         if (settings.IsRaw != (description.Window?.IsRaw == true))
         {
             throw new DatasetException(

@@ -105,6 +105,7 @@ public sealed partial class FleetAgent : IDisposable
                 PictureJobs.Support,
                 PictureJobs.AutoencoderSupport,
                 DescribedFile.Support,
+                CalendarFeatures.Support,
                 .. SliceSupport,
                 .. _setup.Supports,
             ],

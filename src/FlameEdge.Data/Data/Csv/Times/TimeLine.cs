@@ -18,6 +18,9 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     /// <summary>How long a value counts if no other one follows; null if it counts only near its own time.</summary>
     public TimeSpan? Hold { get; init; }
 
+    /// <summary>The times as the file writes them; null if no feature of the calendar needs them.</summary>
+    public WrittenClock? Clock { get; init; }
+
     /// <summary>Rows whose time occurs again with other values. They have no partner and are never a partner.</summary>
     public HashSet<int> Doubled { get; init; } = [];
 
@@ -43,7 +46,7 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     public bool DependsOnRules { get; init; }
 
     /// <summary>The approximate memory in bytes.</summary>
-    public long Bytes => (Times.Length * 12L) + ((Doubled.Count + Passed.Count + Twins.Count) * 24L);
+    public long Bytes => (Times.Length * (Clock is null ? 12L : 20L)) + ((Doubled.Count + Passed.Count + Twins.Count) * 24L);
 
     /// <summary>True if the rows are close enough in time to find a partner at this offset.</summary>
     public bool CanShift(TimeSpan offset) => Hold is not null || Math.Abs(offset.TotalSeconds) > Tolerance;
@@ -104,6 +107,7 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
         return this with
         {
             Times = Array.ConvertAll(rows, row => Times[row]),
+            Clock = Clock is { } clock ? clock with { Seconds = Array.ConvertAll(rows, row => clock.Seconds[row]) } : null,
             Stretches = [.. Stretches.Select(stretch => Array.ConvertAll(stretch, row => places[row]))],
             Doubled = [.. Doubled.Select(row => places[row])],
             Passed = [.. Passed.Where(row => !Twins.ContainsKey(row)).Select(row => places[row])],

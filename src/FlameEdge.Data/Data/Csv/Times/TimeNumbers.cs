@@ -24,25 +24,15 @@ internal static class TimeNumbers
     public static double[] Of(double[] values) => OfStamps(values) ?? OfDays(values, LastWrongDay);
 
     /// <summary>The seconds of dates such as 2026020213, and of times since 1970; null for other numbers.</summary>
-    public static double[]? OfStamps(double[] values)
-    {
-        foreach (var factor in s_lacking)
-        {
-            if (AreMost(values, value => value == Math.Floor(value) && !double.IsNaN(OfDigits(value * factor))))
-            {
-                return Array.ConvertAll(values, value => OfDigits(value * factor));
-            }
-        }
+    public static double[]? OfStamps(double[] values) => OfDates(values) ?? OfEpoch(values);
 
-        if (!AreMost(values, static value => UnitOf(value) > 0))
-        {
-            return null;
-        }
-
-        // A logger may change its unit. A time before 2000 does not reveal its unit, so it gets the first unit found.
-        var usual = values.Select(UnitOf).First(static unit => unit > 0);
-        return Array.ConvertAll(values, value => value / (UnitOf(value) is > 0 and var unit ? unit : usual));
-    }
+    /// <summary>The clock of numbers that stand for dates; null for other numbers.</summary>
+    public static WrittenClock? ClockOf(double[] values) =>
+        OfDates(values) is { } dates ? new(dates)
+        : OfEpoch(values) is { } seconds ? new(seconds, IsUtc: true)
+        : OfDays(values, LastWrongDay) is var days && days != values
+            ? new(Array.ConvertAll(days, static time => time - (FirstDay * TimeSpan.SecondsPerDay)))
+        : null;
 
     /// <summary>The seconds by <see cref="Models.Description.DataRules.Former"/>: the first cell decides on the form.</summary>
     public static double[] OfFormer(double[] values)
@@ -61,6 +51,31 @@ internal static class TimeNumbers
         year is >= 1 and < 10_000 && month is >= 1 and < 13 && day >= 1 && (int)day <= DateTime.DaysInMonth((int)year, (int)month)
             ? (new DateTime((int)year, (int)month, (int)day, 0, 0, 0, DateTimeKind.Utc) - DateTime.UnixEpoch).TotalSeconds
             : double.NaN;
+
+    private static double[]? OfDates(double[] values)
+    {
+        foreach (var factor in s_lacking)
+        {
+            if (AreMost(values, value => value == Math.Floor(value) && !double.IsNaN(OfDigits(value * factor))))
+            {
+                return Array.ConvertAll(values, value => OfDigits(value * factor));
+            }
+        }
+
+        return null;
+    }
+
+    private static double[]? OfEpoch(double[] values)
+    {
+        if (!AreMost(values, static value => UnitOf(value) > 0))
+        {
+            return null;
+        }
+
+        // A logger may change its unit. A time before 2000 does not reveal its unit, so it gets the first unit found.
+        var usual = values.Select(UnitOf).First(static unit => unit > 0);
+        return Array.ConvertAll(values, value => value / (UnitOf(value) is > 0 and var unit ? unit : usual));
+    }
 
     private static double OfDate(double value) => OfDay(value / 10_000, value / 100 % 100, value % 100);
 

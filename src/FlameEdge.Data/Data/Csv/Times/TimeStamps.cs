@@ -35,8 +35,9 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     /// <param name="columns">
     /// One column with time stamps; or a date and a time of day; or year, month and so on, down to the second.
     /// </param>
+    /// <param name="usual">The order of day and month to take if no other fits better; null if none is known.</param>
     /// <exception cref="DatasetException">A column is missing or holds no times.</exception>
-    public static TimeStamps Of(CsvTable table, IReadOnlyList<string> columns)
+    public static TimeStamps Of(CsvTable table, IReadOnlyList<string> columns, DateOrder? usual = null)
     {
         foreach (var column in columns.Where(column => !table.Has(column)))
         {
@@ -44,7 +45,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         }
 
         NumberColumn[] numbers = [.. columns.Select(table.Numbers).OfType<NumberColumn>().Where(static column => column.IsNumeric)];
-        return numbers.Length < columns.Count ? OfTexts(table, columns)
+        return numbers.Length < columns.Count ? OfTexts(table, columns, usual)
             : numbers is [var only] ? OfNumbers(table, only)
             : new([.. Enumerable.Range(0, table.Count).Select(row => OfParts(numbers, row))], DependsOnRules: false);
     }
@@ -70,6 +71,19 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
                 DateOrder.YearFirst => MonthFirst(TimeTexts.WithYearFirst(plain)),
                 _ => DayFirst(plain) is not double.NaN and var day ? day : MonthFirst(TimeTexts.WithDayFirst(plain) ?? plain),
             };
+    }
+
+    /// <summary>The seconds by which a text of this file is ahead of UTC; 0 if it names no offset or zone.</summary>
+    public double OffsetOf(string text)
+    {
+        var (plain, _, zone) = TimeTexts.Parts(text, AreRanges);
+        var ordered = Order switch
+        {
+            DateOrder.MonthFirst => plain,
+            DateOrder.YearFirst => TimeTexts.WithYearFirst(plain),
+            _ => TimeTexts.WithDayFirst(plain),
+        };
+        return zone + (DateTimeOffset.TryParse(ordered, CultureInfo.InvariantCulture, Styles, out var time) ? time.Offset.TotalSeconds : 0);
     }
 
     /// <summary>True for a text that can be read as a time.</summary>
@@ -104,7 +118,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         return TimeNumbers.OfDay(Part(0, 0), Part(1, 1), Part(2, 1)) + (Part(3, 0) * 3600) + (Part(4, 0) * 60) + Part(5, 0);
     }
 
-    private static TimeStamps OfTexts(CsvTable table, IReadOnlyList<string> columns)
+    private static TimeStamps OfTexts(CsvTable table, IReadOnlyList<string> columns, DateOrder? usual)
     {
         // The method Of has checked that the table has these columns.
         TextColumn[] texts = [.. columns.Select(column => table.Texts(column)!)];
@@ -138,6 +152,14 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         // the smallest steps.
         var former = FormerFit(dayFirst).CompareTo(FormerFit(monthFirst)) < 0 ? dayFirst : monthFirst;
         var best = table.HasFormerRules ? former : new[] { monthFirst, dayFirst, yearFirst }.MinBy(Fit) ?? former;
+        var asUsual = usual switch
+        {
+            DateOrder.MonthFirst => monthFirst,
+            DateOrder.DayFirst => dayFirst,
+            DateOrder.YearFirst => yearFirst,
+            _ => null,
+        };
+        best = asUsual is not null && Fit(asUsual).CompareTo(Fit(best)) <= 0 ? asUsual : best;
         if (best.Count(double.IsNaN) * 2L <= best.Length)
         {
             var order =

@@ -81,25 +81,33 @@ internal static partial class TimeTexts
     /// <param name="isRange">The result of <see cref="AreRanges"/> for its column.</param>
     public static (string Text, double Seconds) Plain(string text, bool isRange)
     {
+        var (plain, day, zone) = Parts(text, isRange);
+        return (plain, day - zone);
+    }
+
+    /// <summary>Like <see cref="Plain"/>, with the seconds apart: a day for <c>24:00</c>, and the offset of a named zone.</summary>
+    public static (string Text, double Day, double Zone) Parts(string text, bool isRange)
+    {
         text = text.Length > LongestText ? text : Completed(text);
         if (text.Length > LongestText || !(isRange || MayBeSpecial(text)))
         {
-            return (text, 0);
+            return (text, 0, 0);
         }
 
         var (whole, lastZone) = WithoutZone(DashBeforeTime().Replace(text, " "));
         var end = isRange && ShortRange().Match(whole) is { Success: true } found ? found : Range().Match(whole);
         var (start, firstZone) = end.Success ? WithoutZone(whole[..end.Index]) : (whole, null);
-        var seconds = -3600 * (firstZone ?? lastZone ?? 0);
+        var zone = 3600 * (firstZone ?? lastZone ?? 0);
+        var day = 0.0;
         if (Midnight().Match(start) is { Success: true } midnight)
         {
             start = $"{start[..midnight.Index]}00{start[(midnight.Index + 2)..]}";
-            seconds += TimeSpan.SecondsPerDay;
+            day = TimeSpan.SecondsPerDay;
         }
 
         return DateTimeOffset.TryParseExact(start, s_compact, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
-            ? (time.ToString("O", CultureInfo.InvariantCulture), seconds)
-            : (start, seconds);
+            ? (time.ToString("O", CultureInfo.InvariantCulture), day, zone)
+            : (start, day, zone);
     }
 
     /// <summary>The text with a date such as <c>2.3.2026</c> written as <c>2026-03-02</c>; null if it has no such date.</summary>

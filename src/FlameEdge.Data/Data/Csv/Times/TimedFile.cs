@@ -40,6 +40,7 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
         {
             Series = [.. parts.Union(chosen, StringComparer.Ordinal)],
             Chosen = chosen,
+            Clock = source.Calendar.Count > 0 ? ClockOf(table, source.Time, stamps) : null,
             Notes = [.. Guesses(table, stamps), .. line.Notes],
             DependsOnRules = stamps.DependsOnRules || chosen.Count > 0 || !series.TrueForAll(rows.AreRising),
         };
@@ -68,14 +69,29 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
     {
         var parts = description.Series ?? [];
         string[] labels = [.. (description.Measured ?? []).Select(static label => label.Column)];
-        var stamps = TimeStamps.Of(table, time);
+        var calendar = description.Features.FirstOrDefault(static feature => feature.IsCalendar);
+
+        // The rows of a single day do not show whether day or month comes first.
+        var stamps = TimeStamps.Of(table, time, Enum.TryParse<DateOrder>(calendar?.DateOrder, out var order) ? order : null);
         var rows = RowsOf(table, stamps, time, labels, parts);
         TimeSpan? hold = description.Hold is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
         var series = rows.SeriesBy(parts.Select(table.Texts).OfType<TextColumn>());
         series.RemoveAll(one => one is [var row, ..] && others.Contains(row));
         var line = Order(rows, time, series, hold, isPredicted: true).Line;
-        return line with { Notes = [.. Guesses(table, stamps), .. line.Notes] };
+        if (calendar is not null)
+        {
+            var clock = ClockOf(table, time, stamps);
+            line = line with { Clock = clock, Notes = [.. clock.Differences(calendar, table), .. line.Notes] };
+        }
+
+        return line with
+        {
+            Notes = [.. Guesses(table, stamps), .. line.Notes],
+        };
     }
+
+    private static WrittenClock ClockOf(CsvTable table, IReadOnlyList<string> time, TimeStamps stamps) =>
+        WrittenClock.Of(table, time, stamps) ?? throw WrittenClock.Lack(table, time);
 
     private static IEnumerable<DataText> Guesses(CsvTable table, TimeStamps stamps)
     {
