@@ -76,5 +76,12 @@ public sealed class ModelDoubtsTests
             ModelDoubts.Of(1, null, [new("power", "kW", 1, 6, 6, null) { Mean = new(5, 5) }])
         );
 
+    // The scored values have a variance of 36 / (1 + 3) = 9.
+    [Theory]
+    [InlineData(4, 0)]
+    [InlineData(20, 1)]
+    public void A_negative_R2_is_doubted_if_the_learned_mean_is_far_off(double errorOfMean, int doubts) =>
+        Assert.Equal(doubts, ModelDoubts.Of(50, null, [new("left", null, 50, 2, 6, -3) { Mean = new(3, errorOfMean) }]).Count);
+
     private static string Of(ConfusionMatrix matrix) => string.Join("; ", ModelDoubts.Of((int)matrix.Rows, matrix, null));
 }

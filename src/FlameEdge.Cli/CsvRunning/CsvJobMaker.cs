@@ -69,20 +69,8 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         var tree = settings.TreeOf(job);
         lines.AddRange([.. Merged(job, tree), .. Identifiers(survey, job)]);
         var labels = LabelSurvey.Of(survey, job, csv, cancellationToken);
-        var held = new HeldFiles(labels.ClassesOfFiles, isAllowed: !settings.ChoosesScoredRows);
-        var stopping = job with { EarlyStop = EarlyStopOf(model) };
-        return new(held.TreeOf(stopping, settings), kinds, folder, [.. lines, .. held.LinesOf(job)])
-        {
-            Doubts = [.. held.Doubts, .. labels.Doubts],
-            Marks = [$"{EarlyStopKey.Name}:", $"evaluation: {HeldFiles.Dataset}"],
-            Undescribed = request.Undescribed is { } plain
-                ? () => new CsvJobMaker(plain, settings, TextWriter.Null).Make(kinds, folder, cancellationToken)
-                : null,
-            Former = new(tree, kinds, folder, lines)
-            {
-                Doubts = [.. new HeldFiles(labels.ClassesOfFiles, isAllowed: false).Doubts, .. labels.Doubts],
-            },
-        };
+        lines.AddRange(CategoryHint.Of(survey, labels, job, GivenSettings.EntryOf(tree)));
+        return Scored(job, labels, lines, kinds, folder, cancellationToken);
     }
 
     /// <summary>Lists the columns for a request without a label, and returns the error that ends the command.</summary>
@@ -122,6 +110,43 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         }
 
         return names;
+    }
+
+    // Chooses the scored rows. A run that an earlier release has begun resumes with the job of that release.
+    private MadeJob Scored(
+        CsvJob job,
+        LabelSurvey labels,
+        List<string> lines,
+        KindCatalog kinds,
+        string? folder,
+        CancellationToken cancellationToken
+    )
+    {
+        var tree = settings.TreeOf(job);
+        var learnsPresent = GivenSettings.EntryOf(tree)?["ahead"] is null && !settings.OnlyScores(job.Paths);
+        var held = new HeldFiles(labels, isAllowed: !settings.ChoosesScoredRows && (learnsPresent || !job.PredictsNumbers));
+        var scoresLastRows = learnsPresent && !held.KeepsRange && tree["evaluation"] is null;
+        FileDoubt[] doubts = [.. labels.Doubts, .. scoresLastRows ? labels.MachineDoubts : []];
+        var stopping = job with { EarlyStop = EarlyStopOf(job.Model) };
+        var stops = $"{EarlyStopKey.Name}:";
+        var holds = $"evaluation: {HeldFiles.Dataset}";
+        var oldest = new MadeJob(tree, kinds, folder, lines) { Doubts = [.. new HeldFiles(labels, isAllowed: false).Doubts, .. doubts] };
+        return new(held.TreeOf(stopping, settings), kinds, folder, [.. lines, .. held.LinesOf(job)])
+        {
+            Doubts = [.. held.Doubts, .. doubts],
+            Marks = held.KeepsRange ? [holds] : [stops, holds],
+            Undescribed = request.Undescribed is { } plain
+                ? () => new CsvJobMaker(plain, settings, TextWriter.Null).Make(kinds, folder, cancellationToken)
+                : null,
+            Former = held.KeepsRange
+                ? new(settings.TreeOf(stopping), kinds, folder, lines)
+                {
+                    Doubts = doubts,
+                    Marks = [stops],
+                    Former = oldest,
+                }
+                : oldest,
+        };
     }
 
     private static string[] Merged(CsvJob job, SpecMapping tree) =>

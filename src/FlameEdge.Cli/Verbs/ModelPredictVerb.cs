@@ -63,7 +63,8 @@ internal static class ModelPredictVerb
             var decimalMark = parsed.GetValue(mark)?[0];
             using var tables = new TemporaryTables(ExportUse.Learning);
             var options = OptionsOf(predictor.Description, decimalMark, parsed.GetValue(times));
-            string TableOf(string path) => MeasuredSamples.AreIn(path) ? path : tables.Of(path, options, CancellationToken.None).Path;
+            string TableOf(string path) =>
+                MeasuredSamples.AreIn(path) ? path : PlainTable(tables, path, options, predictor.Description.Csv);
             var file = MeasuredSamples.Read(TableOf(parsed.GetRequiredValue(rows)), predictor.Description, decimalMark);
             var prediction = new FilePrediction(predictor, file);
             prediction.Standardize(parsed.GetValue(like) is { } other ? TableOf(other) : null, decimalMark);
@@ -91,6 +92,17 @@ internal static class ModelPredictVerb
             return ExitCode.Ok;
         });
         return verb;
+    }
+
+    // An export may need the form that the model's job states.
+    private static string PlainTable(TemporaryTables tables, string path, RecordingOptions options, DescribedCsv? stated)
+    {
+        if (stated is not null && ExportRecords.Find(path, options.Csv, CancellationToken.None) is null)
+        {
+            options = options with { Csv = options.Csv with { Separator = stated.Separator, Header = stated.Header } };
+        }
+
+        return tables.Of(path, options, CancellationToken.None).Path;
     }
 
     // A model that has learned from the export's own columns gets the file as it is.

@@ -74,7 +74,11 @@ internal static class ModelDoubts
     )
     {
         // Good parts differ only by noise, so even an autoencoder that finds every defect is no better than their mean.
-        List<string?> doubts = [.. NumberSummary.Doubts(numbers is null or [{ Limit: not null }] ? [] : numbers)];
+        List<string?> doubts =
+        [
+            .. NumberSummary.Doubts(numbers is null or [{ Limit: not null }] ? [] : numbers),
+            Unexplained(numbers ?? []),
+        ];
         if (rows < MinRows)
         {
             doubts.Add($"the score rests on only {rows} {(rows == 1 ? "row" : "rows")} and may be chance: score at least {MinRows}");
@@ -101,4 +105,16 @@ internal static class ModelDoubts
     /// <summary>The reason for a job's end, followed by the warnings; null if there is neither.</summary>
     public static string? After(string? reason, IReadOnlyList<string> doubts) =>
         doubts.Count == 0 ? reason : string.Join("; ", reason is null ? doubts : doubts.Prepend(reason));
+
+    // True if the learned mean is more than one deviation of the scored values away from their mean. Their variance follows from R².
+    private static bool IsShifted(NumberScore score) =>
+        score.Mean is { } mean && mean.Rmse * mean.Rmse > 2 * score.Rmse * score.Rmse / (1 - score.R2);
+
+    // If the scored values lie far from the learned ones, even a useless model beats the mean of the learned rows.
+    private static string? Unexplained(IReadOnlyList<NumberScore> numbers) =>
+        numbers.FirstOrDefault(static one => one is { R2: < 0, Doubt: null, Class: null, Limit: null, Rows: >= MinRows } && IsShifted(one))
+            is { } score
+            ? $"{score.Label}: R² is below 0, so the scored values may lie outside the learned range: "
+                + "learn from whole runs that cover it, without 'holdOut', and name others as 'evaluation'"
+            : null;
 }

@@ -13,15 +13,20 @@ public static class InputPrecision
     private const double RelativeError = 6e-8;
     private const double Tolerable = 1e-3;
 
+    // The rounded mean of millions of equal values leaves a deviation below this share of it.
+    private const double RoundingShare = 1e-10;
+
     /// <summary>Returns one warning for each column that loses precision. The list is usually empty.</summary>
     public static IReadOnlyList<string> Warnings(DataDescription description) =>
         [
             .. description
                 .Features.Where(feature => ErrorOf(feature) > Tolerable)
                 .Select(feature =>
-                    $"column '{feature.Input}' is around {feature.Mean?[0] / description.Scale ?? feature.Offset:G3}: "
-                    + "predictor.onnx reads float32, which loses its small changes. "
-                    + "Subtract a constant from the column before learning."
+                    feature is { Mean: [var mean], Deviation: [var deviation] } && deviation < RoundingShare * Math.Abs(mean)
+                        ? $"column '{feature.Input}' is constant, so other values will look huge to the model. Ignore it and learn again."
+                        : $"column '{feature.Input}' is around {feature.Mean?[0] / description.Scale ?? feature.Offset:G3}: "
+                            + "predictor.onnx reads float32, which loses its small changes. "
+                            + "Subtract a constant from the column before learning."
                 ),
         ];
 

@@ -82,7 +82,8 @@ public sealed class FileSearchTests : IDisposable
     [Trait("group", "all")]
     public async Task A_file_without_column_names_is_read_as_the_refusal_advises()
     {
-        var file = _files.Table("a.csv", "0.5,0", row => $"{row % 2 * 9}.5,{row % 2}");
+        // The first row may also be the names that pandas gives to columns.
+        var file = _files.Table("a.csv", "0,1", row => $"{row % 2 * 9}.5,{row % 2}");
 
         var refused = await _files.RunAsync(file, "--label", "column2");
         await _files.LearnAsync(file, "--label", "column2", "--set", "datasets.files.csv={ header: none }");

@@ -71,6 +71,78 @@ public sealed class HonestScoreTests : IDisposable
         Assert.Contains("--ignore failed", Result.Reason, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Lives_are_learned_to_their_end_and_the_longest_is_not_held_back()
+    {
+        var run = await _files.LearnAsync(Lives());
+
+        Assert.Contains("1 whole file is held back for the score: pump-1.csv", run.Output, StringComparison.Ordinal);
+        Assert.Equal((60 + 80, 70), (Result.Rounds[^1].Samples, Result.Rounds[^1].EvaluationRows));
+        Assert.Null(Result.Doubts);
+    }
+
+    [Fact]
+    public async Task A_run_that_has_held_out_the_ends_of_lives_resumes_so_and_gets_a_doubt()
+    {
+        await _files.LearnAsync([.. Lives(), "--set", "datasets.files.holdOut=20%", "--set", "rounds.count=3"]);
+
+        await _files.LearnAsync([.. Lives(), "--resume"]);
+
+        Assert.Equal(42, Result.Rounds[^1].EvaluationRows);
+        Assert.Contains(
+            "earlyStop",
+            await File.ReadAllTextAsync(_files.Job, TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
+        Assert.Contains("'evaluation'", Assert.Single(Result.Doubts ?? []), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("tag", "press-", 1, 1, "", true)]
+    [InlineData("tag", "", 1, 1, ".5", true)]
+    [InlineData("unit", "", 1, 5, "", true)]
+    [InlineData("celsius", "", 1, 5, "", false)] // The label follows the order of the values.
+    [InlineData("tag", "press-", 20, 1, "", false)] // The last rows are of other machines.
+    public async Task A_label_that_belongs_to_machines_in_one_table_raises_a_doubt(
+        string column,
+        string prefix,
+        int rowsInTurn,
+        int alike,
+        string fraction,
+        bool isDoubted
+    )
+    {
+        var file = _files.Table("a.csv", $"{column},x,y", row => Row(row / rowsInTurn % 10, row), 200);
+
+        await _files.LearnAsync(file, "--label", "y");
+
+        Assert.Equal(isDoubted, Result.Reason?.Contains($"10 values of '{column}'", StringComparison.Ordinal) == true);
+
+        string Row(int machine, int row) => $"{prefix}{machine},{machine}.{row % 7},{machine / alike % 2}{fraction}";
+    }
+
+    [Fact]
+    public async Task A_column_of_texts_is_learned_with_the_option_that_the_run_shows()
+    {
+        const string Option = "datasets.files.features=[\"force [N]\", { category: material }]";
+        var file = _files.Table("a.csv", "material,force [N],y", static row =>
+            $"{(row % 3 == 0 ? "steel" : "brass")},{row % 7}.5,{row % 2}"
+        );
+
+        var run = await _files.LearnAsync(file, "--label", "y");
+        var plain = await _files.RunAsync(file, "--label", "y", "--set", "datasets.files.features=[material]");
+        await _files.LearnAsync(file, "--label", "y", "--set", Option);
+
+        Assert.Contains($"--set '{Option}'", run.Output, StringComparison.Ordinal);
+        Assert.Contains("{ category: material }", plain.Error, StringComparison.Ordinal);
+        Assert.Equal(["force [N]", "material"], _files.Features);
+    }
+
+    private string[] Lives() => [Life(0, 60), Life(1, 70), Life(2, 80), "--label", "left"];
+
+    private string Life(int number, int cycles) =>
+        _files.Table($"pump-{number}.csv", "oil,left", row => $"{cycles - row + (row % 3 * 2)}.5,{cycles - row}", cycles);
+
     private string[] Runs(int count) => [.. Enumerable.Range(0, count).Select(Run), "--label", "tool"];
 
     private string Run(int number) =>

@@ -291,6 +291,25 @@ public class PredictorFileTests
         );
     }
 
+    [Fact]
+    public void A_deviation_that_only_rounding_has_made_is_that_of_a_constant_column()
+    {
+        var description = s_description with
+        {
+            Features =
+            [
+                new()
+                {
+                    Column = "gap",
+                    Mean = [0.03],
+                    Deviation = [1e-16],
+                },
+            ],
+        };
+
+        Assert.Contains("'gap' is constant", Assert.Single(InputPrecision.Warnings(description)), StringComparison.Ordinal);
+    }
+
     private static IReadOnlyDictionary<string, string> MetadataOf(string path)
     {
         using var session = new InferenceSession(path);

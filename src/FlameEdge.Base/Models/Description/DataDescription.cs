@@ -70,6 +70,10 @@ public sealed record DataDescription
     /// <summary>Texts that mean "missing" in addition to the usual ones; null for none.</summary>
     public IReadOnlyList<string>? Missing { get; init; }
 
+    /// <summary>The stated form of the files, from the first dataset that has one; null if it was detected.</summary>
+    [JsonInclude]
+    internal DescribedCsv? Csv { get; init; }
+
     /// <summary>The factor by which every feature is multiplied before it is standardized.</summary>
     public double Scale { get; init; } = 1;
 
@@ -191,6 +195,7 @@ public sealed record DataDescription
             Doubts = other.Doubts,
             Rules = other.Rules,
             SampleRules = other.SampleRules,
+            Csv = other.Csv,
             Hold = other.Hold,
             Series = other.Series,
             Chosen = other.Chosen,

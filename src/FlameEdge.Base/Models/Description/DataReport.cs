@@ -85,6 +85,10 @@ public sealed record DataReport
     /// <summary>Texts that the dataset names as missing values; null for none.</summary>
     public IReadOnlyList<string>? Missing { get; init; }
 
+    /// <summary>The stated form of the files; null if it was detected.</summary>
+    [JsonInclude]
+    internal DescribedCsv? Csv { get; init; }
+
     /// <summary>The scale that the dataset names.</summary>
     public double Scale { get; init; } = 1;
 

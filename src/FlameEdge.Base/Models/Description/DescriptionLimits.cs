@@ -37,6 +37,7 @@ internal static class DescriptionLimits
             description.Shape,
             description.Rows
         );
+        Csv(description.Csv);
         Bands(description.Bands);
         Labels(description.Labels, description.Measured, description.Ahead, description.Time);
         Series(description.Hold, description.Series, description.Chosen);
@@ -66,6 +67,7 @@ internal static class DescriptionLimits
         Names(report.NamedClasses ?? [], DescriptionText.MaxItems, "class");
         Require(report.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems), $"{report.ClassCount} classes are not possible");
         Common(report.Label, report.Missing, report.Scale, report.Standardize, report.Columns, report.Shape, report.Rows);
+        Csv(report.Csv);
         Bands(report.Bands);
         Labels(report.Labels, report.Measured, report.Ahead, report.Time);
         Series(report.Hold, report.Series, report.Chosen);
@@ -100,6 +102,8 @@ internal static class DescriptionLimits
             (format == SampleFormats.Pictures || (!isTexture && bits is null)) && bits is null or (>= 1 and <= 16),
             "its form of pictures is not valid"
         );
+
+    private static void Csv(DescribedCsv? csv) => Require(csv is null or { IsValid: true }, "its form of CSV files is not valid");
 
     private static void Concerns(DataConcerns? concerns)
     {

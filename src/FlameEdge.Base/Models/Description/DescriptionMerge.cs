@@ -66,6 +66,7 @@ internal static class DescriptionMerge
                 is { Length: > 0 } missing
                 ? missing
                 : null,
+            Csv = taken.Select(static report => report.Report.Csv).FirstOrDefault(static csv => csv is not null),
             Scale = first.Scale,
             Standardize = first.Standardize,
             Rows = taken.Sum(report => report.Report.Rows),

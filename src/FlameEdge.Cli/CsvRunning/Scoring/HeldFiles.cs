@@ -5,10 +5,12 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning.Scoring;
 
-/// <summary>Holds back whole files if each has one class. Otherwise a model scores well by recognizing the files.</summary>
-/// <param name="classes">The class of each file; empty if a file has several.</param>
+/// <summary>
+/// Holds back whole files if each has one class, because a model would score well by recognizing the files. It also does so if the files
+/// end with new values of a measured label, which a model would never learn.
+/// </summary>
 /// <param name="isAllowed">False if the scored rows are already decided.</param>
-internal sealed class HeldFiles(IReadOnlyList<string> classes, bool isAllowed)
+internal sealed class HeldFiles(LabelSurvey labels, bool isAllowed)
 {
     /// <summary>The name of the job's entry with these files.</summary>
     public const string Dataset = "held-back-files";
@@ -16,11 +18,14 @@ internal sealed class HeldFiles(IReadOnlyList<string> classes, bool isAllowed)
     private const int FilesPerHeld = 5;
     private const int ShownFiles = 6;
 
-    private readonly SortedSet<int> _held = isAllowed ? Choose(classes) : [];
+    private readonly SortedSet<int> _held = isAllowed ? [.. Choose(labels.ClassesOfFiles), .. Choose(labels.Ranges)] : [];
+
+    /// <summary>True if files are held back so that the model learns the whole range of its label.</summary>
+    public bool KeepsRange => _held.Count > 0 && labels.ClassesOfFiles.Count == 0;
 
     /// <summary>The doubts about a score on these files.</summary>
     public IReadOnlyList<FileDoubt> Doubts =>
-        (_held.Count == 0 && classes.Count > 0 ? FileDoubts.Recognized(Remedy) : FileDoubts.Few(_held.Count)) is { } doubt
+        labels.ClassesOfFiles.Count > 0 && (_held.Count == 0 ? FileDoubts.Recognized(Remedy) : FileDoubts.Few(_held.Count)) is { } doubt
             ? [new(doubt)]
             : [];
 
@@ -32,9 +37,9 @@ internal sealed class HeldFiles(IReadOnlyList<string> classes, bool isAllowed)
         var files = DeviceFiles.Of(job.Paths);
         var names = string.Join(", ", _held.Take(ShownFiles).Select(at => files.Devices[at] + files.Extension));
         var more = _held.Count > ShownFiles ? ", …" : "";
-        return _held.Count == 0
-            ? []
-            : [$"Each file has one class, so {_held.Count} whole files are held back for the score: {names}{more}"];
+        var reason = KeepsRange ? $"The files end with values of '{job.Label}' that the model must learn" : "Each file has one class";
+        var count = _held.Count == 1 ? "1 whole file is" : $"{_held.Count} whole files are";
+        return _held.Count == 0 ? [] : [$"{reason}, so {count} held back for the score: {names}{more}"];
     }
 
     /// <summary>The job's tree, with the held-back files as its evaluation. They are read with the settings of the other files.</summary>
@@ -65,6 +70,8 @@ internal sealed class HeldFiles(IReadOnlyList<string> classes, bool isAllowed)
 
         SpecScalar Text(string text) => new(tree.Position, text);
     }
+
+    private static IEnumerable<int> Choose(LabelRanges ranges) => ranges.SpareFiles().TakeLast(Math.Max(1, ranges.Files / FilesPerHeld));
 
     // The last files of each class, if each class keeps a file to learn from.
     private static SortedSet<int> Choose(IReadOnlyList<string> classes)

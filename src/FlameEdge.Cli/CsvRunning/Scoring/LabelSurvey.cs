@@ -1,4 +1,3 @@
-using System.Globalization;
 using FlameEdge.Cli.Output;
 using FlameEdge.Data;
 using FlameEdge.Data.Csv;
@@ -13,12 +12,33 @@ namespace FlameEdge.Cli.CsvRunning.Scoring;
 /// <summary>Finds what gives the label away: the file that a row is in, or another column. It reads one file at a time.</summary>
 internal sealed class LabelSurvey
 {
+    // More columns of whole numbers are pixels or the samples of a signal.
+    private const int MaxGroupings = 32;
+    private const int SampledRows = 50_000;
+
     private readonly List<string?> _classes = [];
     private readonly List<(string Name, ClassCounts Counts)> _codes = [];
     private readonly List<(string Name, Correlation Correlation)> _numbers = [];
 
     /// <summary>The class of each file; empty unless each file has exactly one.</summary>
     public IReadOnlyList<string> ClassesOfFiles => _classes.Contains(null) ? [] : [.. _classes.OfType<string>()];
+
+    /// <summary>The ranges of a measured label.</summary>
+    public LabelRanges Ranges { get; } = new();
+
+    /// <summary>The rows by each column of texts or whole numbers.</summary>
+    public IReadOnlyList<RowGroups> Groups { get; private init; } = [];
+
+    /// <summary>The doubt about a score on the last rows, if a column names machines. Files of one class have their own doubt.</summary>
+    public IEnumerable<FileDoubt> MachineDoubts =>
+        Groups
+            .Where(one => ClassesOfFiles.Count == 0 && one.AreMachines)
+            .Take(1)
+            .Select(static one => new FileDoubt(
+                $"the label hardly changes within each of the {one.Count} values of '{one.Column.Name}'. If they are machines or runs, "
+                    + "the model may only recognize them, and the score holds only for these: "
+                    + "move some to another file, and score it with 'model predict' or as 'evaluation'"
+            ));
 
     /// <summary>A doubt for each column that gives the label away.</summary>
     public IEnumerable<FileDoubt> Doubts =>
@@ -32,7 +52,7 @@ internal sealed class LabelSurvey
     /// <summary>Reads the files of a job.</summary>
     public static LabelSurvey Of(FileSurvey files, CsvJob job, CsvSpec csv, CancellationToken cancellationToken)
     {
-        var survey = new LabelSurvey();
+        var survey = new LabelSurvey { Groups = ReadingBudget.Within(null, () => GroupsOf(files, job, csv), cancellationToken) };
         foreach (var column in files.Columns.Where(one => one != files.Column(job.Label) && one is { WhyNoFeature: null, IsNumeric: true }))
         {
             if (job.PredictsNumbers)
@@ -45,17 +65,21 @@ internal sealed class LabelSurvey
             }
         }
 
+        var grouping = survey.Groups.ToLookup(static one => one.Column.IsNumeric, static one => one.Column.Name);
         var columns = new CsvColumns(
-            [],
-            job.PredictsNumbers ? [] : [job.Label],
+            [.. grouping[true]],
+            job.PredictsNumbers ? [.. grouping[false]] : [job.Label, .. grouping[false]],
             [],
             FindNumbers: job.PredictsNumbers || survey._codes.Count > 0
         );
         foreach (var path in job.Paths)
         {
             var table = ReadingBudget.Within(null, () => CsvTable.Read(DataFolder.Everywhere, path, columns, csv), cancellationToken);
-            survey.AddClasses(table, job.PredictsNumbers ? null : table.Texts(job.Label));
-            survey.AddNumbers(table, table.Numbers(job.Label));
+            var rows =
+                table.Texts(job.Label) is { } texts ? LabelledRow.Of(texts, table.Count)
+                : table.Numbers(job.Label) is { } numbers ? LabelledRow.Of(numbers)
+                : [];
+            survey.Add(table, rows);
         }
 
         return survey;
@@ -67,37 +91,56 @@ internal sealed class LabelSurvey
             column
         );
 
-    // 1 and 1.0 are one class.
-    private static string ClassOf(string text) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
-            ? number.ToString(CultureInfo.InvariantCulture)
-            : text;
-
-    private void AddClasses(CsvTable table, TextColumn? label)
+    private static RowGroups[] GroupsOf(FileSurvey files, CsvJob job, CsvSpec csv)
     {
-        string[] names = [.. (label?.Distinct ?? []).Select(ClassOf)];
-        _classes.Add(names.Where(static name => name.Length > 0).Distinct(StringComparer.Ordinal).ToList() is [var only] ? only : null);
-        foreach (var (name, counts) in _codes)
+        var columns = files
+            .Columns.Where(one => one != files.Column(job.Label) && one.WhyNoFeature is null or ColumnUse.Text or ColumnUse.PartlyText)
+            .Where(static one => !(one.IsNumeric && one.HasFractions))
+            .ToList();
+
+        // A text that differs in each row of a long file would fill the memory, so a sample finds such columns first.
+        var large = columns.FindAll(static one => !one.IsNumeric && one.Rows / one.Files > 2 * SampledRows);
+        if (large.Count > 0)
         {
-            var column = table.Numbers(name);
-            for (var row = 0; label is not null && column is not null && row < column.Values.Count; row++)
-            {
-                if (names[label.Code(row)] is { Length: > 0 } text)
-                {
-                    counts.Add(column.Values[row], text);
-                }
-            }
+            var texts = new CsvColumns([], [.. large.Select(static one => one.Name)], [], FindNumbers: false);
+            var step = (int)(large[0].Rows / large[0].Files / SampledRows);
+            var longest = job.Paths.OrderByDescending(static path => new FileInfo(path).Length).First();
+            var sample = CsvTable.Sample(DataFolder.Everywhere, longest, texts, csv, step).Table;
+            columns.RemoveAll(one => sample.Texts(one.Name)?.Distinct.Count > RowGroups.MaxValues);
         }
+
+        return
+        [
+            .. columns
+                .Select(static one => new RowGroups(one))
+                .OrderBy(static one => (!one.HasMachineName, one.Column.IsNumeric))
+                .Take(MaxGroupings),
+        ];
     }
 
-    private void AddNumbers(CsvTable table, NumberColumn? label)
+    private void Add(CsvTable table, LabelledRow[] rows)
     {
+        var classes = rows.Select(static row => row.Class).Distinct(StringComparer.Ordinal).Take(2).ToList();
+        _classes.Add(classes is [{ Length: > 0 } only] ? only : null);
+        Ranges.Add(rows);
+        foreach (var groups in Groups)
+        {
+            groups.Add(table, rows);
+        }
+
+        foreach (var (name, counts) in _codes)
+        {
+            if (table.Numbers(name) is { } column)
+            {
+                Array.ForEach(rows, row => counts.Add(column.Values[row.Row], row.Class));
+            }
+        }
+
         foreach (var (name, correlation) in _numbers)
         {
-            var column = table.Numbers(name);
-            for (var row = 0; label is not null && column is not null && row < column.Values.Count; row++)
+            if (table.Numbers(name) is { } column)
             {
-                correlation.Add(column.Values[row], label.Values[row]);
+                Array.ForEach(rows, row => correlation.Add(column.Values[row.Row], row.Value));
             }
         }
     }

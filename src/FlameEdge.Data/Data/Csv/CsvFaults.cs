@@ -19,6 +19,9 @@ internal static class CsvFaults
                     $"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; "
                     + $"remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}"
                 ),
+                ["column1", .., var last] when last == $"column{names.Count}" =>
+                    $"there is no column '{FaultText.Short(name):shown}': without a header, the columns are "
+                        + $"column1 to column{names.Count}; use these names, or name the header's line: csv: {{ header: 1 }}",
                 var columns
                     when columns.Any(CsvLayout.IsNumber)
                         && !columns.Any(other => other.Contains(name, StringComparison.OrdinalIgnoreCase)) =>
@@ -44,10 +47,11 @@ internal static class CsvFaults
         var column = table.Numbers(name) ?? throw NoColumn(table, name);
         if (column.Odd.Count > 0 && !column.IsNumeric)
         {
+            var category = column.Numbers == 0 ? $"; to learn from its texts, write {{ category: {name} }} under 'features'" : "";
             throw SourceFile.Fault(
                 $"{table.Path}:{column.Odd.Line}",
                 $"column '{name:shown}': '{column.Odd.First}' is not a finite number, and neither are {column.Odd.Count} of "
-                    + $"{column.Odd.Count + column.Numbers} cells; name another column, or add such texts to 'csv.missing'"
+                    + $"{column.Odd.Count + column.Numbers} cells; name another column, or add such texts to 'csv.missing'{category:shown}"
             );
         }
 

@@ -3,7 +3,7 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Data.Csv;
 
 /// <summary>The layout of one csv file.</summary>
-/// <param name="Separator">The field separator.</param>
+/// <param name="Separator">The field separator, or <see cref="CsvRecords.Blanks"/>.</param>
 /// <param name="Names">The names of its columns, without blanks around them; empty for a column without one.</param>
 /// <param name="FirstLine">The line on which its rows start.</param>
 /// <param name="Marks">The decimal mark of each column; null for one whose cells can be read in two ways.</param>
@@ -20,6 +20,9 @@ internal sealed record CsvForm(
     IReadOnlyList<DataText> Notes
 )
 {
+    /// <summary>False if the columns are named by their position.</summary>
+    public bool HasHeader { get; init; } = true;
+
     /// <summary>True for a record below the header that is not blank.</summary>
     public bool IsFilled(CsvRecords records) => records.Line >= FirstLine && !(records.Raw(0).IsWhiteSpace() && records.IsBlank());
 

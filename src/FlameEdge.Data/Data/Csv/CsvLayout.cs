@@ -51,6 +51,12 @@ internal sealed class CsvLayout
                 + (IsText(_records[Header].Cells) ? 1 : 0)
                 + (Header == 0 ? 0.5 : 0);
 
+    /// <summary>True if the header and all records below it have the same number of fields, at least two.</summary>
+    public bool IsEven => Width > 1 && _records.Skip(Header).All(record => record.Cells.Length == Width);
+
+    /// <summary>The cells of the record at <see cref="Header"/>; empty without records.</summary>
+    public string[] Top => _records.Count == 0 ? [] : _records[Header].Cells;
+
     /// <summary>Splits the start of a file into records.</summary>
     /// <param name="start">Its first characters.</param>
     /// <param name="isWhole">False if the file continues, so its last record may be incomplete.</param>

@@ -8,6 +8,9 @@ namespace FlameEdge.Data.Csv;
 /// <remarks>A stray quote swallows all lines up to the next quote, so all cells of a multi-line record are checked.</remarks>
 internal sealed class CsvRecords : IDisposable
 {
+    /// <summary>Stands for the separator of aligned columns: one or more blanks.</summary>
+    public const char Blanks = '\uFFFF';
+
     /// <summary>Longest record, in characters.</summary>
     private const int MaxRecordChars = 1 << 22;
 
@@ -20,7 +23,9 @@ internal sealed class CsvRecords : IDisposable
     public CsvRecords(TextReader text, char separator, string path)
     {
         _path = path;
-        _reader = Sep.New(separator).Reader(options => options with { HasHeader = false, DisableColCountCheck = true }).From(text);
+        _reader = Sep.New(separator == Blanks ? ' ' : separator)
+            .Reader(options => options with { HasHeader = false, DisableColCountCheck = true })
+            .From(separator == Blanks ? new AlignedText(text) : text);
     }
 
     /// <summary>The source line of each record if this text was generated from another file; otherwise null.</summary>

@@ -262,6 +262,7 @@ internal sealed class CsvRows : RowTable
             LeftOut = _found.LeftOut,
             AbsentIgnored = AbsentIgnored() is { Length: > 0 } absent ? absent : null,
             Missing = _source.Csv.Missing.Count > 0 ? _source.Csv.Missing : null,
+            Csv = DescribedCsv.Of(_tables[0].IsAligned ? _source.Csv with { Separator = null } : _source.Csv),
             Scale = _source.Scale,
         };
 

@@ -42,6 +42,7 @@ internal sealed class CsvTable
     {
         Path = path;
         HasFormerRules = columns.HasFormerRules;
+        IsAligned = form.Separator == CsvRecords.Blanks;
         _notes = [.. form.Notes];
         _missing = new MissingMarks(spec.Missing);
         Columns = HasFormerRules ? form.Names : Composed(form.Names);
@@ -60,6 +61,7 @@ internal sealed class CsvTable
         Path = table.Path;
         Columns = table.Columns;
         HasFormerRules = table.HasFormerRules;
+        IsAligned = table.IsAligned;
         _notes = table._notes;
         _missing = table._missing;
         _names = table._names;
@@ -82,6 +84,9 @@ internal sealed class CsvTable
     /// <summary>True if <see cref="Models.Description.DataRules.Former"/> would give the table other names or numbers.</summary>
     public bool DependsOnRules =>
         _hasOtherForms || _numbers.Values.Any(static column => column.IsYesNo) || _texts.Values.Any(static column => column.HasOtherForms);
+
+    /// <summary>True if several blanks count as one separator. A stated blank does not tell this.</summary>
+    public bool IsAligned { get; }
 
     /// <summary>The path of the file.</summary>
     public string Path { get; }
@@ -113,7 +118,7 @@ internal sealed class CsvTable
     /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
     public static (CsvTable Table, CsvForm Form) Sample(DataFolder folder, string path, CsvColumns columns, CsvSpec spec, int step)
     {
-        var form = FormOf(folder, path, spec);
+        var form = FormOf(folder, path, spec, columns.Numbers.Concat(columns.Texts));
         for (var reading = 1; ; reading++)
         {
             var table = SourceFile.Read(folder, path, (stream, _) => Read(stream, path, columns, spec, form, step));
@@ -186,8 +191,8 @@ internal sealed class CsvTable
 
     /// <summary>Detects the layout of a file from its start.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file is missing, or has no header.</exception>
-    public static CsvForm FormOf(DataFolder folder, string path, CsvSpec spec) =>
-        SourceFile.Read(folder, path, (stream, _) => FormOf(stream, path, spec));
+    public static CsvForm FormOf(DataFolder folder, string path, CsvSpec spec, IEnumerable<string>? asked = null) =>
+        SourceFile.Read(folder, path, (stream, _) => FormOf(stream, path, spec, asked ?? []));
 
     /// <summary>The columns that are read as numbers and hold some, in no particular order.</summary>
     public IEnumerable<NumberColumn> NumericColumns => _numbers.Values.Where(column => column.IsNumeric);
@@ -235,7 +240,7 @@ internal sealed class CsvTable
         return composed.Distinct(StringComparer.Ordinal).Count() == names.Distinct(StringComparer.Ordinal).Count() ? composed : names;
     }
 
-    private static CsvForm FormOf(Stream stream, string path, CsvSpec spec)
+    private static CsvForm FormOf(Stream stream, string path, CsvSpec spec, IEnumerable<string> asked)
     {
         using var text = new CsvText(stream, path);
 
@@ -248,7 +253,13 @@ internal sealed class CsvTable
             length += read;
         }
 
-        return FormFinder.Find(path, new string(start[..length]), length < start.Length, (stream as ConvertedText)?.Adjust(spec) ?? spec);
+        return FormFinder.Find(
+            path,
+            new string(start[..length]),
+            length < start.Length,
+            (stream as ConvertedText)?.Adjust(spec) ?? spec,
+            asked
+        );
     }
 
     private static CsvTable Read(Stream stream, string path, CsvColumns columns, CsvSpec spec, CsvForm form, int step)

@@ -12,31 +12,17 @@ internal static class FormFinder
 
     private const int MaxUnitRows = 3;
 
-    private static readonly char[] s_separators = [',', ';', '\t', '|'];
-
     /// <summary>The form of a file.</summary>
     /// <param name="path">The file's path, for messages.</param>
     /// <param name="start">The file's first characters.</param>
     /// <param name="isWhole">True if these characters are the whole file.</param>
     /// <param name="spec">The dataset's settings, which override what is detected.</param>
+    /// <param name="asked">Columns that the caller needs. A first line with one of them is a header, even if it looks like a row.</param>
     /// <exception cref="Diagnostics.DatasetException">There is no header, or it has a name twice.</exception>
-    public static CsvForm Find(string path, string start, bool isWhole, CsvSpec spec)
+    public static CsvForm Find(string path, string start, bool isWhole, CsvSpec spec, IEnumerable<string> asked)
     {
         var stated = Stated(start);
-        var layout = (spec.Separator ?? stated) is { } separator
-            ? CsvLayout.Of(start, isWhole, separator)
-            // In a tie, MaxBy takes the first separator, which is the comma.
-            : s_separators.Select(candidate => CsvLayout.Of(start, isWhole, candidate)).MaxBy(layout => layout.Fit)!;
-        if (
-            layout.Width < 2
-            && spec.Separator is null
-            && stated is null
-            && CsvLayout.Of(start, isWhole, ' ') is { Width: > 1, Fit: >= 2 } spaced
-        )
-        {
-            layout = spaced;
-        }
-
+        var layout = SeparatorChoice.Of(start, isWhole, spec.Separator ?? stated);
         var first = stated is null ? 0 : 1;
         if (layout.Records.Count <= first)
         {
@@ -45,7 +31,14 @@ internal static class FormFinder
 
         return spec.Header switch
         {
-            0 => Made(path, layout, [.. Enumerable.Range(1, layout.Width).Select(number => $"column{number}")], first - 1, spec),
+            0 => Unnamed(path, layout, Math.Max(first, Comments(layout)), spec),
+            null
+                when FirstRow.IsData(layout)
+                    && !asked.Intersect(layout.Top, StringComparer.OrdinalIgnoreCase).Any(static name => name.Length > 0) => FoundUnnamed(
+                path,
+                layout,
+                spec
+            ),
             { } line => layout.Records.ToList().FindIndex(record => record.Line == line) is >= 0 and var at
                 ? Made(path, layout, layout.Records[at].Cells, at, spec)
                 : throw SourceFile.Fault(
@@ -59,6 +52,25 @@ internal static class FormFinder
     // Excel's own hint, in a line above the header: sep=;
     private static char? Stated(string start) =>
         start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase) && start.Length > 5 && start[5] is '\r' or '\n' ? start[4] : null;
+
+    private static int Comments(CsvLayout layout) =>
+        layout.Records.TakeWhile(record => record.Cells[0].StartsWith('#') && record.Cells.Length != layout.Width).Count();
+
+    private static CsvForm Unnamed(string path, CsvLayout layout, int row, CsvSpec spec)
+    {
+        string[] names = [.. Enumerable.Range(1, layout.Width).Select(static number => $"column{number}")];
+        return Made(path, layout, names, row - 1, spec with { Header = 0 }) with { HasHeader = false };
+    }
+
+    private static CsvForm FoundUnnamed(string path, CsvLayout layout, CsvSpec spec)
+    {
+        RequireSameWidth(path, layout, layout.Header);
+        var form = Unnamed(path, layout, layout.Header, spec);
+        DataText note =
+            $"{Path.GetFileName(path):shown}:{form.FirstLine}: this line looks like a row and not like a header, "
+            + $"so the columns are called column1 to column{layout.Width}.";
+        return form with { Notes = [note, .. form.Notes] };
+    }
 
     private static CsvForm Made(string path, CsvLayout layout, string[] header, int at, CsvSpec spec)
     {
@@ -121,7 +133,8 @@ internal static class FormFinder
                 is { } twice
             ? throw SourceFile.Fault(
                 $"{path}:{layout.Records[Math.Max(0, at)].Line}",
-                $"column '{FaultText.Short(twice.Key)}' occurs twice in the header; rename one"
+                $"column '{FaultText.Short(twice.Key)}' occurs twice in the header; rename one, "
+                    + $"or if the file has no header, write csv: {{ header: none }}"
             )
             : [.. names];
     }

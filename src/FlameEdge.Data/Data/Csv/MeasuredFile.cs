@@ -77,7 +77,7 @@ public sealed class MeasuredFile : IMeasuredRows
     public IReadOnlyList<string> Columns => _form.Names;
 
     /// <summary>The cell separator; a comma for JSON.</summary>
-    public char Separator => _form.Separator;
+    public char Separator => _form.Separator == CsvRecords.Blanks ? ' ' : _form.Separator;
 
     /// <summary>The decimal mark of the file's numbers.</summary>
     public char DecimalMark { get; }
@@ -89,6 +89,7 @@ public sealed class MeasuredFile : IMeasuredRows
             :
             [
                 .. _table.Notes.Select(note => note.Whole),
+                .. MarkNotes,
                 .. _others.Warnings(),
                 .. _timeNotes,
                 .. _windows?.Warning is { } rest ? [rest.Whole] : Array.Empty<string>(),
@@ -106,6 +107,8 @@ public sealed class MeasuredFile : IMeasuredRows
                 .. _labels?.Unknown ?? [],
             ];
 
+    private string[] MarkNotes { get; init; } = [];
+
     /// <summary>Reads a file.</summary>
     /// <param name="path">
     /// The file. It is read as JSON if its name ends in <c>.json</c>, <c>.jsonl</c> or <c>.ndjson</c>, and otherwise as csv. A <c>.gz</c>
@@ -119,9 +122,9 @@ public sealed class MeasuredFile : IMeasuredRows
     public static MeasuredFile Read(string path, DataDescription description, char? decimalMark = null)
     {
         RequireRows(path, description);
-        var spec = new CsvSpec { Missing = description.Missing ?? [], DecimalMark = decimalMark };
+        var plain = new CsvSpec { Missing = description.Missing ?? [], DecimalMark = decimalMark };
         var json = JsonRows.IsOne(path) ? JsonRows.Read(path) : null;
-        var form = json?.Form ?? CsvTable.FormOf(DataFolder.Everywhere, path, spec);
+        var (spec, form) = json is null ? LearnedForm.Of(path, description, plain) : (plain, json.Form);
         var present = new ColumnNames(form.Names);
         var window = WindowFor(description, present);
         description = window?.SamplesOf(description) ?? description;
@@ -146,6 +149,18 @@ public sealed class MeasuredFile : IMeasuredRows
 
         var kept = new CsvColumns(Own(numbers), Own(texts), [], FindNumbers: false);
         var table = json is null ? CsvTable.Read(DataFolder.Everywhere, path, kept, spec) : CsvTable.Of(path, json, kept, spec);
+        if (json is null && description.Csv?.DecimalMark is { } mark && table.NumericColumns.Any(static column => !column.IsSettled))
+        {
+            table = CsvTable.Read(DataFolder.Everywhere, path, kept, spec with { DecimalMark = mark });
+            return new MeasuredFile(table, form, json, description, window)
+            {
+                MarkNotes =
+                [
+                    $"{table.Name}: the decimal mark is taken as '{mark}', as in the model's job. If that is wrong, add --decimal.",
+                ],
+            };
+        }
+
         return new MeasuredFile(table, form, json, description, window);
 
         string[] Own(List<string> names) => [.. names.Select(present.Like)];

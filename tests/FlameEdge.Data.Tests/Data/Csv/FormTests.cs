@@ -1,4 +1,5 @@
 using System.Text;
+using FlameEdge.Data.Csv;
 using FlameEdge.Models.Loading;
 using FlameEdge.Topology;
 
@@ -18,6 +19,8 @@ public class FormTests : TemporaryFiles
             { "semicolons", Plain.Replace(',', ';') },
             { "semicolons and decimal commas", Plain.Replace(',', ';').Replace('.', ',') },
             { "tabs and decimal commas", Plain.Replace(',', '\t').Replace('.', ',') },
+            { "aligned columns", "  " + Plain.Replace(",", "   ").Replace("\n", " \r\n ") },
+            { "NumPy's header and blanks", "# " + Plain.Replace(',', ' ') },
             { "bars", Plain.Replace(',', '|') },
             { "the separator in a line of its own", "sep=;\n" + Plain.Replace(',', ';') },
             { "blanks after separators", Plain.Replace(",", ", ") },
@@ -129,6 +132,7 @@ public class FormTests : TemporaryFiles
         "2026,21.5,ok\n2027,21.6,worn\n",
         "the header has numbers in place of names ('2026'); write the column names above the rows"
     )]
+    [InlineData("0,0,ok\n0,1,ok\n", "without a header, the columns are column1 to column3")]
     [InlineData(
         "x:state\n1:ok\n2:worn\n",
         "each line is one field, such as 'x:state'; remove quotes around whole lines, or name the separator"
@@ -186,6 +190,24 @@ public class FormTests : TemporaryFiles
                 .Columns.Select(column => column.Column)
         );
     }
+
+    [Theory]
+    [InlineData("0,1,2\n0,2,1\n1,0,2\n", "0")]
+    [InlineData("400,410,420\n0.1,0.2,0.3\n0.2,0.1,0.4\n", "400")]
+    [InlineData("10 Hz,20 Hz\n9,22\n12,18\n", "10 Hz")]
+    [InlineData("5,7,state\n4,8,ok\n6,6,worn\n", "5")]
+    [InlineData("5,7,ok\n4,8,ok\n6,6,worn\n", "column1")]
+    [InlineData("2026-01-01 10:00,7\n2026-01-01 11:00,8\n2026-01-01 12:00,6\n", "column1")]
+    public void A_first_line_of_numbers_is_a_row_only_if_it_is_like_the_others(string text, string name) =>
+        Assert.Equal(name, FormFinder.Find("data.csv", text, isWhole: true, new(), []).Names[0]);
+
+    [Fact]
+    public void A_job_that_names_a_cell_of_the_first_line_keeps_it_as_the_header() =>
+        Assert.Equal([4f, 8, 6, 6], Load(Source("5,7,ok\n4,8,ok\n6,6,worn\n"u8.ToArray()) with { Label = "ok" }).Features.ToArray());
+
+    [Fact]
+    public void Two_blanks_around_an_empty_cell_are_no_alignment() =>
+        Assert.Equal(' ', FormFinder.Find("data.csv", "a b c\n1  3\n4 5 6\n", isWhole: true, new(), []).Separator);
 
     private static void Check(SourceSpec source)
     {

@@ -1,0 +1,47 @@
+using System.Globalization;
+using FlameEdge.Data.Csv;
+
+namespace FlameEdge.Cli.CsvRunning.Scoring;
+
+/// <summary>A row of a file that has a label.</summary>
+/// <param name="Row">Its place in the file.</param>
+/// <param name="Class">Empty for a measured label.</param>
+/// <param name="Value">The measured label; 1 for a class.</param>
+/// <param name="IsHeld">True in the last fifth of its class, which a made job holds out.</param>
+internal readonly record struct LabelledRow(int Row, string Class, double Value, bool IsHeld = false)
+{
+    private const int RowsPerHeld = 5;
+
+    /// <summary>The rows with a class.</summary>
+    public static LabelledRow[] Of(TextColumn label, int count)
+    {
+        string[] names = [.. label.Distinct.Select(ClassOf)];
+        var rows = Enumerable.Range(0, count).Select(row => new LabelledRow(row, names[label.Code(row)], 1));
+        return Marked([.. rows.Where(static row => row.Class.Length > 0)]);
+    }
+
+    /// <summary>The rows with a measured label.</summary>
+    public static LabelledRow[] Of(NumberColumn label)
+    {
+        var rows = Enumerable.Range(0, label.Values.Count).Select(row => new LabelledRow(row, string.Empty, label.Values[row]));
+        return Marked([.. rows.Where(static row => double.IsFinite(row.Value))]);
+    }
+
+    // 1 and 1.0 are one class.
+    private static string ClassOf(string text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+            ? number.ToString(CultureInfo.InvariantCulture)
+            : text;
+
+    private static LabelledRow[] Marked(LabelledRow[] rows)
+    {
+        var left = rows.CountBy(static row => row.Class, StringComparer.Ordinal)
+            .ToDictionary(static one => one.Key, static one => one.Value / RowsPerHeld, StringComparer.Ordinal);
+        for (var at = rows.Length - 1; at >= 0; at--)
+        {
+            rows[at] = rows[at] with { IsHeld = left[rows[at].Class]-- > 0 };
+        }
+
+        return rows;
+    }
+}

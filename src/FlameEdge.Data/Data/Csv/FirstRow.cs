@@ -1,0 +1,70 @@
+using System.Globalization;
+using FlameEdge.Data.Csv.Times;
+using FlameEdge.Models.Description;
+
+namespace FlameEdge.Data.Csv;
+
+/// <summary>Tells the first row of a file without a header from a header, whose names may be numbers too.</summary>
+internal static class FirstRow
+{
+    private static readonly MissingMarks s_missing = new([]);
+
+    /// <summary>True if the line has numbers, and has them in the same columns as the rows below it.</summary>
+    public static bool HasNumbersOfRows(CsvLayout layout) =>
+        layout.Width > 1
+        && layout.Top.Length == layout.Width
+        && Array.Exists(layout.Top, CsvLayout.IsNumber)
+        && Columns(layout).All(static one => CsvLayout.IsNumber(one.Top) == (one.Below.Count(CsvLayout.IsNumber) * 2 > one.Below.Length));
+
+    /// <summary>True if the line in the header's place looks like the rows below it.</summary>
+    public static bool IsData(CsvLayout layout)
+    {
+        if (!HasNumbersOfRows(layout) || CountsColumns(layout.Top))
+        {
+            return false;
+        }
+
+        // Names such as wavelengths or years lie far from the values below them, or have another unit.
+        var columns = Columns(layout).ToLookup(static one => CsvLayout.IsNumber(one.Top));
+        return columns[true].Any()
+            && columns[true].Count(static one => IsNear(one.Top, one.Below)) * 2 >= columns[true].Count()
+            && columns[false].All(static one => IsLike(one.Top, one.Below));
+    }
+
+    private static IEnumerable<(string Top, string[] Below)> Columns(CsvLayout layout) =>
+        layout.Top.Select((top, at) => (Top: top, Below: Below(layout, at))).Where(static one => IsFilled(one.Top) && one.Below.Length > 0);
+
+    private static string[] Below(CsvLayout layout, int column) =>
+        [.. layout.Records.Skip(layout.Header + 1).Select(record => record.Cells.ElementAtOrDefault(column) ?? "").Where(IsFilled)];
+
+    private static bool IsFilled(string cell) => cell.Length > 0 && !s_missing.IsNumberMissing(cell);
+
+    // pandas names columns 0, 1, 2, and other programs start at 1.
+    private static bool CountsColumns(string[] cells) =>
+        cells.Where(static cell => cell.Length > 0).ToArray() is ["0" or "1", _, ..] names
+        && names.SequenceEqual(
+            Enumerable.Range(names[0][0] - '0', names.Length).Select(static number => number.ToString(CultureInfo.InvariantCulture)),
+            StringComparer.Ordinal
+        );
+
+    private static bool IsNear(string top, string[] below)
+    {
+        var (value, unit) = NumberOf(top);
+        double[] values =
+        [
+            .. below.Where(CsvLayout.IsNumber).Select(NumberOf).Where(one => one.Unit == unit).Select(static one => one.Value).Order(),
+        ];
+        return values.Length > 0 && Math.Max(values[0] - value, value - values[^1]) <= values[^1] - values[0];
+    }
+
+    private static (double Value, string Unit) NumberOf(string cell) =>
+        NumberText.TryRead(cell, cell.LastIndexOf(',') > cell.LastIndexOf('.') ? ',' : '.', out var value, out var unit)
+            ? (value, unit.ToString())
+            : (0, string.Empty);
+
+    // Serial numbers differ only in their digits.
+    private static bool IsLike(string top, string[] below) =>
+        TimeStamps.IsTime(top) || Array.Exists(below, cell => Pattern(cell).SequenceEqual(Pattern(top)));
+
+    private static IEnumerable<char> Pattern(string cell) => cell.Select(static next => char.IsAsciiDigit(next) ? '0' : next);
+}
