@@ -30,7 +30,8 @@ internal sealed class UnaidedLearner : IRemembered
     private const double MaxWeight = 3;
     private const int FittedRows = 32;
 
-    // Both models have learned the rows that the share is fitted on, so neither loses its whole say.
+    // Both models have learned the stored rows, so a smaller gain on them, in nats a row, is no reason to leave the even mix.
+    private const double ClearGain = 0.1;
     private static readonly double[] s_fittedShares = [0.5, 0.3, 0.7, 0.1, 0.9];
     private readonly ISiteModel _network;
     private readonly Ensemble _alone;
@@ -120,14 +121,16 @@ internal sealed class UnaidedLearner : IRemembered
     /// <summary>Favours the twin, after a specialist was evicted.</summary>
     public void Discredit() => _lead = Math.Min(_lead, -InitialLead);
 
-    /// <summary>Sets the share with which the mix is nearest to the labels of stored rows. Classes count equally.</summary>
+    /// <summary>Sets the most even share that fits the stored rows about as well as any other. Classes count equally.</summary>
     public void FitShare(Ensemble helped, ExampleStore stored)
     {
         var classes = stored.Classes.Select(label => OfLabel(helped, label).Zip(OfLabel(_alone, label)).ToList()).ToList();
-        var best = s_fittedShares.MaxBy(share =>
-            classes.Sum(rows => rows.Average(row => Math.Log((share * row.First) + ((1 - share) * row.Second))))
-        );
-        _lead = Math.Log(best / (1 - best)) / Temper;
+        var enough = s_fittedShares.Max(FitOf) - ClearGain;
+        var chosen = s_fittedShares.FirstOrDefault(share => FitOf(share) >= enough, s_fittedShares[0]);
+        _lead = Math.Log(chosen / (1 - chosen)) / Temper;
+
+        double FitOf(double share) =>
+            classes.Average(rows => rows.Average(row => Math.Log((share * row.First) + ((1 - share) * row.Second))));
 
         IEnumerable<double> OfLabel(Ensemble model, int label) =>
             model
