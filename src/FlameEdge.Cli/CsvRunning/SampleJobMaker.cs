@@ -39,7 +39,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
         RefuseOptionsOfTables();
         var former = JobOf(Paths());
         List<string> decisions = [];
-        List<string> marks = ["bits:", $"features: {SourceSpec.Texture}", "newLastLayer:", "deadline: 1h"];
+        List<string> marks = ["bits:", $"features: {SourceSpec.Texture}", "newLastLayer:"];
         var job = former;
         var sites = format == SampleFormats.Arrays ? null : SiteFolders.Of(job.Paths, format, hasClasses: !job.PredictsInput);
         if (sites is not null)
@@ -63,7 +63,7 @@ internal sealed class SampleJobMaker(string format, CsvRequest request, GivenSet
             Undescribed = request.Undescribed is { } plain
                 ? () => new SampleJobMaker(format, plain, settings, TextWriter.Null).Make(kinds, folder)
                 : null,
-            Former = new(settings.TreeOf(former), kinds, folder, []) { NewData = newData },
+            Former = new(settings.TreeOf(former with { HasLongRounds = job.HasLongRounds }), kinds, folder, []) { NewData = newData },
         };
         return job.PredictsInput && sites is not null ? OfGoodParts(job, sites, made, kinds, [.. decisions]) : made;
     }

@@ -81,7 +81,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     /// <summary>The bits that pictures of 16 bits use; null for all.</summary>
     public int? Bits { get; init; }
 
-    /// <summary>True if a round may take far more than a minute.</summary>
+    /// <summary>True if a round may take far more than a minute. With a network from a file, that is always assumed.</summary>
     public bool HasLongRounds { get; init; }
 
     /// <summary>The means that a network was trained with; empty to take those of the files.</summary>
@@ -138,7 +138,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
         : Map(
             ("count", Model.IsTrees ? null : Number(Rounds)),
             (EarlyStopKey.Name, Number(EarlyStop)),
-            ("deadline", HasLongRounds ? Text("1h") : null)
+            ("deadline", HasLongRounds || Model.Kind == "onnx" ? Text("1h") : null)
         );
 
     private SpecMapping Star() =>
